@@ -1,87 +1,86 @@
-"""Validate and create a new association, for the setup wizard and the command line."""
+"""Validate and create a new association, for the creation page and the command line."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, fields
-from decimal import Decimal
-from typing import TYPE_CHECKING, Any
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
-from secretariat.core.i18n import _
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MembershipYearKind, Territory
+from secretariat.features.dues.rules.rate_validation import find_rate_errors
 from secretariat.features.dues.rules.rates import Rate
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application
 
-ZONES = {Territory.METROPOLE: "Europe/Paris", Territory.CALEDONIE: "Pacific/Noumea"}
+_ZONES = {Territory.METROPOLE: "Europe/Paris", Territory.CALEDONIE: "Pacific/Noumea"}
 CURRENCIES = {Territory.METROPOLE: "EUR", Territory.CALEDONIE: "XPF"}
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+def get_default_start_month(member_kind: MemberKind) -> int:
+    """Return the month in which the year usually starts: September for a club, otherwise January."""
+    return 9 if member_kind is MemberKind.PERSONS else 1
+
+
+@dataclass(frozen=True, slots=True)
 class InitialSetup:
-    """Hold a new association with its first dues amount and its colleges.
+    """Hold a new association and its first rates. Raises ``UserError`` for an invalid rate.
 
     Legal defaults apply until its statutes are entered.
     """
 
     association: CreateAssociation
-    due_amount: Decimal | None
-    colleges: tuple[str, ...]
     rates: tuple[Rate, ...] = ()
 
-    @classmethod
-    def from_values(cls, values: Mapping[str, Any]) -> InitialSetup:
-        """Build the setup from form values by key. Raises ``ValidationError`` with the same keys."""
-        arguments = {field.name: values[field.name] for field in fields(CreateAssociation) if field.name in values}
-        arguments["time_zone"] = ZONES[Territory(values["territory"])]
-        if values["year_kind"] is not MembershipYearKind.FIXED:
-            del arguments["year_start_month"]
-        return cls(
-            association=CreateAssociation(**arguments),
-            due_amount=values["due_amount"],
-            colleges=tuple(values["colleges"]),
-        )
+    def __post_init__(self) -> None:
+        for error in find_rate_errors(self.rates).values():
+            raise error
+        if not self.association.member_kind.has_persons and any(rate.is_per_household for rate in self.rates):
+            raise UserError(N_("A rate per household is only possible when some members are individuals."))
 
     @classmethod
-    def with_defaults(cls, association: CreateAssociation) -> InitialSetup:
-        """Build a setup from the association's identity alone, without dues or colleges."""
-        return cls(association=association, due_amount=None, colleges=())
+    def from_answers(
+        cls, name: str, member_kind: MemberKind, start_month: int, territory: Territory, rates: tuple[Rate, ...]
+    ) -> InitialSetup:
+        """Build the setup, with the territory's currency and time zone. Raises ``UserError``."""
+        association = CreateAssociation(
+            name=name,
+            member_kind=member_kind,
+            year_kind=MembershipYearKind.CIVIL if start_month == 1 else MembershipYearKind.FIXED,
+            year_start_month=start_month,
+            territory=territory,
+            currency=CURRENCIES[territory],
+            time_zone=_ZONES[territory],
+        )
+        return cls(association, rates)
 
     def perform(self, app: Application) -> None:
-        """Create the association, its default categories, colleges and first dues scale.
+        """Create the association with its rates or, without any, with default categories.
 
         Must run on the database thread.
         """
-        from secretariat.features.dues.commands import SaveScale
-        from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-        from secretariat.features.members.commands import SaveCategory, SaveCollege
+        from secretariat.features.members.commands import SaveCategory
 
         app.association.create_association(self.association)
         if self.rates:
-            period, lines = app.association.period(), []
-            for position, rate in enumerate(self.rates, start=1):
-                category = SaveCategory(name=rate.name, position=position, is_per_household=rate.is_per_household)
-                lines.append(ScaleLineRow(category_id=app.members.save_category(category), amount=rate.amount))
-            name = _("Rates {year}", year=period.label)
-            app.dues.save_scale(SaveScale(name=name, effective_on=period.starts_on, lines=tuple(lines)))
+            self._save_rates(app)
             return
-        member = app.members.save_category(SaveCategory(name=_("Member"), position=1))
-        honorary = app.members.save_category(
-            SaveCategory(name=_("Honorary member"), position=2, is_voting=False, is_honorary=True)
-        )
-        for position, name in enumerate(self.colleges, start=1):
-            app.members.save_college(SaveCollege(name=name, position=position))
-        if self.due_amount is not None:
-            period = app.association.period()
-            app.dues.save_scale(
-                SaveScale(
-                    name=_("Scale {year}", year=period.label),
-                    effective_on=period.starts_on,
-                    lines=(
-                        ScaleLineRow(category_id=member, amount=self.due_amount),
-                        ScaleLineRow(category_id=honorary, amount=Decimal(0)),
-                    ),
-                )
-            )
+        app.members.save_category(SaveCategory(name=_("Member"), position=1))
+        if self.association.member_kind.has_organisations:
+            honorary = SaveCategory(name=_("Honorary member"), position=2, is_voting=False, is_honorary=True)
+            app.members.save_category(honorary)
+
+    def _save_rates(self, app: Application) -> None:
+        from secretariat.features.dues.commands import SaveScale
+        from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+        from secretariat.features.members.commands import SaveCategory
+
+        period, lines = app.association.period(), []
+        for position, rate in enumerate(self.rates, start=1):
+            category = SaveCategory(name=rate.name, position=position, is_per_household=rate.is_per_household)
+            lines.append(ScaleLineRow(category_id=app.members.save_category(category), amount=rate.amount))
+        name = _("Rates {year}", year=period.label)
+        app.dues.save_scale(SaveScale(name=name, effective_on=period.starts_on, lines=tuple(lines)))

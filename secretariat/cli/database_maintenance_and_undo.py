@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, check_output_path, parse_positive_int
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
@@ -13,6 +13,10 @@ from secretariat.core.clock import SystemClock
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number, format_short_date, format_time
+from secretariat.core.member_kind import MemberKind
+
+if TYPE_CHECKING:
+    from secretariat.features.dues.rules.rates import Rate
 
 
 class FileAlteredError(UserError):
@@ -41,6 +45,23 @@ def add_commands(commands: Any) -> None:
     new = add_command(commands, "new", create_association, _("create an association"))
     new.add_argument("file", metavar="FILE")
     new.add_argument("--name", required=True)
+    new.add_argument(
+        "--members", choices=[kind.value for kind in MemberKind], default="both", help=_("who the members are")
+    )
+    new.add_argument(
+        "--year-starts",
+        type=int,
+        choices=range(1, 13),
+        metavar=_("MONTH"),
+        help=_("first month of the year, from 1 to 12; by default 9 for individuals, otherwise 1"),
+    )
+    new.add_argument(
+        "--rate",
+        action="append",
+        default=[],
+        metavar=_("NAME=AMOUNT"),
+        help=_("a rate, such as Normal=40 or Couple=65/household; repeat it for each rate"),
+    )
     new.add_argument("--currency", choices=("EUR", "XPF"), default="EUR")
 
     add_command(commands, "check", check_database, _("integrity, schema version, counts"), has_json=True)
@@ -106,18 +127,45 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
 
 
 def create_association(context: CommandContext, arguments: Any) -> None:
-    """Create the database of a new association with the default setup."""
-    from secretariat.application.initial_setup import InitialSetup
-    from secretariat.features.association.commands import CreateAssociation
+    """Create the database of a new association. No file is left if that fails."""
+    from secretariat.application.initial_setup import InitialSetup, get_default_start_month
     from secretariat.features.association.rules import Territory
 
-    regional_settings: dict[str, Any] = {}
-    if arguments.currency == "XPF":
-        regional_settings = {"territory": Territory.CALEDONIE, "time_zone": "Pacific/Noumea"}
-    command = CreateAssociation(name=arguments.name, currency=arguments.currency, **regional_settings)
+    kind = MemberKind(arguments.members)
+    setup = InitialSetup.from_answers(
+        arguments.name,
+        kind,
+        arguments.year_starts or get_default_start_month(kind),
+        Territory.CALEDONIE if arguments.currency == "XPF" else Territory.METROPOLE,
+        tuple(_parse_rate(text, arguments.currency) for text in arguments.rate),
+    )
     file = check_output_path(arguments.file) if "://" not in arguments.file else arguments.file
-    InitialSetup.with_defaults(command).perform(context.create(str(file)))
+    app = context.create(str(file))
+    try:
+        setup.perform(app)
+    except BaseException:
+        if isinstance(file, Path):
+            app.close_without_backup()
+            file.unlink(missing_ok=True)
+        raise
     echo(_("Association “{name}” created: {file}", name=arguments.name, file=file))
+
+
+def _parse_rate(text: str, currency_code: str) -> Rate:
+    """Parse ``Normal=40`` or ``Couple=65/household``. Raises ``UserError``."""
+    from secretariat.core.money import get_currency, parse_amount
+    from secretariat.features.dues.rules.rates import Rate
+
+    name, separator, price = text.rpartition("=")
+    amount, _slash, payer = price.partition("/")
+    payer = payer.strip().casefold()
+    if not separator or not name.strip() or payer not in ("", "person", "personne", "household", "foyer"):
+        raise UserError(N_("“{text}” is not a rate. Write for example Normal=40 or Couple=65/household."), text=text)
+    try:
+        value = parse_amount(amount, get_currency(currency_code))
+    except UserError as error:
+        raise UserError(N_("Rate “{name}”: {reason}"), name=name, reason=str(error)) from error
+    return Rate(name=" ".join(name.split()), amount=value, is_per_household=payer in ("household", "foyer"))
 
 
 def check_database(context: CommandContext, arguments: Any) -> None:

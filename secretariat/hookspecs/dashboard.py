@@ -17,6 +17,7 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.core.routes import Route
+    from secretariat.core.workstation_settings import Settings
 
 
 class Urgency(enum.StrEnum):
@@ -49,6 +50,18 @@ class TodoItem:
     is_late: bool = False
     verb: str
     route: Route
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FirstStep:
+    """Hold one line of a new association's checklist; ``verb`` labels the button that opens ``route``."""
+
+    key: str
+    icon: str
+    title: str
+    verb: str
+    route: Route
+    is_done: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,6 +135,9 @@ class KeyFigureSource:
 
 TODO_ITEMS: Hook[Callable[[Application, datetime], Iterable[TodoItem]]] = Hook()
 """List what the user has to do. Items are sorted by urgency, late ones first, then by the ``order`` of their source."""
+
+FIRST_STEPS: Hook[Callable[[Application, Settings], FirstStep]] = Hook()
+"""Add a line to the checklist. The function receives this computer's settings in place of the time."""
 
 UPCOMING_DATES: Hook[Callable[[Application, datetime], Iterable[UpcomingDate]]] = Hook()
 """List dates after today, in any order; the page shows the nearest."""

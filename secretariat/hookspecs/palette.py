@@ -19,6 +19,7 @@ class PaletteCommand:
 
     A command for a single record opens the list of records, and ``instructions`` gives the remaining steps.
     Texts are untranslated. With ``is_common``, it is offered for an empty query until the user has habits.
+    When all members are persons, ``club_title`` replaces the title and ``needs_organisations`` hides the command.
     """
 
     title: str
@@ -27,6 +28,8 @@ class PaletteCommand:
     route: Route
     instructions: str = ""
     is_common: bool = False
+    club_title: str = ""
+    needs_organisations: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

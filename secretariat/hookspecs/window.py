@@ -85,6 +85,7 @@ class SectionSpec:
     Attributes:
         routes: Types of the routes that open it; they are passed to ``SettingsSection.go_to``.
         heading: Title above the consecutive sections that share it.
+        club_label: Replaces ``label`` when all members are persons.
     """
 
     key: str
@@ -93,6 +94,7 @@ class SectionSpec:
     load: Callable[[], Callable[[UiContext], SettingsSection]]
     routes: tuple[type[Route], ...] = ()
     heading: str = ""
+    club_label: str = ""
 
 
 SETTINGS_SECTIONS: Hook[SectionSpec] = Hook()

@@ -26,5 +26,5 @@ def create_club(app: Application, rates: tuple[Rate, ...] = CHOIR_RATES) -> dict
         year_kind=MembershipYearKind.FIXED,
         year_start_month=9,
     )
-    InitialSetup(association=association, due_amount=None, colleges=(), rates=rates).perform(app)
+    InitialSetup(association, rates).perform(app)
     return {category.name: category.id for category in app.members.categories()}

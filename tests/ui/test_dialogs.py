@@ -71,7 +71,7 @@ from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.shell.help_and_about_dialogs import AboutDialog, HelpDialog
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
+from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.settings.dialog import SettingsDialog
 from tests.helpers.discovery import (
     UI,
@@ -212,7 +212,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     StatutesDialog: lambda window: window.go_to(StatutesRoute()),
     HelpDialog: lambda window: window.show_help(),
     AboutDialog: lambda window: window.show_about(),
-    NewAssociationWizard: opened_by(lambda window: NewAssociationWizard(window, window.context)),
+    NewAssociationDialog: opened_by(lambda window: NewAssociationDialog(window, window.context)),
     PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
     MemberImportWizard: lambda window: window.go_to(MembersImportRoute()),
     MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),

@@ -35,6 +35,7 @@ from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, 
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
+from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
@@ -43,7 +44,7 @@ from secretariat.features.members.ui.shared.label_printing_dialog_base import La
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_wizard import FileLocationStep, IdentityStep, NewAssociationWizard, YearStep
+from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -67,15 +68,11 @@ from tests.helpers.ui.forms import (
     get_meetings_page,
 )
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.windows import settle, show_first_page
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
 ELSEWHERE = {
     PeriodField.ask_date_range: "test_accountant.py: chooses what is shown, and records nothing",
-    IdentityStep: "below: there is no association yet",
-    YearStep: "below: there is no association yet",
-    FileLocationStep: "below: there is no association yet",
     MailAccountDialog._build_form: "test_mail_account.py: kept by this computer, in no association",
     DraftsFolderForm: "test_composer_drafts.py: kept by this computer, in no association",
     ExtractDialog: "below: gives a paper, and records nothing",
@@ -86,6 +83,7 @@ MONEY_ELSEWHERE = {
     AccountPane: "test_bank.py: the balance, with a doubled key",
     secretariat.features.bank.ui.line_match_pane._ShareEditor: "test_bank.py: shares, with a double click",
     BracketRow: "sent with the form of the scale",
+    RateLine: "sent with the page that holds the rates",
     PaymentPanel: "in the form of that file",
     OtherMemberLine: "sent with the row of the pile",
     BatchEntryRow: "test_payment_batch.py: double clicks and doubled keys",
@@ -294,35 +292,32 @@ def test_every_form_is_walked() -> None:
 def test_the_assistant_whose_button_is_clicked_twice_makes_one_association(
     window: MainWindow, hands: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def answer(dialog: NewAssociationWizard) -> int:
+    def answer(dialog: NewAssociationDialog) -> int:
         QDialog.open(dialog)  # it stays to be read, as after exec
-        dialog.identity.set_values({"name": "Les Amis du Marais"})
-        for _step in range(2):
-            hands.double_click(dialog.next)  # a step is not jumped over
-        assert dialog.steps[dialog.stack.currentIndex()] is dialog.file_step
-        dialog.file_step.path.setText(str(home / "marais.secretariat"))
-        hands.double_click(dialog.next)
+        dialog.name.edit.setText("Les Amis du Marais")
+        window.context.ask_save = lambda *_given: home / "marais.secretariat"
+        dialog.choose_location()
+        hands.double_click(dialog.start_button)
         return dialog.result()
 
-    monkeypatch.setattr(NewAssociationWizard, "exec", answer)
+    monkeypatch.setattr(NewAssociationDialog, "exec", answer)
     window.create_association()
     settle(window)
     assert [file.name for file in home.glob("*.secretariat")] == ["marais.secretariat"]
     assert window.context.app is not None
     assert window.context.app.association.detail().name == "Les Amis du Marais"
-    open_statutes(window).request_close()
 
 
 def test_the_assistant_asks_before_it_forgets_what_was_typed(window: MainWindow, hands: SimulatedUser) -> None:
     answers = [False, True]
     window.context.ask = lambda *_given, **_more: answers.pop(0)
-    dialog = NewAssociationWizard(window, window.context)
+    dialog = NewAssociationDialog(window, window.context)
     QDialog.open(dialog)
     hands.wait()
     hands.type("Les Amis")
     hands.press("Esc")
     assert dialog.isVisible()
-    assert dialog.identity.value("name") == "Les Amis"
+    assert dialog.name.value() == "Les Amis"
     hands.press("Esc")
     assert not dialog.isVisible()
     dialog.deleteLater()

@@ -9,7 +9,7 @@ import pytest
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.dialogs.file_chooser import ask_save_file
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_wizard import FileLocationStep
+from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 
 KINDS = (("Classeur Excel", "*.xlsx"), ("CSV pour Excel", "*.csv *.txt"))
 
@@ -53,13 +53,8 @@ def test_giving_up_gives_no_file(choose: list[tuple[str, str]]) -> None:
     assert ask_save_file(None, "Exporter", "liste.csv", KINDS) is None
 
 
-def test_the_file_of_an_association_gets_a_name_that_travels(window: MainWindow, home: Path) -> None:
-    step = FileLocationStep(window.context)
-    step.path.setText(str(home / "AG: amis ?"))
-    assert step.file() == home / "AG-amis.secretariat"
-    level, message = step._check_path("") or ("", "")
-    assert level == "warning"
-    assert "AG-amis.secretariat" in message
-    step.path.setText(str(home / "Amis n° 1. été"))
-    assert step._check_path("") is None
-    step.deleteLater()
+def test_the_file_of_an_association_gets_a_name_that_travels(window: MainWindow) -> None:
+    dialog = NewAssociationDialog(window, window.context)
+    dialog.name.edit.setText("AG: amis ?")
+    assert dialog.file().name == "ag-amis.secretariat"
+    dialog.deleteLater()

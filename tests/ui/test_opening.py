@@ -31,7 +31,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.shell.database_recovery import report_missing_file
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
+from secretariat.ui.shell.new_association_dialog import NewAssociationDialog, NewAssociationRequest
 from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.discovery import (
@@ -39,12 +39,9 @@ from tests.helpers.discovery import (
     attribute_name,
     find_modules,
 )
-from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.windows import another_association, settle
 
-
-def create_association(app: Application) -> None:
-    InitialSetup.with_defaults(CreateAssociation(name="Amis du marais")).perform(app)
+SETUP = InitialSetup(CreateAssociation(name="Amis du marais"))
 
 
 @pytest.fixture
@@ -67,8 +64,8 @@ def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_im
     imported: list[Path | None] = []
     monkeypatch.setattr(window.context, "ask_open", lambda *_args: members_file)
     monkeypatch.setattr(
-        "secretariat.ui.shell.new_association_wizard.ask_new_association",
-        lambda *_args: (home / "amis.secretariat", create_association),
+        "secretariat.ui.shell.new_association_dialog.ask_new_association",
+        lambda _window, _context, given: NewAssociationRequest(home / "amis.secretariat", SETUP, member_list=given),
     )
     record_imports(monkeypatch, imported)
     window.choose_file()
@@ -91,7 +88,7 @@ def test_a_list_opened_beside_an_association_is_imported_into_it(
 def test_giving_up_the_assistant_leaves_the_welcome_page(
     window: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("secretariat.ui.shell.new_association_wizard.ask_new_association", lambda *_args: None)
+    monkeypatch.setattr("secretariat.ui.shell.new_association_dialog.ask_new_association", lambda *_args: None)
     window.opening.open_or_import(members_file)
     settle(window)
     assert window.context.app is None
@@ -102,7 +99,7 @@ def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
 ) -> None:
     asked: list[object] = []
     monkeypatch.setattr(
-        "secretariat.ui.shell.new_association_wizard.ask_new_association", lambda *given: asked.append(given)
+        "secretariat.ui.shell.new_association_dialog.ask_new_association", lambda *given: asked.append(given)
     )
     picture = home / "logo.png"
     picture.write_bytes(b"\x89PNG")
@@ -115,7 +112,7 @@ def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
 
 
 def test_the_assistant_says_that_the_dropped_list_comes_next(window: MainWindow, members_file: Path) -> None:
-    dialog = NewAssociationWizard(window, window.context, members_file)
+    dialog = NewAssociationDialog(window, window.context, members_file)
     assert members_file.name in dialog.subtitle.text()
     dialog.deleteLater()
 
@@ -219,14 +216,13 @@ def test_what_the_assistant_has_warned_of_is_not_said_again(
     folder = home / "OneDrive - Amis"
     folder.mkdir()
     monkeypatch.setattr(
-        "secretariat.ui.shell.new_association_wizard.ask_new_association",
-        lambda *_args: (folder / "amis.secretariat", create_association),
+        "secretariat.ui.shell.new_association_dialog.ask_new_association",
+        lambda *_args: NewAssociationRequest(folder / "amis.secretariat", SETUP),
     )
     window.create_association()
     settle(window)
     assert window.context.app is not None
     assert warned(window) is None
-    open_statutes(window).request_close()
 
 
 def test_an_association_that_was_being_opened_is_closed_with_the_window(

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.features.member_directory.ui.import_wizard import open_member_import
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_wizard import NewAssociationWizard
+from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import SCREENS, show
@@ -49,11 +49,11 @@ def looked(window: MainWindow, app_theme: Theme, request: pytest.FixtureRequest)
 def test_the_first_screens_are_whole(looked: MainWindow) -> None:
     looked.show_welcome()
     walk(looked)
-    assistant = NewAssociationWizard(looked, looked.context)
+    assistant = NewAssociationDialog(looked, looked.context)
     assistant.open()
-    for step in range(len(assistant.steps)):
-        assistant._show_step(step)
-        walk(looked)
+    walk(looked)
+    assistant.more.click()
+    walk(looked)
     assistant.reject()
 
 

@@ -51,8 +51,11 @@ def test_ctrl_d_on_the_welcome_page_asks_for_the_demonstration(window: MainWindo
     page = window.current_page()
     assert isinstance(page, WelcomePage)
     page.demonstration_requested.disconnect()
-    with qtbot.waitSignal(page.demonstration_requested):
+    with qtbot.waitSignal(page.demonstration_requested) as club:
         qtbot.keyClick(page.create_card, Qt.Key.Key_D, Qt.KeyboardModifier.ControlModifier)
+    with qtbot.waitSignal(page.demonstration_requested) as cluster:
+        page.cluster_button.click()
+    assert (club.args, cluster.args) == (["club"], ["metropole"])
 
 
 def test_a_recent_file_is_offered_by_its_name(window: MainWindow, demonstration: Path, qtbot: QtBot) -> None:

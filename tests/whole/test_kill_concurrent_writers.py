@@ -25,7 +25,7 @@ def file(tmp_path: Path) -> Path:
     file = tmp_path / "association" / "amis.secretariat"
     file.parent.mkdir()
     app = Application(Store.create(file))
-    InitialSetup.with_defaults(CreateAssociation(name="Amis")).perform(app)
+    InitialSetup(CreateAssociation(name="Amis")).perform(app)
     app.store.close()
     return file
 

@@ -11,11 +11,15 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.core.member_kind import MemberKind
     from secretariat.db.unit_of_work import WriteUnit
 
 
 HAS_AMOUNTS: Hook[Callable[[Session], bool]] = Hook()
 """Return whether the feature has recorded an amount, after which the currency can no longer change."""
+
+MEMBER_KIND_CHECKS: Hook[Callable[[Session, MemberKind], None]] = Hook()
+"""Raise ``UserError`` if changing to this kind of members would hide some of the feature's records."""
 
 STATUTE_CHANGES: Hook[Callable[[WriteUnit], AbstractContextManager[None]]] = Hook()
 """Return a context manager that wraps a change of the statutes, to adapt the feature's rows to it."""

@@ -29,7 +29,7 @@ from secretariat.features.association.commands import (
     UpdateAssociation,
 )
 from secretariat.features.association.default_letter_texts import load_default_subject, load_default_template
-from secretariat.features.association.hookspecs import HAS_AMOUNTS, STATUTE_CHANGES
+from secretariat.features.association.hookspecs import HAS_AMOUNTS, MEMBER_KIND_CHECKS, STATUTE_CHANGES
 from secretariat.features.association.models import (
     Association,
     AssociationSignatory,
@@ -106,7 +106,8 @@ class AssociationService(BaseService):
     def update_association(self, command: UpdateAssociation) -> None:
         """Change the association's identity or settings.
 
-        Raises ``CurrencyInUseError``, or ``UserError`` if the record was changed concurrently.
+        Raises ``CurrencyInUseError``, or ``UserError`` if the record was changed concurrently or the new kind of
+        members does not suit the present ones.
         """
         with self._store.write(N_("Association settings changed")) as unit:
             row = unit.edit(Association, queries.load_association(unit.session).id, command.version)
@@ -117,6 +118,9 @@ class AssociationService(BaseService):
                     N_("The currency can no longer change: amounts are recorded in {currency}. Create another file."),
                     currency=row.currency,
                 )
+            if command.member_kind not in (UNCHANGED, row.member_kind):
+                for check_member_kind in MEMBER_KIND_CHECKS.all():
+                    check_member_kind(unit.session, command.member_kind)
             for field in fields(command):
                 value = getattr(command, field.name)
                 if field.name == "version" or value is UNCHANGED:

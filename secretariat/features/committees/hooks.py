@@ -7,9 +7,10 @@ from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.routes import CommitteesRoute
 from secretariat.features.committees import FEATURE
+from secretariat.hookspecs.dashboard import FIRST_STEPS, FirstStep
 from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
@@ -22,6 +23,8 @@ if TYPE_CHECKING:
 
     from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
+    from secretariat.core.workstation_settings import Settings
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -41,6 +44,18 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     from secretariat.features.committees.models import PERSONAL_DATA_SPECS
 
     return PERSONAL_DATA_SPECS
+
+
+@FIRST_STEPS.implement(FEATURE, order=20)
+def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
+    return FirstStep(
+        key="board",
+        icon="meeting",
+        title=_("Name the members of the bureau"),
+        verb=_("Enter the bureau"),
+        route=CommitteesRoute(),
+        is_done=bool(app.committees.mandates()),
+    )
 
 
 @NOTICES.implement(FEATURE, order=40)

@@ -7,7 +7,7 @@ from datetime import date
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import BackupsRoute
-from secretariat.hookspecs.dashboard import TodoItem, UpcomingDate, Urgency
+from secretariat.hookspecs.dashboard import FirstStep, TodoItem, UpcomingDate, Urgency
 
 _BACKUP_REMINDER_DAYS = 14
 _DATE_COUNT = 3
@@ -22,6 +22,18 @@ def sort_todos(items: Iterable[TodoItem]) -> tuple[TodoItem, ...]:
 def select_nearest_dates(dates: Iterable[UpcomingDate]) -> list[UpcomingDate]:
     """Return the few dates that the page has room for, in chronological order."""
     return sorted(dates, key=lambda upcoming: (upcoming.on, upcoming.starts))[:_DATE_COUNT]
+
+
+def build_backup_step(copied_on: date | None) -> FirstStep:
+    """Build the checklist's line that is ticked once a copy is kept outside this computer."""
+    return FirstStep(
+        key="backup",
+        icon="download",
+        title=_("Keep a backup outside this computer"),
+        verb=_("Back up…"),
+        route=BackupsRoute(),
+        is_done=copied_on is not None,
+    )
 
 
 def iter_backup_todos(copied_on: date | None, first_used_on: date | None, today: date) -> Iterator[TodoItem]:

@@ -30,6 +30,8 @@ __all__ = ["Encryption", "MailProvider"]
 
 _PROBE_TIMEOUT_S = 3.0
 
+DRAFTS, SENDER_SETTING = "drafts", "sender"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MailAccount:
@@ -105,6 +107,11 @@ def load_mail_accounts(settings: Settings) -> tuple[MailAccount, ...]:
         except (TypeError, ValueError):
             continue
     return tuple(accounts)
+
+
+def has_sender(settings: Settings) -> bool:
+    """Return whether this workstation has a mail account or is set to use drafts."""
+    return settings.ui.get(SENDER_SETTING) == DRAFTS or bool(load_mail_accounts(settings))
 
 
 def save_mail_account(settings: Settings, account: MailAccount, password: str) -> bool:

@@ -7,13 +7,13 @@ from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.features.mail import FEATURE
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
 from secretariat.features.mail.routes import ComposerRoute, MailAccountRoute, MailRoute, TemplatesRoute
 from secretariat.hookspecs.background import BACKGROUND_WORKERS, BackgroundWorker
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
+from secretariat.hookspecs.dashboard import FIRST_STEPS, TODO_ITEMS, FirstStep, TodoItem
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
+    from secretariat.core.workstation_settings import Settings
     from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
@@ -151,6 +152,20 @@ def _import_email(context: UiContext, file: Path) -> None:
 
 DIALOGS.add(FEATURE, DialogSpec(MailAccountRoute, _open_account))
 FILE_OPENERS.add(FEATURE, FileOpener((".eml", ".msg"), _import_email))
+
+
+@FIRST_STEPS.implement(FEATURE, order=30)
+def _load_first_step(_app: Application, settings: Settings) -> FirstStep:
+    from secretariat.features.mail.accounts import has_sender
+
+    return FirstStep(
+        key="account",
+        icon="mail",
+        title=_("Set up the address that sends your e-mails"),
+        verb=_("Set up…"),
+        route=MailAccountRoute(),
+        is_done=has_sender(settings),
+    )
 
 
 @TODO_ITEMS.implement(FEATURE, order=31)

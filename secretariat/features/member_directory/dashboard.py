@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.routes import MembersImportRoute, MembersRoute
+from secretariat.core.routes import MembersRoute
 from secretariat.features.member_directory.routes import ApplicantsRoute, DuplicatesRoute, UnreachableMembersRoute
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.members.rows import DuplicatePairRow
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MemberFigures:
-    """Hold the active member count, arrivals and departures since 1 January, and the monthly trend."""
+    """Hold the active member count, arrivals and departures since the year began, and the monthly trend."""
 
     count: int = 0
     joined_count: int = 0
@@ -38,17 +38,18 @@ class MemberFigures:
     candidates: tuple[str, ...] = ()
     unreachable_count: int = 0
     is_year_covered: bool = False
+    start_month: int = 1
     trend: tuple[int, ...] = ()
 
 
 def compute_member_figures(
-    rows: Iterable[MemberRow], today: date, coverage: MembershipHistoryCoverage
+    rows: Iterable[MemberRow], today: date, coverage: MembershipHistoryCoverage, year_starts_on: date
 ) -> MemberFigures:
     """Count the members today and at those of the last eleven month ends that ``coverage`` includes."""
     ends = [*_list_month_ends(today, 11), today]
     if not coverage.covers(ends[0], today):
         ends = [*(end for end in ends[:-1] if end >= coverage.entered_on), today]
-    counts = [0] * len(ends)
+    counts, next_year = [0] * len(ends), add_months(year_starts_on, 12)
     joined = left = unreachable = 0
     candidates: list[str] = []
     for row in rows:
@@ -63,15 +64,16 @@ def compute_member_figures(
         after = len(ends) if is_active or row.left_on is None else bisect_left(ends, row.left_on)
         for index in range(first, after):
             counts[index] += 1
-        joined += is_active and row.joined_on is not None and row.joined_on.year == today.year
-        left += row.left_on is not None and not is_active and row.left_on.year == today.year
+        joined += is_active and row.joined_on is not None and year_starts_on <= row.joined_on < next_year
+        left += row.left_on is not None and not is_active and year_starts_on <= row.left_on < next_year
     return MemberFigures(
         count=counts[-1],
         joined_count=joined,
         left_count=left,
         candidates=tuple(candidates),
         unreachable_count=unreachable,
-        is_year_covered=coverage.covers(date(today.year, 1, 1), today),
+        is_year_covered=coverage.covers(year_starts_on, today),
+        start_month=year_starts_on.month,
         trend=tuple(counts),
     )
 
@@ -83,16 +85,18 @@ def _list_month_ends(today: date, count: int) -> list[date]:
 
 def load_member_figures(app: Application, today: date) -> MemberFigures:
     """Load the members and count them."""
-    return compute_member_figures(app.overview.rows(today), today, app.members.coverage())
+    year_starts_on = app.association.period(today).starts_on
+    return compute_member_figures(app.overview.rows(today), today, app.members.coverage(), year_starts_on)
 
 
 def build_members_figure(figures: MemberFigures) -> KeyFigure:
     """Build the card that shows the number of members and its trend."""
-    joined = _("+{count} since January", count=locale_formatting.format_number(figures.joined_count))
+    month = locale_formatting.format_month_number(figures.start_month)
+    joined = _("+{count} since {month}", count=locale_formatting.format_number(figures.joined_count), month=month)
     left = ngettext("{count} departure", "{count} departures", figures.left_count)
     sentence = ", ".join(part for part, count in ((joined, figures.joined_count), (left, figures.left_count)) if count)
     if not sentence:
-        sentence = _("no change since January") if figures.is_year_covered else _("as of today")
+        sentence = _("no change since {month}", month=month) if figures.is_year_covered else _("as of today")
     trend, description = figures.trend, _("No data")
     if len(trend) > 1:
         description = _(
@@ -108,7 +112,7 @@ def build_members_figure(figures: MemberFigures) -> KeyFigure:
 
 
 def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
-    """Yield to-do items for applications, members that cannot be reached and a list that is still empty."""
+    """Yield to-do items for applications and for members that cannot be reached."""
     if members.candidates:
         count = len(members.candidates)
         names = ", ".join(members.candidates[:2]) + ("…" if count > 2 else "")
@@ -138,17 +142,6 @@ def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
             detail=_("No convocation can reach them"),
             verb=_("Complete"),
             route=UnreachableMembersRoute(),
-        )
-    if not members.count and not members.candidates:
-        yield TodoItem(
-            key="import",
-            urgency=Urgency.TODAY,
-            icon="upload",
-            tone="accent",
-            title=_("Take over the file of your members"),
-            detail=_("A workbook, a CSV file or contact cards; nothing is written before you have seen the result"),
-            verb=_("Import…"),
-            route=MembersImportRoute(),
         )
 
 

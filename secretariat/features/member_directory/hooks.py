@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.routes import MembersImportRoute, MembersRoute, NewMemberRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
@@ -22,7 +22,15 @@ from secretariat.features.member_directory.routes import (
 )
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
+from secretariat.hookspecs.dashboard import (
+    FIRST_STEPS,
+    KEY_FIGURES,
+    TODO_ITEMS,
+    FirstStep,
+    KeyFigure,
+    KeyFigureSource,
+    TodoItem,
+)
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import DIALOGS, MENU_ENTRIES, PAGES, DialogSpec, Menu, MenuEntry, PageSpec, Tab
@@ -33,6 +41,7 @@ if TYPE_CHECKING:
     from PySide6.QtWidgets import QWidget
 
     from secretariat.application import Application
+    from secretariat.core.workstation_settings import Settings
     from secretariat.demo.context import DemoContext
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
@@ -85,6 +94,18 @@ MENU_ENTRIES.add(
     ),
     order=10,
 )
+
+
+@FIRST_STEPS.implement(FEATURE, order=10)
+def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
+    return FirstStep(
+        key="members",
+        icon="people",
+        title=_("Add your members"),
+        verb=_("Import my list…"),
+        route=MembersImportRoute(),
+        is_done=bool(app.overview.rows(app.today)),
+    )
 
 
 @TODO_ITEMS.implement(FEATURE, order=60)
@@ -154,10 +175,12 @@ def _list_palette_commands() -> list[PaletteCommand]:
             keywords=N_("add create caller interested firm"),
             icon="plus",
             route=NewMemberRoute(is_prospect=True),
+            needs_organisations=True,
         ),
         PaletteCommand(
             title=N_("Add a contact to a member"),
             keywords=N_("new person employee"),
+            needs_organisations=True,
             icon="user",
             route=MembersRoute(),
             instructions=member_steps,
@@ -165,6 +188,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
         PaletteCommand(
             title=N_("A contact changes firm"),
             keywords=N_("change employer company post leaves"),
+            needs_organisations=True,
             icon="building",
             route=MembersRoute(),
             instructions=member_steps,
@@ -172,6 +196,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
         PaletteCommand(
             title=N_("Death of a contact"),
             keywords=N_("death deceased died"),
+            needs_organisations=True,
             icon="user",
             route=MembersRoute(),
             instructions=member_steps,

@@ -8,6 +8,7 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
+from secretariat.features.association.hookspecs import MEMBER_KIND_CHECKS
 from secretariat.features.members import FEATURE
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
+    from secretariat.core.member_kind import MemberKind
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -77,6 +79,13 @@ def _create_demo_members(demo: DemoContext) -> None:
     save_demo_members(demo.app, demo.members)
 
 
+@MEMBER_KIND_CHECKS.implement(FEATURE)
+def _check_member_kind(session: Session, kind: MemberKind) -> None:
+    from secretariat.features.members.member_kind_check import check_member_kind
+
+    check_member_kind(session, kind)
+
+
 def _load_categories_section() -> Callable[[UiContext], SettingsSection]:
     from secretariat.features.members.ui.category_and_college_settings import CategoriesSection
 
@@ -85,7 +94,13 @@ def _load_categories_section() -> Callable[[UiContext], SettingsSection]:
 
 SETTINGS_SECTIONS.add(
     FEATURE,
-    SectionSpec(key="categories", label=N_("Categories and colleges"), icon="tag", load=_load_categories_section),
+    SectionSpec(
+        key="categories",
+        label=N_("Categories and colleges"),
+        club_label=N_("Voting rights"),
+        icon="tag",
+        load=_load_categories_section,
+    ),
     order=50,
 )
 

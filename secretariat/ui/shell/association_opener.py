@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -17,7 +18,7 @@ from secretariat.core.errors import InfrastructureError, ReopenRequiredError, Se
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.routes import MembersImportRoute, StatutesRoute
+from secretariat.core.routes import MembersImportRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.hookspecs.window import FILE_OPENERS
 from secretariat.ui.actions import act
@@ -59,8 +60,6 @@ class AssociationOpener(QObject):
         self._window = window
         self.open_with = open_association
         self.new_with = new_association
-        self._source: Path | None = None  # member list to import once the association is created
-        self._is_new = False  # if set, the statutes dialog opens next
         self._main: AssociationOpener | None = None
         self._file_warning: UnsafeLocationBanner | AlteredFileBanner | None = None
 
@@ -174,20 +173,23 @@ class AssociationOpener(QObject):
             )
             self._window.context.notify(message, kind="warning")
 
-    def create_association(self, source: Path | None = None) -> None:
-        """Run the new association wizard, create the file, then import the member list ``source`` if given."""
+    def create_association(self, member_list: Path | None = None) -> None:
+        """Show the creation page, create the file, then import the member list that was given or chosen there."""
         if main := self._close_if_viewer():
-            main.create_association(source)
+            main.create_association(member_list)
             return
-        from secretariat.ui.shell.new_association_wizard import ask_new_association
+        from secretariat.ui.shell.new_association_dialog import ask_new_association
 
-        answers = ask_new_association(self._window, self._window.context, source)
-        if answers is None:
+        window, settings = self._window, self._window.settings
+        request = ask_new_association(window, window.context, member_list)
+        if request is None:
             return
-        file, setup = answers
-        self._source, self._is_new = source, True
-        settings = self._window.settings
-        if format_file_location_warning(file):  # the wizard has already warned about this folder
+        file = request.file
+        if request.actor:
+            settings.actor = request.actor
+            settings.save()
+            window.show_actor()
+        if format_file_location_warning(file) and file.parent != Path.home():  # chosen despite the page's warning
             from secretariat.ui.shell.unsafe_database_location_banner import dismiss_location_warning
 
             dismiss_location_warning(settings, str(file))
@@ -195,28 +197,34 @@ class AssociationOpener(QObject):
         def work(_progress: Progress) -> OpenedAssociation:
             app = self.new_with(str(file), settings)
             try:
-                setup(app)
+                request.setup.perform(app)
             except BaseException:
-                app.close()
-                Path(file).unlink(missing_ok=True)
+                app.close_without_backup()
+                file.unlink(missing_ok=True)
                 raise
             return load_association_summary(app)
 
-        self._run_open_job(work, _("Creating the association"))
+        def on_done(opened: OpenedAssociation) -> None:
+            self._on_opened(opened)
+            if request.member_list is not None and not window.is_closing:
+                window.go_to(MembersImportRoute(request.member_list))
+
+        title = _("Creating the association")
+        act(window.context, work, on_done=on_done, on_refused=self._show_error, title=title, owner=self)
 
     def _run_open_job(self, work: Callable[[Progress], OpenedAssociation], title: str) -> Job:
         return act(
             self._window.context, work, on_done=self._on_opened, on_refused=self._show_error, title=title, owner=self
         )
 
-    def make_demonstration(self) -> None:
-        """Build the demonstration association in the documents folder and open it."""
+    def make_demonstration(self, profile: str = "metropole") -> None:
+        """Build a demonstration association in the documents folder, in a file of its own, and open it."""
         if main := self._close_if_viewer():
-            main.make_demonstration()
+            main.make_demonstration(profile)
             return
         from secretariat.demo.build import build_demo
 
-        self._create_demonstration(_demonstration_file(), build_demo)
+        self._create_demonstration(_demonstration_file(profile), partial(build_demo, profile=profile))
 
     def _create_demonstration(self, file: Path, fill: Callable[[Application, Progress], None]) -> Job:
         settings = self._window.settings
@@ -371,12 +379,6 @@ class AssociationOpener(QObject):
             act(window.context, lambda _progress: _close_previous(previous), owner=self)
         window.show_opened(opened)
         self._show_file_warning(opened)
-        source, self._source = self._source, None
-        is_new, self._is_new = self._is_new, False
-        if source is not None:
-            window.go_to(MembersImportRoute(source))
-        elif is_new:
-            window.go_to(StatutesRoute())
 
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
         """Warn that the file was altered, or (once) that it is in a synchronised or network folder."""
@@ -409,7 +411,8 @@ def _close_previous(app: Application) -> None:
         app.close()
 
 
-def _demonstration_file() -> Path:
+def _demonstration_file(profile: str) -> Path:
     from secretariat.ui.shell.unsafe_database_location_banner import get_default_database_folder
 
-    return get_default_database_folder() / f"demonstration{ASSOCIATION_SUFFIX}"
+    name = "demonstration-club" if profile == "club" else "demonstration"
+    return get_default_database_folder() / f"{name}{ASSOCIATION_SUFFIX}"

@@ -198,9 +198,12 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.context.zone, self.context.year_start_month = opened.zone, opened.year_start_month
         self.header.show_association(opened.name, opened.year, is_demonstration=opened.is_demonstration)
         if (opened.features, opened.member_kind) != (self.context.features, self.context.member_kind):
+            is_kind_changed = opened.member_kind is not self.context.member_kind
             self.context.member_kind = opened.member_kind
             self._use_features(opened.features)
             self._fill_menus()
+            if is_kind_changed and self._close_settings():  # its sections were built for the former kind
+                self.show_settings("association")
 
     def handle_scan(self, code: str) -> bool:
         """Warn that a barcode scan was not handled, and explain where scans are accepted."""
@@ -275,10 +278,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             self._settings_dialog.open()
         return self._settings_dialog
 
-    def _close_settings(self) -> None:
+    def _close_settings(self) -> bool:
+        """Close the settings, and return whether they were open."""
         dialog, self._settings_dialog = self._settings_dialog, None
-        if dialog is not None and isValid(dialog) and dialog.isVisible():
-            dialog.accept()
+        if dialog is None or not isValid(dialog) or not dialog.isVisible():
+            return False
+        dialog.accept()
+        return True
 
     def show_help(self) -> None:
         """Open the help at the section about the current page."""
@@ -307,7 +313,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     def _fill_menus(self) -> None:
         from secretariat.hookspecs.window import Menu, Tab
         from secretariat.ui.shell.main_window_menus import MenuAction, MenuChoice
-        from secretariat.ui.shell.tabs import TAB_LABELS_AND_ICONS, list_tabs
+        from secretariat.ui.shell.tabs import get_tab_label, list_tabs
 
         anytime = partial(MenuAction, needs_association=False)
         file_menu = (
@@ -368,7 +374,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             *(
                 MenuAction(
                     f"tab:{tab}",
-                    f"&{number} {_(TAB_LABELS_AND_ICONS[tab][0])}",
+                    f"&{number} {get_tab_label(tab, self.context.member_kind)}",
                     partial(self.show_tab, tab),
                     (f"Ctrl+{number}",),
                 )

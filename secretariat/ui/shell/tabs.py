@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.gc_control import freeze_loaded_objects
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 from secretariat.ui.actions import act
@@ -39,6 +40,12 @@ _PRELOADED_MODULES = (
     "email_validator",
     "pypdfium2",
 )
+
+
+def get_tab_label(tab: Tab, member_kind: MemberKind) -> str:
+    """Return a tab's translated name. A club has activities where a cluster has a network."""
+    is_activities = tab is Tab.NETWORK and not member_kind.has_organisations
+    return _("Activities") if is_activities else _(TAB_LABELS_AND_ICONS[tab][0])
 
 
 def list_tabs(features: Collection[str]) -> list[Tab]:

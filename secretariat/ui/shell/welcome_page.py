@@ -1,4 +1,4 @@
-"""Show the start page, which offers to create an association, open one, or try the demonstration."""
+"""Show the start page, which offers to create an association, open one, or try a demonstration."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _RECENT_COUNT = 3
-_CARD_SIZE = QSize(328, 264)
+_CARD_SIZE = QSize(328, 272)
 _NARROWEST_CARD = 244
 _MIN_WIDTH_FOR_SHORTCUT = 310
 _MIN_HEIGHT_FOR_DRAWING = 620
@@ -50,7 +50,7 @@ class WelcomePage(Page):
 
     create_requested = Signal()
     open_requested = Signal()
-    demonstration_requested = Signal()
+    demonstration_requested = Signal(str)  # name of the profile
     file_requested = Signal(str)
     language_requested = Signal(str)
     help_requested = Signal()
@@ -63,8 +63,8 @@ class WelcomePage(Page):
         self.setLayout(
             column(self._build_header(), divider_line(), (ScrollColumn(self._build_content()), 1), spacing=0)
         )
-        for key, signal in (("Ctrl+N", self.create_requested), ("Ctrl+D", self.demonstration_requested)):
-            QShortcut(QKeySequence(key), self).activated.connect(signal)
+        for key, card in (("Ctrl+N", self.create_card), ("Ctrl+D", self.demonstration_card)):
+            QShortcut(QKeySequence(key), self).activated.connect(card.click)
 
     def _build_header(self) -> QFrame:
         head = QFrame()
@@ -107,7 +107,7 @@ class WelcomePage(Page):
             "building",
             "accent",
             _("Create my association"),
-            _("Name, seat, rules of the statutes and colleges. Five minutes, everything can be changed later."),
+            _("Its name, its rates and your list of members. One page is enough."),
             _("Create my association"),
             "Ctrl+N",
             self.create_requested.emit,
@@ -125,12 +125,14 @@ class WelcomePage(Page):
         self.demonstration_card = WelcomeChoiceCard(
             "compass",
             "ok",
-            _("Discover with the demonstration association"),
-            _("184 organisations, a campaign, a general meeting: invented data to change without risk."),
-            _("Open the demonstration"),
+            _("Try a demonstration"),
+            _("The data is invented. You can change it without risk."),
+            _("A club"),
             "Ctrl+D",
-            self.demonstration_requested.emit,
+            lambda: self.demonstration_requested.emit("club"),
         )
+        self.cluster_button = button(_("A business network"), on=lambda: self.demonstration_requested.emit("metropole"))
+        self.demonstration_card.add_choice(self.cluster_button)
         return row(None, self.create_card, self.open_card, self.demonstration_card, None, spacing=24)
 
     def _build_recent_files(self) -> QWidget | None:
@@ -201,23 +203,16 @@ class WelcomeChoiceCard(QAbstractButton):
             text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         tile = IconTile(icon, tone, 48)
         tile.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        self.setLayout(
-            column(
-                tile,
-                12,
-                labels[0],
-                8,
-                labels[1],
-                None,
-                row(self.verb, None, self._cap),
-                spacing=0,
-                margins=(24, 24, 24, 24),
-            )
-        )
+        self._choices = column(row(self.verb, None, self._cap))
+        self.setLayout(column(tile, 12, labels[0], 8, labels[1], None, self._choices, spacing=0, margins=(24,)))
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setMaximumWidth(_CARD_SIZE.width())
         self._update_minimum_height()
         theme.current().changed.connect(self._update_minimum_height)
+
+    def add_choice(self, choice: QPushButton) -> None:
+        """Add a second button below the card's own."""
+        self._choices.addLayout(row(choice, None))
 
     def _update_minimum_height(self) -> None:
         # A layout of wrapped labels computes its own height, so only a minimum can make the card taller.
@@ -242,9 +237,10 @@ class WelcomeChoiceCard(QAbstractButton):
         painter.end()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Click the card on Enter."""
+        """Click the card, or its focused button, on Enter."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-            self.click()
+            focused = self.focusWidget()
+            (focused if isinstance(focused, QPushButton) and focused.hasFocus() else self).click()
         else:
             super().keyPressEvent(event)
 

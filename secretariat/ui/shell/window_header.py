@@ -9,11 +9,12 @@ from PySide6.QtGui import QPainter, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QPushButton, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.member_kind import MemberKind
 from secretariat.hookspecs.window import Tab
 from secretariat.ui import theme
 from secretariat.ui.icons import set_icon
 from secretariat.ui.shell.loading_page import HEADER_HEIGHT, draw_app_logo
-from secretariat.ui.shell.tabs import TAB_LABELS_AND_ICONS
+from secretariat.ui.shell.tabs import TAB_LABELS_AND_ICONS, get_tab_label
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -89,18 +90,16 @@ class WindowHeader(QFrame):
         fill_layout(layout, self._demonstration, 12)
         self._group = QButtonGroup(self)
         self._tabs: dict[str, QPushButton] = {}
-        for index, tab in enumerate(Tab, start=1):
-            title, icon = TAB_LABELS_AND_ICONS[tab]
-            button = QPushButton(_(title).replace("&", "&&"))
+        for tab, (_title, icon) in TAB_LABELS_AND_ICONS.items():
+            button = QPushButton()
             set_prop(button, kind="tab")
             button.setCheckable(True)
-            button.setAccessibleName(_(title))
-            button.setToolTip(f"{_(title)} (Ctrl {index})")
             set_icon(button, icon, "text2", 18, on_token="accent_text")
             button.clicked.connect(lambda _checked=False, key=tab: self.tab_chosen.emit(key))
             self._group.addButton(button)
             self._tabs[tab] = button
             layout.addWidget(button)
+        self._name_tabs(MemberKind.BOTH)
         layout.addStretch(1)
         self.search = SearchField(_("Search everywhere"), key="Ctrl+K", quiet=True, widths=(150, 232))
         self.search.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -147,11 +146,19 @@ class WindowHeader(QFrame):
         self._actor.setToolTip(tooltip)
         self._actor.setAccessibleName(tooltip)
 
-    def set_tabs(self, tabs: Collection[Tab]) -> None:
-        """Show these tabs and hide the others."""
+    def set_tabs(self, tabs: Collection[Tab], member_kind: MemberKind) -> None:
+        """Show these tabs, named for the kind of members, and hide the others."""
+        self._name_tabs(member_kind)
         for tab in Tab:
             self._tabs[tab].setHidden(tab not in tabs)
         self._fit()
+
+    def _name_tabs(self, member_kind: MemberKind) -> None:
+        for index, tab in enumerate(Tab, start=1):
+            title = get_tab_label(tab, member_kind)
+            self._tabs[tab].setText(title.replace("&", "&&"))
+            self._tabs[tab].setAccessibleName(title)
+            self._tabs[tab].setToolTip(f"{title} (Ctrl {index})")
 
     def show_tab(self, key: str) -> None:
         """Mark a tab as the current one."""
@@ -191,8 +198,8 @@ class WindowHeader(QFrame):
         for has_search, labelled in ((True, list(Tab)), (False, list(Tab)), (False, current), (False, [])):
             self.search.setVisible(has_search)
             self.search_icon.setVisible(not has_search)
-            for tab, (title, _icon) in TAB_LABELS_AND_ICONS.items():
-                self._tabs[tab].setText(_(title).replace("&", "&&") if tab in labelled else "")
+            for tab in Tab:
+                self._tabs[tab].setText(self._tabs[tab].accessibleName().replace("&", "&&") if tab in labelled else "")
             self._layout.invalidate()
             if self._layout.minimumSize().width() <= self.width():
                 return

@@ -145,7 +145,7 @@ class WindowPagesMixin:
         shown, subtab = self._specs.get(self.page_key), self.page_key
         self.context.features = features
         self._specs = {spec.key: spec for spec in PAGES.enabled(features)}
-        self.header.set_tabs(list_tabs(features))
+        self.header.set_tabs(list_tabs(features), self.context.member_kind)
         self._destroy_search_and_subtabs()
         if shown is None:
             return

@@ -34,7 +34,12 @@ from secretariat.features.meetings.dashboard import (
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import ConvocationDeadline, MeetingState, MinutesState
-from secretariat.features.member_directory.dashboard import MemberFigures, compute_member_figures, iter_member_todos
+from secretariat.features.member_directory.dashboard import (
+    MemberFigures,
+    build_members_figure,
+    compute_member_figures,
+    iter_member_todos,
+)
 from secretariat.features.members.rules import State
 from secretariat.features.members.rules.membership_history_completeness import MembershipHistoryCoverage
 from secretariat.features.newsletter.dashboard import iter_newsletter_todos
@@ -279,9 +284,15 @@ def test_no_copy_elsewhere_for_fourteen_days_is_reminded() -> None:
     assert [line.key for line in iter_backup_todos(None, old, TODAY)] == ["copy"]
 
 
-def test_an_empty_association_is_told_to_take_its_file_over() -> None:
-    (line,) = iter_member_todos(MemberFigures())
-    assert line.key == "import"
+def test_a_season_counts_arrivals_from_its_first_month() -> None:
+    rows: Any = [
+        SimpleNamespace(joined_on=day, left_on=None, state=State.ACTIVE, name="A", email="a@b.fr")
+        for day in (date(2026, 8, 31), date(2026, 9, 1), date(2027, 1, 5))
+    ]
+    figures = compute_member_figures(
+        rows, date(2027, 2, 1), MembershipHistoryCoverage(date(2026, 1, 1)), date(2026, 9, 1)
+    )
+    assert build_members_figure(figures).sentence == "+2 depuis septembre"
 
 
 def test_urgent_lines_come_first() -> None:
@@ -321,6 +332,7 @@ def test_the_trend_ends_with_the_members_of_today() -> None:
         ],
         TODAY,
         MembershipHistoryCoverage(date(2020, 1, 1)),
+        date(TODAY.year, 1, 1),
     )
     assert figures.count == 4
     assert (figures.joined_count, figures.left_count, figures.unreachable_count) == (1, 1, 1)

@@ -18,7 +18,7 @@ class MembershipYearKind(TextChoices):
     """List the ways of defining the membership year (COT-3)."""
 
     CIVIL = "civil", N_("Calendar year")
-    FIXED = "fixed", N_("Twelve months from a fixed month")
+    FIXED = "fixed", N_("Season (for example September to August)")
     ROLLING = "rolling", N_("Twelve months from joining")
 
 

@@ -17,6 +17,7 @@ from secretariat.core.identifier_validation import (
     check_rna,
     check_siret,
 )
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement, list_departements
 from secretariat.core.routes import DeleteDemonstrationRoute
 from secretariat.features.association.commands import UpdateAssociation
@@ -64,6 +65,7 @@ class IdentitySection(FormSection):
         self.territory = EnumField(Territory, TERRITORY_LABELS)
         self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
         self.month = ComboField([(month, locale_formatting.format_month_number(month)) for month in range(1, 13)])
+        self.member_kind = ComboField([(kind, _(kind.label)) for kind in MemberKind])
         self._add_identity_fields(self.form)
         self._add_address_fields(self.form)
         self._add_contact_fields(self.form)
@@ -72,6 +74,8 @@ class IdentitySection(FormSection):
         self.form.finish()
         self.kind.activated.connect(lambda _index: self._update_month_field())
         self.territory.activated.connect(lambda _index: self._update_ridet_field())
+        self.member_kind.activated.connect(lambda _index: self.form.validate("member_kind"))
+        self._show_company_fields(None)
         self.record.setEnabled(False)
         self.delete_example = button(
             _("Delete the example data…"), "danger", icon="trash", on=lambda: context.go_to(DeleteDemonstrationRoute())
@@ -83,6 +87,9 @@ class IdentitySection(FormSection):
         form.add_section(_("Identity"))
         form.add("name", _("Name of the association"), QLineEdit(), 8, required=True)
         form.add("short_name", _("Short name"), QLineEdit(), 4)
+        form.add("member_kind", _("Your members are"), self.member_kind, 4, check=self._explain_member_kind)
+        form.add("year_kind", _("Type of year"), self.kind, 5)
+        form.add("year_start_month", _("The year starts in"), self.month, 3)
         form.add("tagline", _("Line below the name"), QLineEdit(), 12)
         purpose = QPlainTextEdit()
         purpose.setFixedHeight(64)
@@ -98,7 +105,7 @@ class IdentitySection(FormSection):
         )
 
     def _add_address_fields(self, form: FormWidget) -> None:
-        form.add_section(_("Seat"))
+        form.add_section(_("Address of the association"))
         form.add("territory", _("Territory"), self.territory, 6)
         form.add("time_zone", _("Time zone"), ComboField([(zone, zone.replace("_", " ")) for zone in ZONES]), 6)
         form.add("street", _("Street"), QLineEdit(), 6)
@@ -121,7 +128,7 @@ class IdentitySection(FormSection):
         form.add("website", _("Site"), QLineEdit(), 12)
 
     def _add_finance_fields(self, form: FormWidget) -> None:
-        form.add_section(_("Bank and membership year"))
+        form.add_section(_("Bank"))
         form.add(
             "iban", _("IBAN"), QLineEdit(), 8, check=make_field_validator(check_iban, locale_formatting.format_iban)
         )
@@ -140,8 +147,6 @@ class IdentitySection(FormSection):
             4,
             help=_("It cannot change once amounts are recorded."),
         )
-        form.add("year_kind", _("Membership year"), self.kind, 4)
-        form.add("year_start_month", _("It begins in"), self.month, 4)
 
     def _add_reminder_fields(self, form: FormWidget) -> None:
         form.add_section(_("Reminders of dues"))
@@ -170,6 +175,24 @@ class IdentitySection(FormSection):
         self.record.setEnabled(True)
         self._update_month_field()
         self._update_ridet_field()
+        self._show_company_fields(detail)
+
+    def _show_company_fields(self, detail: AssociationDetail | None) -> None:
+        """Hide from a club the fields that it has not filled, unless its grants or invoices need its SIRET."""
+        is_club = not (detail or self.context).member_kind.has_organisations
+        needs_siret = not self.context.features.isdisjoint(("grants", "invoices"))
+        self.form.fields["siret"].setVisible(not is_club or needs_siret or bool(detail and detail.siret))
+        self.form.fields["departements"].setVisible(not is_club or bool(detail and detail.departements))
+
+    def _explain_member_kind(self, kind: MemberKind) -> tuple[str, str] | None:
+        """Say how the chosen kind of members changes the dues, if it does."""
+        if self._detail is None or kind.has_organisations == self._detail.member_kind.has_organisations:
+            return None
+        if kind.has_organisations:
+            return "warning", _("Members will owe new dues only once you have requested them. Existing dues are kept.")
+        return "warning", _(
+            "From this year on, each member will owe their rate without a request. Past years do not change."
+        )
 
     def build_command(self, values: dict[str, Any]) -> UpdateAssociation:
         """Build the update, resetting the start month to January unless the year kind is fixed."""

@@ -25,7 +25,7 @@ from secretariat.core.routes import (
     Route,
 )
 from secretariat.db.change_feed import Changes
-from secretariat.features.dashboard.todos import iter_backup_todos, select_nearest_dates, sort_todos
+from secretariat.features.dashboard.todos import build_backup_step, iter_backup_todos, select_nearest_dates, sort_todos
 from secretariat.features.dashboard.ui.cards import (
     KeyFigureCard,
     RecentChangesCard,
@@ -33,8 +33,17 @@ from secretariat.features.dashboard.ui.cards import (
     UpcomingDatesCard,
     build_figure_grid,
 )
+from secretariat.features.dashboard.ui.first_steps import FirstStepsCard
 from secretariat.features.tasks.ui.shared.task_list import TasksCard, edit_focused_task, open_task_editor
-from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, UPCOMING_DATES, TodoItem, UpcomingDate
+from secretariat.hookspecs.dashboard import (
+    FIRST_STEPS,
+    KEY_FIGURES,
+    TODO_ITEMS,
+    UPCOMING_DATES,
+    FirstStep,
+    TodoItem,
+    UpcomingDate,
+)
 from secretariat.ui.actions import act
 from secretariat.ui.backup_status_text import format_backup_status, format_last_backup
 from secretariat.ui.context import UiContext
@@ -46,11 +55,13 @@ from secretariat.ui.widgets.layout_containers import PageHeader, ScrollColumn
 
 if TYPE_CHECKING:
     from secretariat.application.backup_manager import BackupStatus
+    from secretariat.core.workstation_settings import Settings
 
 
 _RIGHT_COLUMN_WIDTH = 560
 _NARROW_WIDTH = 1120
 _CHANGE_COUNT = 3
+_STEPS_HIDDEN_KEY = "first_steps_hidden"
 _SENDING_PAUSE_MS = 2000  # e-mails go out at one per second
 
 T = TypeVar("T")
@@ -81,6 +92,7 @@ class HomePage(Page):
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.context = context
         self.header = PageHeader("", "", *self._build_header_buttons())
+        self.first_steps = FirstStepsCard()
         self.tasks, self.today = TasksCard(self), TodoCard()
         self.figures = {source.key: KeyFigureCard() for source in KEY_FIGURES.enabled(context.features)}
         self.dates = UpcomingDatesCard()
@@ -91,7 +103,7 @@ class HomePage(Page):
         content = QWidget()
         self._columns = QBoxLayout(QBoxLayout.Direction.LeftToRight, content)
         set_layout_spacing(self._columns, 24, 0, 24, 16, spacing=16)
-        fill_layout(self._columns, (column(self.tasks, (self.today, 1), spacing=16), 1), self._right)
+        fill_layout(self._columns, (column(self.first_steps, self.tasks, (self.today, 1), spacing=16), 1), self._right)
         holder = column(self.header, margins=(24, 14, 24, 12))
         self._scroller = ScrollColumn(content)
         self._scroller.verticalScrollBar().rangeChanged.connect(self._align_right)
@@ -112,6 +124,8 @@ class HomePage(Page):
         self.today.chosen.connect(lambda line: self.context.go_to(line.route))
         for card in self.figures.values():
             card.opened.connect(self.context.go_to)
+        self.first_steps.opened.connect(self.context.go_to)
+        self.first_steps.dismissed.connect(self._hide_first_steps)
         self.dates.opened.connect(self.context.go_to)
         self.changes.undo_requested.connect(self._undo)
         self.changes.all_requested.connect(lambda: self.context.go_to(HistoryRoute()))
@@ -119,9 +133,16 @@ class HomePage(Page):
     # Called by the window
 
     def activate(self) -> None:
-        """Check whether a backup was made meanwhile, since that causes no database change."""
-        if not self._backup_query.is_loading:
-            self._backup_query.refresh()
+        """Check for a new backup or mail account, since those cause no database change."""
+        for query in (self._backup_query, self._steps_query):
+            if query is not None and not query.is_loading:
+                query.refresh()
+
+    def event(self, event: QEvent) -> bool:
+        """Tick the first steps that were done in a dialog which has just closed."""
+        if event.type() == QEvent.Type.WindowUnblocked and self.isVisible() and self.first_steps.steps:
+            self.activate()
+        return super().event(event)
 
     def new_record(self) -> None:
         """Open the form for a new member (Ctrl+N)."""
@@ -142,16 +163,22 @@ class HomePage(Page):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self.header, self.tasks, self.today, self._right]
+        steps = [self.first_steps] if self.first_steps.steps else []
+        return [self.header, *steps, self.tasks, self.today, self._right]
 
     # Loading and display
 
     def _create_queries(self) -> None:
-        features = self.context.features
+        features, settings = self.context.features, self.context.settings
         self._queries: list[LiveQuery] = []
         self._is_sending = False
         self._sending_timer = make_debounce_timer(self, _SENDING_PAUSE_MS, self._reload_after_sending)
         self.context.feed.changed.connect(self._on_changed)  # before the queries, which read ``_is_sending``
+        self._steps_query = (
+            self._add_query(lambda app, _now: _load_first_steps(app, settings), self._show_first_steps)
+            if self._are_first_steps_wanted()
+            else None
+        )
         for source in KEY_FIGURES.enabled(features):
             self._add_query(source.load, self.figures[source.key].show_figure)
         dates = _Collector[UpcomingDate](lambda entries: self.dates.show_dates(select_nearest_dates(entries)))
@@ -196,6 +223,24 @@ class HomePage(Page):
             for query in self._queries:
                 query.reload_if_stale()
 
+    def _are_first_steps_wanted(self) -> bool:
+        app, hidden = self.context.app, self.context.settings.ui.get(_STEPS_HIDDEN_KEY, ())
+        return app is not None and not app.store.is_read_only and app.store.target not in hidden
+
+    def _show_first_steps(self, steps: Sequence[FirstStep]) -> None:
+        if steps and all(step.is_done for step in steps):
+            self._hide_first_steps()
+        elif self._are_first_steps_wanted():
+            self.first_steps.show_steps(steps)
+
+    def _hide_first_steps(self) -> None:
+        """Remove the checklist for good, for this association on this computer."""
+        self.first_steps.show_steps(())
+        if self._are_first_steps_wanted():
+            settings = self.context.settings
+            settings.ui[_STEPS_HIDDEN_KEY] = [*settings.ui.get(_STEPS_HIDDEN_KEY, ()), self.context.opened.store.target]
+            settings.save()
+
     def _show_changes(self, changes: Sequence[Any]) -> None:
         self.changes.show_changes(changes, self.context.zone, self.context.today())
 
@@ -220,10 +265,8 @@ class HomePage(Page):
             settings.setdefault("first_used", {}).setdefault(store.target, today.isoformat())
         )
         if not store.is_server:
-            copy_dates = [_parse_iso_date(settings.get("copies", {}).get(store.target))]
-            if backups and backups.mirrored_at and not backups.is_on_same_disk:
-                copy_dates.append(backups.mirrored_at.date())
-            reminders = tuple(iter_backup_todos(max(filter(None, copy_dates), default=None), first_used_on, today))
+            copied_on = _find_last_copy_date(store.target, self.context.settings, backups)
+            reminders = tuple(iter_backup_todos(copied_on, first_used_on, today))
         self._todos.set_items(self._backup_query, reminders)
 
     def _undo(self, entry_id: int) -> None:
@@ -243,6 +286,24 @@ class HomePage(Page):
         self._columns.setDirection(QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight)
         self._right.setMinimumWidth(0 if is_narrow else min(_RIGHT_COLUMN_WIDTH, self.width() * 41 // 100))
         self._right.setMaximumWidth(16_777_215 if is_narrow else _RIGHT_COLUMN_WIDTH)
+
+
+def _load_first_steps(app: Application, settings: Settings) -> list[FirstStep]:
+    """Load the checklist. A demonstration has none, and a server is backed up by its administrator."""
+    if app.association.detail().is_demonstration:
+        return []
+    steps = [load(app, settings) for load in FIRST_STEPS.enabled(app.enabled_features)]
+    if not app.store.is_server:
+        steps.append(build_backup_step(_find_last_copy_date(app.store.target, settings, app.backup_manager.status())))
+    return steps
+
+
+def _find_last_copy_date(target: str, settings: Settings, backups: BackupStatus | None) -> date | None:
+    """Return the day of the last copy made outside this computer, by hand or in the second backup folder."""
+    dates = [_parse_iso_date(settings.ui.get("copies", {}).get(target))]
+    if backups and backups.mirrored_at and not backups.is_on_same_disk:
+        dates.append(backups.mirrored_at.date())
+    return max(filter(None, dates), default=None)
 
 
 def _parse_iso_date(text: Any) -> date | None:

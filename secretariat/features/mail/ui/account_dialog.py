@@ -16,6 +16,7 @@ from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.user_dirs import documents_folder
 from secretariat.features.mail.accounts import (
+    DRAFTS,
     AccountTestStep,
     Encryption,
     MailAccount,
@@ -28,7 +29,7 @@ from secretariat.features.mail.accounts import (
     verify_mail_account,
 )
 from secretariat.features.mail.rules import SendingHaltReason
-from secretariat.features.mail.ui.composer.sender_selection import DRAFTS, SenderSettings
+from secretariat.features.mail.ui.composer.sender_selection import SenderSettings
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import partial
 from typing import TYPE_CHECKING
 
-from PySide6.QtWidgets import QCheckBox, QLineEdit
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.features.members.commands import SaveCategory, SaveCollege
@@ -16,7 +16,7 @@ from secretariat.features.members.rules import parse_exact_share
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_card import CardList, RecordEditCard
 from secretariat.ui.kit.settings_section import SettingsSection
-from secretariat.ui.widgets.basic_controls import button, label, row
+from secretariat.ui.widgets.basic_controls import button, column, label, row, wrap_layout
 from secretariat.ui.widgets.count_and_money_fields import WholeNumberEdit
 from secretariat.ui.widgets.validated_form_grid import make_field_validator
 
@@ -25,29 +25,43 @@ if TYPE_CHECKING:
 
 
 class CategoriesSection(SettingsSection):
-    """Show one card per category and college. Those in use cannot be removed."""
+    """Show one card per category and college. Those in use cannot be removed.
+
+    A club names its categories on the page of rates, and sets only their votes here. It sees colleges if it has any.
+    """
 
     def __init__(self, context: UiContext) -> None:
-        super().__init__(
-            context,
-            _("Categories and colleges"),
-            _("A category decides the scale of dues and the right to vote; a college groups voters for elections."),
-        )
+        self.is_club = not context.member_kind.has_organisations
+        if self.is_club:
+            title = _("Voting rights")
+            text = _("The right to vote can depend on the rate. To add or change a rate, open Dues › Rates.")
+        else:
+            title = _("Categories and colleges")
+            text = _(
+                "A category decides the scale of dues and the right to vote; a college groups voters for elections."
+            )
+        super().__init__(context, title, text)
         self.categories, self.colleges = (
             CardList(context.drafts, kind, partial(card_class, self), empty=_("None yet."), spacing=8)
             for kind, card_class in (("category", MemberCategoryCard), ("college", CollegeCard))
         )
         self.add_category = button(_("Add a category"), icon="plus", on=self.categories.add)
         self.add_college = button(_("Add a college"), icon="plus", on=self.colleges.add)
-        self.body.add(row(label(_("Categories"), "sub"), None, self.add_category), self.categories)
+        heading = wrap_layout(row(label(_("Categories"), "sub"), None, self.add_category))
         self.weights = label("", "muted", wrap=True)
-        self.body.add(8, row(label(_("Colleges"), "sub"), None, self.add_college), self.weights, self.colleges, None)
+        college_heading = row(label(_("Colleges"), "sub"), None, self.add_college)
+        self._college_part = wrap_layout(column(8, college_heading, self.weights, self.colleges, spacing=12))
+        self.body.add(heading, self.categories, self._college_part, None)
+        if self.is_club:
+            heading.hide()
+            self._college_part.hide()
 
     def load(self) -> None:
         self.run_query(lambda app: (app.members.categories(), app.members.colleges()), self._show)
 
     def _show(self, result: tuple[Sequence[CategoryRow], Sequence[CollegeRow]]) -> None:
         categories, colleges = result
+        self._college_part.setVisible(not self.is_club or bool(colleges))
         self.weights.setText(_describe_weights(colleges))
         self.categories.show_rows(categories)
         self.colleges.show_rows(colleges)
@@ -62,10 +76,12 @@ class _GroupCard(RecordEditCard):
         super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
         self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 8, required=True)
 
-    def finish(self, draft: str, boxes: Mapping[str, QCheckBox]) -> None:
-        """Add the card's footer with the member count, once its fields hold the saved values."""
+    def finish(self, draft: str, boxes: Mapping[str, QCheckBox]) -> QPushButton:
+        """Add the footer with the member count, once the fields are filled, and return the remove button."""
         used = self.record.used_count if self.record is not None else 0
-        self.add_footer(draft, ngettext("{count} member", "{count} members", used), boxes).setEnabled(not used)
+        remove = self.add_footer(draft, ngettext("{count} member", "{count} members", used), boxes)
+        remove.setEnabled(not used)
+        return remove
 
 
 class MemberCategoryCard(_GroupCard):
@@ -75,11 +91,21 @@ class MemberCategoryCard(_GroupCard):
         super().__init__(section, record, position)
         votes = WholeNumberEdit(may_be_none=False)
         votes.set_value(record.votes if record else 1)
-        self.form.add("votes", _("Votes each"), votes, 4)
-        self.is_voting, self.is_honorary = QCheckBox(_("votes")), QCheckBox(_("honorary, never owes dues"))
+        self.form.add("votes", _("Number of votes"), votes, 4)
+        self.is_voting, self.is_honorary = (
+            QCheckBox(_("has the right to vote")),
+            QCheckBox(_("honorary, never owes dues")),
+        )
         self.is_voting.setChecked(record is None or record.is_voting)
         self.is_honorary.setChecked(record is not None and record.is_honorary)
-        self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
+        remove = self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
+        if section.is_club and record is not None:
+            name = self.form.fields["name"]
+            name.title.setText(_("Rate"))
+            name.control.setEnabled(False)
+            remove.hide()
+            if not record.is_honorary:  # a club has a free rate instead
+                self.is_honorary.hide()
 
     def build_command(self, row_id: int | None, version: int | None) -> SaveCategory:
         return SaveCategory(
@@ -88,6 +114,7 @@ class MemberCategoryCard(_GroupCard):
             position=self.position,
             is_voting=self.is_voting.isChecked(),
             is_honorary=self.is_honorary.isChecked(),
+            is_per_household=isinstance(self.record, CategoryRow) and self.record.is_per_household,
             **self.form.values(),
         )
 
@@ -122,7 +149,7 @@ def _describe_weights(colleges: Sequence[CollegeRow]) -> str:
     """Return a sentence on whether the weights of the colleges add up to 1."""
     weights = [Fraction(college.weight) for college in colleges if college.weight]
     if not weights:
-        return _("Without weights, all votes are counted together.")
+        return _("Weights are optional: only if your statutes provide for a vote by college.")
     if len(weights) < len(colleges):
         return _("Give every college its weight, or none: one without it counts for nothing in a vote by college.")
     missing = 1 - sum(weights)

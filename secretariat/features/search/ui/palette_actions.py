@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, cached_property
 
@@ -22,6 +22,7 @@ from secretariat.core.search_words import MIN_TYPO_LENGTH, generate_typos, gener
 from secretariat.features.search.rules import MatchQuality
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PALETTE_SUGGESTIONS, PaletteSuggestion
 from secretariat.hookspecs.window import MenuCommand, find_page
+from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import strip_menu_markup
 
 _MIN_KEYWORD_PREFIX = 3  # letters needed to match a word outside the title
@@ -113,15 +114,16 @@ def load_dynamic_actions(app: Application) -> DynamicPaletteActions:
 
 
 def collect_palette_actions(
-    features: Collection[str],
+    context: UiContext,
     menus: Sequence[MenuCommand],
     dynamic: DynamicPaletteActions,
     record_actions: Sequence[PaletteAction] = (),
 ) -> PaletteActionIndex:
     """Collect all palette actions by priority: today's first, those that only give instructions last."""
+    is_club = not context.member_kind.has_organisations
     commands = [
         PaletteAction(
-            title=_(command.title),
+            title=_(command.club_title if is_club and command.club_title else command.title),
             keywords=_(command.keywords),
             icon=command.icon,
             key=command.title,
@@ -135,8 +137,9 @@ def collect_palette_actions(
             if isinstance(command.route, MeetingsRoute)
             else _get_tab_label(command.route),
         )
-        for list_commands in PALETTE_COMMANDS.enabled(features)
+        for list_commands in PALETTE_COMMANDS.enabled(context.features)
         for command in list_commands()
+        if not (is_club and command.needs_organisations)
     ]
     direct, hints = (
         [action for action in commands if bool(action.instructions) is is_hint] for is_hint in (False, True)

@@ -62,7 +62,7 @@ class PaletteController(QObject):
         self._dynamic = DynamicPaletteActions()
         self._menu: QMenu | None = None
         self._record_actions: tuple[PaletteAction, ...] = ()
-        self._actions = collect_palette_actions(context.features, menus(), self._dynamic)
+        self._actions = collect_palette_actions(context, menus(), self._dynamic)
         self._job: Job | None = None
         self._is_index_stale = False
         self._pending_documents = 0
@@ -131,8 +131,7 @@ class PaletteController(QObject):
 
     def _build_no_match_results(self, text: str) -> PaletteResults:
         message = _(
-            "Nothing for “{text}” among actions, members and their contacts, decisions, minutes, events, notes and"
-            " documents.",
+            "Nothing for “{text}” among actions, members, decisions, minutes, events, notes and documents.",
             text=text.strip(),
         )
         typed = text.strip()
@@ -149,7 +148,8 @@ class PaletteController(QObject):
             ),
             PaletteAction(title=_("Write a note"), detail=_("My tasks"), icon="note", route=NewTaskRoute(typed)),
         )
-        hits = tuple(PaletteItem(action, parse_search_query(""), MatchQuality.IS) for action in actions)
+        offered = actions if self._context.member_kind.has_organisations else (actions[0], actions[-1])
+        hits = tuple(PaletteItem(action, parse_search_query(""), MatchQuality.IS) for action in offered)
         parts = [] if self._context.opened.store.is_read_only else [PaletteSection("", hits)]
         return PaletteResults(PaletteResultsLayout(parts), message=message, has_no_match=True)
 
@@ -164,7 +164,7 @@ class PaletteController(QObject):
     def _on_dynamic_loaded(self, dynamic: DynamicPaletteActions) -> None:
         self._dynamic, self._actions = (
             dynamic,
-            collect_palette_actions(self._context.features, self._menus(), dynamic, self._record_actions),
+            collect_palette_actions(self._context, self._menus(), dynamic, self._record_actions),
         )
         self.changed.emit()
 
@@ -175,9 +175,7 @@ class PaletteController(QObject):
         self._menu, self._record_actions = (
             (record_menu[1], tuple(iter_record_actions(*record_menu))) if record_menu else (None, ())
         )
-        self._actions = collect_palette_actions(
-            self._context.features, self._menus(), self._dynamic, self._record_actions
-        )
+        self._actions = collect_palette_actions(self._context, self._menus(), self._dynamic, self._record_actions)
 
     # Index maintenance
 

@@ -78,7 +78,8 @@ class SettingsDialog(ModalDialog):
         self.choose(section if section in self._buttons else self._specs[0].key)
 
     def _build_nav_button(self, spec: SectionSpec) -> QPushButton:
-        nav_button = QPushButton(_(spec.label).replace("&", "&&"))
+        text = spec.label if self._context.member_kind.has_organisations else spec.club_label or spec.label
+        nav_button = QPushButton(_(text).replace("&", "&&"))
         nav_button.setProperty("kind", "nav")
         nav_button.setCheckable(True)
         nav_button.setAutoDefault(False)

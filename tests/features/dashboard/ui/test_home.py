@@ -1,4 +1,4 @@
-"""The first page, the search everywhere, the assistant and the help, in the real window."""
+"""The first page, the search everywhere, and the help, in the real window."""
 
 from __future__ import annotations
 
@@ -16,22 +16,18 @@ from secretariat.core.registry import get_features
 from secretariat.core.routes import BackupsRoute, Route
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.association.rules import Territory
 from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dashboard.ui.page import HomePage
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
-from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.features.member_directory.routes import ApplicantsRoute, UnreachableMembersRoute
 from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege
 from secretariat.hookspecs import window as hookspecs
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
-from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.shell.help_and_about_dialogs import PAGES, AboutDialog, HelpDialog, read_help_page
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.shell.new_association_wizard import NewAssociationWizard, ask_new_association
 from secretariat.ui.shell.settings.backups import BackupsSection
 from secretariat.ui.shell.settings.dialog import SettingsDialog
 from secretariat.ui.shell.unsafe_database_location_banner import format_new_file_warning
@@ -141,79 +137,6 @@ def test_the_treasurers_desk_shows_only_its_lines(opened: MainWindow) -> None:
     assert all(line.owner.value == "treasurer" for line in page.today.visible_items())
 
 
-def _fill(dialog: NewAssociationWizard, file: Path) -> None:
-    dialog.identity.set_values(
-        {"name": "Les Amis du Marais", "short_name": "AM", "postcode": "79000", "city": "Niort", "actor": "Léa Ursin"}
-    )
-    dialog.go_next()
-    dialog.year.amount.setText("50")
-    dialog.year.restore_draft({"colleges": ["Usagers"]})
-    dialog.go_next()
-    dialog.file_step.path.setText(str(file))
-
-
-@pytest.mark.smoke
-def test_the_assistant_founds_an_association(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    file = home / "marais.secretariat"
-
-    def answer(dialog: NewAssociationWizard) -> ModalDialog.DialogCode:
-        _fill(dialog, file)
-        dialog.go_next()
-        assert dialog.result() == ModalDialog.DialogCode.Accepted
-        return ModalDialog.DialogCode.Accepted
-
-    monkeypatch.setattr(NewAssociationWizard, "exec", answer)
-    window.create_association()
-    settle(window)
-    app = window.context.app
-    assert app is not None
-    assert app.association.detail().name == "Les Amis du Marais"
-    assert app.association.statute_rows() == (), "no rule is recorded that nobody said"
-    (asked,) = window.findChildren(StatutesDialog)
-    assert asked.isVisible()
-    assert asked.is_asking
-    asked.request_close()
-    assert [category.name for category in app.members.categories()] == ["Adhérent", "Membre d’honneur"]
-    assert [college.name for college in app.members.colleges()] == ["Usagers"]
-    assert app.dues.scale_detail().scales
-    assert app.store.actor == "Léa Ursin"
-    assert file.exists()
-    assert window.settings.actor == "Léa Ursin"
-
-
-def test_a_step_is_left_only_when_it_is_right(window: MainWindow) -> None:
-    dialog = NewAssociationWizard(window, window.context)
-    dialog.go_next()
-    assert dialog.stack.currentIndex() == 0
-    assert "name" in dialog.identity.invalid_keys()
-    dialog.identity.set_values({"name": "Les Amis", "rna": "W12"})
-    dialog.go_next()
-    assert dialog.identity.invalid_keys() == ("rna",)
-    dialog.deleteLater()
-
-
-def test_a_caledonian_postcode_brings_its_territory_and_money(window: MainWindow, qtbot: QtBot) -> None:
-    dialog = NewAssociationWizard(window, window.context)
-    identity = dialog.identity
-    postcode = identity.fields["postcode"].control
-    qtbot.keyClicks(postcode, "98800")
-    assert (identity.territory.value(), identity.currency.value()) == (Territory.CALEDONIE, "XPF")
-    assert dialog.year.amount._currency.code == "XPF"
-    postcode.clear()
-    qtbot.keyClicks(postcode, "16000")
-    assert (identity.territory.value(), identity.currency.value()) == (Territory.METROPOLE, "EUR")
-    identity.territory.activated.emit(0)  # chosen by hand: the postcode no longer tells
-    postcode.clear()
-    qtbot.keyClicks(postcode, "98800")
-    assert identity.territory.value() is Territory.METROPOLE
-    dialog.deleteLater()
-
-
-def test_giving_up_the_assistant_creates_nothing(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(NewAssociationWizard, "exec", lambda _dialog: ModalDialog.DialogCode.Rejected)
-    assert ask_new_association(window, window.context) is None
-
-
 @pytest.mark.parametrize(
     "path",
     [
@@ -229,20 +152,6 @@ def test_risky_folders_are_warned_about(path: str) -> None:
 
 def test_a_folder_of_this_computer_is_fine() -> None:
     assert format_new_file_warning(Path("/home/lea/Documents/asso.secretariat")) == ""
-
-
-@pytest.mark.parametrize("size", [(1366, 768), (900, 500)])
-@pytest.mark.parametrize("step", range(3))
-def test_every_step_is_whole_and_named(window: MainWindow, step: int, size: tuple[int, int]) -> None:
-    window.resize(*size)
-    dialog = NewAssociationWizard(window, window.context)
-    dialog.open()
-    dialog.file_step.suggest_path("marais")
-    dialog._show_step(step)
-    QCoreApplication.processEvents()
-    assert_accessible(dialog)
-    assert_no_cut_text(dialog)
-    dialog.close()
 
 
 @pytest.mark.parametrize("code", ["fr", "en"])
@@ -340,7 +249,9 @@ def test_only_a_file_gets_a_reminder_to_keep_a_copy_elsewhere(window: MainWindow
     window.open_target(target)
     settle(window)
     keys = {item.key for item in _home(window).today.visible_items()}
-    assert "import" in keys
+    steps = {step.key for step in _home(window).first_steps.steps}
+    assert "members" in steps
+    assert ("backup" in steps) == ("://" not in target)
     assert ("copy" in keys) == ("://" not in target)
 
 

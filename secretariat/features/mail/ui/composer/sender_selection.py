@@ -10,11 +10,11 @@ from typing import Any
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import _
 from secretariat.features.association.rows import AssociationDetail
-from secretariat.features.mail.accounts import MailAccount, load_mail_accounts
+from secretariat.features.mail.accounts import DRAFTS, SENDER_SETTING, MailAccount, has_sender, load_mail_accounts
 from secretariat.features.mail.rules.smtp import find_provider_by_smtp_server
 from secretariat.features.mail.ui.shared.delivery_status_text import format_sending_duration
 
-DRAFTS, _CHOICE, _FOLDER = "drafts", "sender", "drafts_folder"
+_FOLDER = "drafts_folder"
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +44,7 @@ class SenderSettings:
 
     @property
     def prefers_drafts(self) -> bool:
-        return self._settings.ui.get(_CHOICE) == DRAFTS
+        return self._settings.ui.get(SENDER_SETTING) == DRAFTS
 
     @property
     def folder(self) -> Path | None:
@@ -59,7 +59,7 @@ class SenderSettings:
     @property
     def is_ready(self) -> bool:
         """Return whether this workstation has a mail account or is set to use drafts."""
-        return self.prefers_drafts or bool(load_mail_accounts(self._settings))
+        return has_sender(self._settings)
 
     def options(self) -> list[tuple[str, str]]:
         """Return the available senders as (key, label) pairs."""
@@ -69,7 +69,7 @@ class SenderSettings:
 
     def choose(self, key: str) -> None:
         """Save the sender to use from now on."""
-        self._settings.ui[_CHOICE] = key
+        self._settings.ui[SENDER_SETTING] = key
         self._settings.save()
 
     def mark_password_entered(self) -> None:
@@ -79,7 +79,7 @@ class SenderSettings:
     def current_key(self) -> str:
         """Return the key of the chosen sender, or of the first available one."""
         keys = [key for key, _text in self.options()]
-        choice = self._settings.ui.get(_CHOICE)
+        choice = self._settings.ui.get(SENDER_SETTING)
         return str(choice) if choice in keys else keys[0]
 
     def sender(self) -> SenderIdentity:

@@ -1,0 +1,30 @@
+"""Refuse a kind of members that would hide existing records."""
+
+from __future__ import annotations
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.members.models import Guardianship, Household, Membership, Party
+from secretariat.features.members.rules import ENDED, PartyKind
+
+
+def check_member_kind(session: Session, kind: MemberKind) -> None:
+    """Raise ``ValidationError`` for persons while an organisation is a member, or for organisations with families."""
+    error = None
+    if not kind.has_organisations:
+        query = (
+            select(Party.name)
+            .join(Membership, Membership.party_id == Party.id)
+            .where(Party.kind == PartyKind.ORGANISATION, Membership.state.not_in(ENDED), ~Party.is_archived)
+        )
+        if (name := session.scalar(query.order_by(Party.sort_key).limit(1))) is not None:
+            message = N_("Some members are organisations, such as {name}. Choose “both”, or record their departure.")
+            error = UserError(message, name=name)
+    elif not kind.has_persons and any(session.scalar(select(table.id).limit(1)) for table in (Household, Guardianship)):
+        error = UserError(N_("Some members have a household or a guardian. Choose “both” to keep seeing them."))
+    if error is not None:
+        raise ValidationError({"member_kind": error})

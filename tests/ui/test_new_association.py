@@ -1,0 +1,236 @@
+"""The creation page, then the checklist, tabs and settings of the club that it creates."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QDialog
+
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.errors import UserError
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.rules import MembershipYearKind, Territory
+from secretariat.features.dues.queries.rates import load_rates
+from secretariat.features.member_directory.ui import import_wizard
+from secretariat.features.members.commands import NewMemberData, SaveCollege
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+Create = Callable[[Callable[[NewAssociationDialog], object]], None]
+
+
+@pytest.fixture
+def create(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> Create:
+    """Return a function that opens the creation page and lets its argument answer it."""
+    monkeypatch.setattr("secretariat.ui.shell.new_association_dialog.get_default_database_folder", lambda: home)
+
+    def run(answer: Callable[[NewAssociationDialog], object]) -> None:
+        def execute(dialog: NewAssociationDialog) -> None:
+            QDialog.open(dialog)
+            answer(dialog)
+            dialog.hide()
+
+        monkeypatch.setattr(NewAssociationDialog, "exec", execute)
+        window.create_association()
+        settle(window)
+
+    return run
+
+
+def _start_club(dialog: NewAssociationDialog) -> None:
+    dialog.name.edit.setText("Chorale")
+    line = dialog.rates.lines[0]
+    line.name.setText("Couple")
+    line.amount.setText("65")
+    line.payer.set_value(True)
+    dialog.start_empty()
+
+
+@pytest.mark.smoke
+def test_a_club_is_created_with_the_keyboard_and_its_list_is_imported_next(
+    window: MainWindow, create: Create, hands: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    imported: list[Path] = []
+    monkeypatch.setattr(import_wizard, "open_member_import", lambda _w, _c, file, _p: imported.append(file))
+    monkeypatch.setattr(window.context, "ask_open", lambda *_given: home / "liste.xlsx")
+
+    def answer(dialog: NewAssociationDialog) -> None:
+        hands.wait()
+        hands.type("La Clé des Champs")
+        hands.press("Return", "Return", "Return")
+        for name, amount in (("Normal", "40"), ("Réduit", "25"), ("Gratuit", "0"), ("Couple", "65")):
+            hands.type(name)
+            hands.press("Tab")
+            hands.type(amount)
+            if name == "Couple":
+                hands.press("Tab", "Down")
+            hands.press("Return")
+        hands.press("Return")
+        assert dialog.actor.edit.hasFocus()
+        hands.press("Ctrl+A")
+        hands.type("Catherine Bertin")
+        hands.press("Return", "Return")
+
+    create(answer)
+    app = window.context.opened
+    detail = app.association.detail()
+    assert (detail.name, detail.member_kind, detail.year_start_month) == ("La Clé des Champs", MemberKind.PERSONS, 9)
+    with app.store.read() as unit:
+        rates = [(rate.name, rate.amount, rate.is_per_household) for rate in load_rates(unit.session, app.today)]
+    assert rates == [("Normal", 40, False), ("Réduit", 25, False), ("Gratuit", 0, False), ("Couple", 65, True)]
+    assert imported == [home / "liste.xlsx"]
+    assert app.store.file.parent == home
+    assert app.store.actor == window.settings.actor == "Catherine Bertin"
+    assert app.association.statute_rows() == ()
+    assert not [dialog for dialog in window.findChildren(QDialog) if dialog.isVisible()]
+    assert window.header.tab("network").accessibleName() == "Activités"
+
+
+def test_the_month_follows_the_members_until_it_is_chosen(window: MainWindow) -> None:
+    dialog = NewAssociationDialog(window, window.context)
+    assert dialog.month.value() == 9
+    dialog.member_kind.buttons[MemberKind.ORGANISATIONS].click()
+    assert dialog.month.value() == 1
+    dialog.month.set_value(4)
+    dialog.month.activated.emit(3)
+    dialog.member_kind.buttons[MemberKind.PERSONS].click()
+    assert dialog.month.value() == 4
+    dialog.deleteLater()
+
+
+def test_wrong_answers_are_explained_and_create_nothing(window: MainWindow, create: Create, home: Path) -> None:
+    def answer(dialog: NewAssociationDialog) -> None:
+        typed = [("Normal", "40"), ("normal", "25"), ("", "10"), ("Jeune", "dix"), ("Ami", ""), ("Bis", "-5")]
+        for _extra in range(3):
+            dialog.rates.add_rate()
+        for line, (name, amount) in zip(dialog.rates.lines, typed, strict=True):
+            line.name.setText(name)
+            line.amount.setText(amount)
+        dialog.start_empty()
+        assert dialog.name.error
+        errors = [line.error for line in dialog.rates.lines]
+        expected = ("Deux tarifs", "Donnez un nom", "dix", "ou 0", "négatif")
+        assert errors[0] == ""
+        assert all(part in error for part, error in zip(expected, errors[1:], strict=True)), errors
+
+    create(answer)
+    assert window.context.app is None
+    assert not list(home.glob("*.secretariat"))
+
+
+def test_giving_up_the_choice_of_a_list_keeps_the_page(window: MainWindow, create: Create) -> None:
+    window.context.ask_open = lambda *_given: None
+
+    def answer(dialog: NewAssociationDialog) -> None:
+        dialog.name.edit.setText("Chorale")
+        dialog.import_list()
+        assert dialog.isVisible()
+
+    create(answer)
+    assert window.context.app is None
+
+
+def test_a_failed_creation_leaves_no_file(create: Create, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail(*_given: object) -> None:
+        raise UserError("Disk full")
+
+    monkeypatch.setattr(InitialSetup, "perform", fail)
+    create(_start_club)
+    assert not list(home.glob("*.secretariat*"))
+
+
+def test_a_caledonian_network_gets_its_currency_and_never_replaces_a_file(
+    window: MainWindow, create: Create, home: Path
+) -> None:
+    (home / "cluster.secretariat").write_text("kept")
+
+    def answer(dialog: NewAssociationDialog) -> None:
+        dialog.name.edit.setText("Cluster")
+        dialog.member_kind.buttons[MemberKind.ORGANISATIONS].click()
+        dialog.more.click()
+        dialog.is_caledonian.click()
+        window.context.ask_save = lambda *_given: home / "cluster.secretariat"
+        dialog.choose_location()
+        assert_accessible(dialog)
+        assert_no_cut_text(dialog)
+        dialog.start_empty()
+
+    create(answer)
+    app = window.context.opened
+    detail = app.association.detail()
+    assert (detail.territory, detail.currency, detail.time_zone) == (Territory.CALEDONIE, "XPF", "Pacific/Noumea")
+    assert detail.year_kind is MembershipYearKind.CIVIL
+    assert [category.name for category in app.members.categories()] == ["Adhérent", "Membre d’honneur"]
+    assert (app.store.file.name, (home / "cluster.secretariat").read_text()) == ("cluster-2.secretariat", "kept")
+    assert window.header.tab("network").accessibleName() == "Réseau"
+
+
+def test_the_checklist_ticks_itself_and_stays_hidden_once_dismissed(window: MainWindow, create: Create) -> None:
+    create(_start_club)
+    app, card = window.context.opened, window.page("home").first_steps
+    assert list(card.buttons) == ["members", "board", "account", "backup"]
+    category_id = app.members.categories()[0].id
+    app.members.add_members_in_bulk([NewMemberData(name="Allain", category_id=category_id, joined_on=None)])
+    card.buttons["backup"].click()
+    settle(window)
+    window.settings.ui["copies"] = {app.store.target: app.today.isoformat()}
+    window.show_settings("backups").accept()
+    settle(window)
+    assert list(card.buttons) == ["board", "account"]
+    card.head.link.click()
+    assert card.isHidden()
+    window.open_target(app.store.target)
+    settle(window)
+    assert window.page("home").first_steps.isHidden()
+
+
+def test_a_club_sets_only_votes_and_keeps_its_household_rate(window: MainWindow, create: Create) -> None:
+    create(_start_club)
+    app = window.context.opened
+    section = window.show_settings("categories").section("categories")
+    settle(window)
+    assert not section.add_category.isVisible()
+    assert not section.add_college.isVisible()
+    (card,) = section.categories.cards
+    card.is_voting.click()
+    card.save()
+    settle(window)
+    assert [(row.is_voting, row.is_per_household) for row in app.members.categories()] == [(False, True)]
+    app.members.save_college(SaveCollege(name="Anciens"))
+    settle(window)
+    assert section.add_college.isVisible()
+    section.window().close()
+
+
+def test_changing_the_kind_of_members_is_explained_and_followed(window: MainWindow, create: Create) -> None:
+    create(_start_club)
+    section = window.show_settings("association").section("association")
+    settle(window)
+    assert not any(section.form.fields[key].isVisible() for key in ("siret", "departements"))
+    section.member_kind.set_value(MemberKind.BOTH)
+    section.member_kind.activated.emit(2)
+    assert "cotisation" in section.form.fields["member_kind"].message
+    section.save()
+    settle(window)
+    assert window.context.member_kind is MemberKind.BOTH
+    assert window.header.tab("network").accessibleName() == "Réseau"
+    section = window.show_settings("association").section("association")
+    settle(window)
+    assert section.form.fields["siret"].isVisible()
+    section.window().close()
+
+
+def test_persons_are_refused_while_organisations_are_members(opened: MainWindow) -> None:
+    section = opened.show_settings("association").section("association")
+    settle(opened)
+    section.member_kind.set_value(MemberKind.PERSONS)
+    section.save()
+    settle(opened)
+    assert "sont des organisations" in section.form.fields["member_kind"].message
+    assert opened.context.opened.member_kind.has_organisations
+    section.window().close()
