@@ -72,9 +72,18 @@ class _GroupCard(RecordEditCard):
 
     record: CategoryRow | CollegeRow | None
 
-    def __init__(self, section: CategoriesSection, record: CategoryRow | CollegeRow | None, position: int) -> None:
+    def __init__(
+        self,
+        section: CategoriesSection,
+        record: CategoryRow | CollegeRow | None,
+        position: int,
+        *,
+        is_rate: bool = False,
+    ) -> None:
         super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
-        self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 8, required=True)
+        name = QLineEdit(record.name if record else "")
+        name.setEnabled(not is_rate)
+        self.form.add("name", _("Rate") if is_rate else _("Name"), name, 8, required=not is_rate)
 
     def finish(self, draft: str, boxes: Mapping[str, QCheckBox]) -> QPushButton:
         """Add the footer with the member count, once the fields are filled, and return the remove button."""
@@ -88,7 +97,7 @@ class MemberCategoryCard(_GroupCard):
     """Edit a member category and its voting rights."""
 
     def __init__(self, section: CategoriesSection, record: CategoryRow | None, position: int, draft: str) -> None:
-        super().__init__(section, record, position)
+        super().__init__(section, record, position, is_rate=section.is_club and record is not None)
         votes = WholeNumberEdit(may_be_none=False)
         votes.set_value(record.votes if record else 1)
         self.form.add("votes", _("Number of votes"), votes, 4)
@@ -100,9 +109,6 @@ class MemberCategoryCard(_GroupCard):
         self.is_honorary.setChecked(record is not None and record.is_honorary)
         remove = self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
         if section.is_club and record is not None:
-            name = self.form.fields["name"]
-            name.title.setText(_("Rate"))
-            name.control.setEnabled(False)
             remove.hide()
             if not record.is_honorary:  # a club has a free rate instead
                 self.is_honorary.hide()
