@@ -12,6 +12,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import collapse_spaces
 
 ASSOCIATION_SUFFIX = ".secretariat"
+MEMBER_LIST_PATTERNS = "*.csv *.txt *.xlsx *.ods *.xls *.vcf"
 _RESERVED = frozenset(
     ["con", "prn", "aux", "nul", "clock$", "conin$", "conout$"]
     + [f"{port}{n}" for port in ("com", "lpt") for n in "0123456789¹²³"]

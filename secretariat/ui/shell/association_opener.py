@@ -15,7 +15,7 @@ from shiboken6 import isValid
 from secretariat.core.atomic_write import build_write_error
 from secretariat.core.credentials import save_password
 from secretariat.core.errors import InfrastructureError, ReopenRequiredError, SecretariatError, UserError
-from secretariat.core.file_names import ASSOCIATION_SUFFIX
+from secretariat.core.file_names import ASSOCIATION_SUFFIX, MEMBER_LIST_PATTERNS
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MembersImportRoute
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
     from secretariat.ui.shell.database_recovery import AlteredFileBanner
     from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 
-MEMBER_LIST_PATTERNS = "*.csv *.txt *.xlsx *.ods *.xls *.vcf"
 _RARE_LIST_SUFFIXES = frozenset((".tsv", ".tab", ".xml", ".xlsm"))
 
 

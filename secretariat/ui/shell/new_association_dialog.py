@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QButtonGroup, QCheckBox, QGridLayout, QLineEdit, Q
 
 from secretariat.application.initial_setup import CURRENCIES, InitialSetup, get_default_start_month
 from secretariat.core import locale_formatting
-from secretariat.core.file_names import ASSOCIATION_SUFFIX, safe_file_name
+from secretariat.core.file_names import ASSOCIATION_SUFFIX, MEMBER_LIST_PATTERNS, safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.money import get_currency
@@ -170,8 +170,6 @@ class NewAssociationDialog(ModalDialog):
 
     def import_list(self) -> None:
         """Check the answers, ask for the member list unless it is known, and accept. Cancelling keeps the page."""
-        from secretariat.ui.shell.association_opener import MEMBER_LIST_PATTERNS
-
         if not self._validate():
             return
         kinds = [(_("Lists of members"), MEMBER_LIST_PATTERNS)]
