@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -9,15 +10,20 @@ from secretariat.cli.command_context import CommandContext, add_command, add_com
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.fuzzy import find_similar_names
-from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_money, format_number
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_number, format_phone
 from secretariat.core.text_normalization import matches_search_key, normalize
-from secretariat.features.member_directory.member_display_status import STATUS_LABELS, MemberStatus
+from secretariat.features.member_directory.member_display_status import (
+    STATUS_LABELS,
+    MemberStatus,
+    format_payment_status,
+)
 from secretariat.features.members.rules.errors import NoNameColumnError
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.member_directory.member_filter_evaluation import MemberPredicate
+    from secretariat.features.member_directory.rows import MemberRow
 
 
 def list_saved_lists(context: CommandContext, arguments: Any) -> None:
@@ -68,7 +74,7 @@ def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | N
     from secretariat.features.members.commands import SaveList
     from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 
-    fields, today = build_filter_fields(app.members.extra_fields(), load_date_fields(app)), app.today
+    fields, today = build_filter_fields(app.members.extra_fields(), load_date_fields(app), app.member_kind), app.today
     saved = next(
         (
             saved_list
@@ -109,7 +115,7 @@ def add_commands(commands: Any) -> None:
     list_parser.add_argument("--search", default="", metavar="TEXT")
     list_parser.add_argument("--former", action="store_true", help=_("the former members instead"))
     list_parser.add_argument("--list", default="", metavar=_("NAME"), dest="saved", help=_("those of a saved list"))
-    where_help = _("those who answer a criterion: “departement is 42”, “headcount at_least 50”")
+    where_help = _("those who answer a criterion: “departement is 42”, “group is unpaid”")
     list_parser.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=where_help)
     list_parser.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
     add_command(members, "lists", list_saved_lists, _("the saved lists, and how many answer each"), has_json=True)
@@ -139,10 +145,22 @@ def list_members(context: CommandContext, arguments: Any) -> None:
         echo_json_rows(
             rows,
             "number name status=state standing up_to_date=is_up_to_date category college city department=departement "
-            "headcount representative email balance joined_on",
+            "headcount representative email balance joined_on"
+            + (
+                ""
+                if context.app.member_kind.has_organisations
+                else " first_name last_name phone=phone_or_mobile household guardian fields=extra"
+            ),
         )
         return
-    currency = context.app.association.detail().currency
+    (_echo_members if context.app.member_kind.has_organisations else _echo_persons)(context.app, rows)
+    echo(ngettext("{count} member", "{count} members", len(rows), shown=format_number(len(rows))))
+    if not rows and (similar_names := find_similar_names(arguments.search, (row.name for row in filtered_rows))):
+        echo(_("No exact result; nearby names: {names}", names=", ".join(similar_names)))
+
+
+def _echo_members(app: Application, rows: Sequence[MemberRow]) -> None:
+    currency = app.association.detail().currency
     echo_table(
         (_("No."), _("Name"), _("City"), _("Headcount"), _("Status"), _("Balance")),
         [
@@ -157,9 +175,29 @@ def list_members(context: CommandContext, arguments: Any) -> None:
             for row in rows
         ],
     )
-    echo(ngettext("{count} member", "{count} members", len(rows), shown=format_number(len(rows))))
-    if not rows and (similar_names := find_similar_names(arguments.search, (row.name for row in filtered_rows))):
-        echo(_("No exact result; nearby names: {names}", names=", ".join(similar_names)))
+
+
+def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
+    from secretariat.features.members.rules.extra_fields import format_extra_value
+
+    currency, field_names = app.association.detail().currency, [field.name for field in app.members.custom_fields()]
+    titles = (_("No."), _("Name"), _("First name"), _("Phone"), _("E-mail"), pgettext("member", "Rate"))
+    echo_table(
+        (*titles, pgettext("one year", "Dues"), *field_names),
+        [
+            (
+                row.number,
+                row.last_name or row.name,
+                row.first_name,
+                format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
+                row.email,
+                row.category,
+                format_payment_status(row.status, row.balance, currency),
+                *(format_extra_value(row.extra[name]) if name in row.extra else "" for name in field_names),
+            )
+            for row in rows
+        ],
+    )
 
 
 def import_members(context: CommandContext, arguments: Any) -> None:

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping
+from decimal import Decimal
 
-from secretariat.core.i18n import N_, get_choice_labels
+from secretariat.core.i18n import N_, _, get_choice_labels, pgettext
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.members.rules import STATE_LABELS, State
@@ -41,8 +44,21 @@ STATUS_LABELS: Mapping[MemberStatus, str] = {
 }
 
 REGISTRATION_LABELS = get_choice_labels(RegistrationState)
+UNPAID_STATUSES = frozenset((DuesStatus.LATE, DuesStatus.DUE, DuesStatus.PARTLY))
 
 
 def compute_member_status(state: State, dues_status: DuesStatus) -> MemberStatus:
     """Return the dues status for an active member, and the membership state for any other."""
     return MemberStatus(dues_status.value if state is State.ACTIVE else state.value)
+
+
+def is_state_offered(state: State | MemberStatus, member_kind: MemberKind) -> bool:
+    """Return whether a state can be chosen. An association of persons has no prospects and nobody is dissolved."""
+    return member_kind.has_organisations or state.value not in (State.PROSPECT, State.DISSOLVED)
+
+
+def format_payment_status(status: MemberStatus, balance: Decimal, currency: str) -> str:
+    """Format a status as an association of persons reads it: « Payé », « Doit 40,00 € », or the membership state."""
+    if status.value in UNPAID_STATUSES:
+        return _("Owes {amount}", amount=format_money(balance, currency)) if balance > 0 else _("Not paid")
+    return pgettext("place", "Paid") if status is MemberStatus.UP_TO_DATE else _(STATUS_LABELS[status])

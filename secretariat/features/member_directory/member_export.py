@@ -15,8 +15,9 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.member_directory import queries
-from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.rows import ORGANISATION_FIELDS, MemberRow
 from secretariat.features.members.importing.cell_parsers import format_consent_cells
 from secretariat.features.members.importing.existing_member_values import (
     MAX_IDS_IN_QUERY,
@@ -34,7 +35,7 @@ from secretariat.features.members.importing.importable_fields import (
 from secretariat.features.members.importing.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.rows import ContactRow
-from secretariat.features.members.rules import PartyKind, format_civility_salutation
+from secretariat.features.members.rules import PartyKind, format_civility_salutation, get_category_title
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, get_extra_title
 from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, Value, write_table
 from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
@@ -114,12 +115,16 @@ def export_members(
         member.values["consents"] = consents.get(member.party_id)
         member.values["former_names"] = "\n".join(member.former_names)
     keys, extras = _select_columns(members)
+    member_kind = load_member_kind(session)
+    if not member_kind.has_organisations and all(member.values["kind"] is PartyKind.PERSON for member in members):
+        keys = [key for key in keys if key not in (*ORGANISATION_FIELDS, "name")]
     if target.suffix.lower() == VCARD_EXTENSION:
         write_vcards(
             target, (card for member in members for card in _build_full_vcards(member, keys)), progress=progress
         )
         return MemberExportResult(count=len(members))
-    headers = [get_export_header(key) for key in keys] + [format_extra_header(get_extra_title(name)) for name in extras]
+    headers = [get_category_title(member_kind) if key == "category" else get_export_header(key) for key in keys]
+    headers += [format_extra_header(get_extra_title(name)) for name in extras]
     cells = [
         [
             *(_get_cell_value(member, key) for key in keys),
@@ -127,6 +132,13 @@ def export_members(
         ]
         for member in members
     ]
+    households = queries.load_household_names(session)
+    guardians = {minor_id: name for minor_id, (_id, name) in queries.load_guardian_names(session, on).items()}
+    for header, names in ((_("Household"), households), (_("Legal guardian"), guardians)):
+        if names or not member_kind.has_organisations:
+            headers.append(header)
+            for member, row in zip(members, cells, strict=True):
+                row.append(names.get(member.party_id))
     headers += get_mail_merge_headers()
     recipients = load_addressees(session, on, party_ids=ids if len(ids) <= MAX_IDS_IN_QUERY else None)
     for member, row in zip(members, cells, strict=True):

@@ -19,15 +19,18 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number, format_short_date
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import collapse_spaces, matches_search_key, name_key
 from secretariat.features.member_directory.member_display_status import MemberStatus
-from secretariat.features.member_directory.rows import OTHER_FIELDS, MemberRow
+from secretariat.features.member_directory.rows import ORGANISATION_FIELDS, OTHER_FIELDS, MemberRow
 from secretariat.features.members.importing.importable_fields import BY_KEY
+from secretariat.features.members.rules import get_category_title
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.hookspecs.member_directory import MEMBER_DATE_FILTERS, MemberDateField
 
 ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER = "all", "up_to_date", "late", "candidates", "former"
+UNPAID, NOT_RENEWED = "unpaid", "not_renewed"
 GROUP, SEARCH = "group", "search"
 YES, NO = "yes", "no"
 
@@ -96,12 +99,18 @@ def get_member_group(row: MemberRow) -> str:
     return CANDIDATES if row.status is MemberStatus.CANDIDATE else ""
 
 
+def list_member_groups(row: MemberRow) -> tuple[str, ...]:
+    """Return the keys of all filter chips that a row is in: ``get_member_group``, and the two that overlap it."""
+    groups = (get_member_group(row), UNPAID if row.is_unpaid else "", NOT_RENEWED if row.has_not_renewed else "")
+    return tuple(filter(None, groups))
+
+
 def find_missing_member_fields(row: MemberRow) -> tuple[str, ...]:
     """Return the keys of the details missing from a member's record, such as "email"."""
     lacks = {
         "email": not row.email,
         "address": not (row.postcode and row.city),
-        "phone": not row.phone,
+        "phone": not row.phone_or_mobile,
         "representative": not row.representative,
         "founded_on": row.is_undated,
     }
@@ -125,15 +134,17 @@ def load_date_fields(app: Application) -> tuple[MemberDateField, ...]:
 
 
 def build_filter_fields(
-    extra_fields: Sequence[ExtraField], date_fields: Sequence[MemberDateField] = ()
+    extra_fields: Sequence[ExtraField],
+    date_fields: Sequence[MemberDateField] = (),
+    member_kind: MemberKind = MemberKind.BOTH,
 ) -> dict[str, MemberFilterField]:
     """Return all filterable member fields by key, the most used first and custom fields last."""
     get = operator.attrgetter
     fields = [
-        MemberFilterField(GROUP, _("Situation"), FilterFieldType.WORD, get_member_group),
+        MemberFilterField(GROUP, _("Situation"), FilterFieldType.WORD, list_member_groups),
         MemberFilterField("departement", _("Département"), FilterFieldType.WORD, get("departement")),
         MemberFilterField("status", _("Status"), FilterFieldType.WORD, get("status")),
-        MemberFilterField("category", _("Category"), FilterFieldType.WORD, get("category_id")),
+        MemberFilterField("category", get_category_title(member_kind), FilterFieldType.WORD, get("category_id")),
         MemberFilterField("college", _("College"), FilterFieldType.WORD, get("college_id")),
         MemberFilterField("domain", _("Domain"), FilterFieldType.WORD, get("domains")),
         MemberFilterField("headcount", _("Headcount"), FilterFieldType.NUMBER, get("headcount")),
@@ -173,7 +184,8 @@ def build_filter_fields(
                 partial(_get_custom_value, field.name),
             )
         )
-    return {filter_field.key: filter_field for filter_field in fields}
+    hidden_keys = () if member_kind.has_organisations else (*ORGANISATION_FIELDS, "name", "called")
+    return {filter_field.key: filter_field for filter_field in fields if filter_field.key not in hidden_keys}
 
 
 def get_filter_field(key: str, fields: Mapping[str, MemberFilterField]) -> MemberFilterField:

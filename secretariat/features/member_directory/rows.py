@@ -14,7 +14,7 @@ from secretariat.core.routes import Route
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules import DuesStatus, DuesStatusResult
 from secretariat.features.mail.rows import MessageRow
-from secretariat.features.member_directory.member_display_status import MemberStatus
+from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES, MemberStatus
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ENDED, Channel, PartyKind, State
 from secretariat.features.members.rules.field_definitions_and_defaults import (
@@ -32,6 +32,8 @@ class MemberRow:
     ``search_key`` covers all list columns, the notes and the contacts. ``sort_key`` is the name without legal form.
     ``email`` is the address used for mail, possibly a contact's. ``called``, ``paid`` and ``balance`` come from the
     dues status. ``others`` holds the values of ``OTHER_FIELDS``, and ``extra`` the custom fields.
+    ``household`` names all persons of the household. ``has_not_renewed`` is true of a member from an earlier
+    year who has paid nothing of what is owed for this one.
     """
 
     id: int
@@ -41,6 +43,8 @@ class MemberRow:
     kind: PartyKind
     name: str
     sort_key: str
+    first_name: str
+    last_name: str
     short_name: str
     legal_form: str
     representative: str
@@ -68,12 +72,29 @@ class MemberRow:
     channel: Channel
     others: tuple[Any, ...]
     extra: Mapping[str, Any]
+    household: str
+    guardian_id: int | None
+    guardian: str
+    has_not_renewed: bool
     search_key: str
 
     @property
     def has_left(self) -> bool:
         """Return whether this is a former member, which lists show only on request."""
         return self.state in ENDED
+
+    @property
+    def is_unpaid(self) -> bool:
+        """Return whether a current member has dues to pay, overdue or not."""
+        return not self.has_left and self.standing in UNPAID_STATUSES
+
+    @property
+    def phone_or_mobile(self) -> str:
+        return self.phone or self.get_other("mobile")
+
+    def get_other(self, name: str) -> Any:
+        """Return the value of one of ``OTHER_FIELDS``."""
+        return self.others[OTHER_FIELDS.index(name)]
 
     @property
     def owes_other_years(self) -> bool:
@@ -83,7 +104,7 @@ class MemberRow:
     @property
     def is_undated(self) -> bool:
         """Return whether the member is an organisation with an unknown founding date."""
-        return self.kind is PartyKind.ORGANISATION and not self.others[OTHER_FIELDS.index("founded_on")]
+        return self.kind is PartyKind.ORGANISATION and not self.get_other("founded_on")
 
     @property
     def is_up_to_date(self) -> bool:
@@ -95,6 +116,14 @@ class MemberRow:
 OTHER_FIELDS = tuple(
     name for name in PARTY_FACTS if name not in (*MemberRow.__dataclass_fields__, *list_fields_tagged(RECORD_ONLY))
 )
+
+
+# Keys of the columns, filters and exported fields that an association of persons does not have.
+ORGANISATION_FIELDS = frozenset((
+    "ape", "ape_version", "college", "domain", "domains", "founded_on", "headcount", "headcount_on", "kind",
+    "legal_form", "parent", "representative", "ridet", "short_name", "siret", "turnover_bracket", "vat_number",
+    "website",
+))  # fmt: skip
 
 
 class GatheringKind(enum.StrEnum):

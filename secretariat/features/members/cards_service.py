@@ -19,6 +19,7 @@ from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.members.membership_card_pdf import CardIssuer, MembershipCard, write_cards
 from secretariat.features.members.queries.membership_cards import load_cards_draft
 from secretariat.features.members.rows import CardRow, CardsDraft
+from secretariat.features.members.rules import get_category_title
 
 
 def build_card_issuer(draft: CardsDraft) -> CardIssuer:
@@ -29,11 +30,13 @@ def build_card_issuer(draft: CardsDraft) -> CardIssuer:
 
 def build_membership_card(draft: CardsDraft, row: CardRow) -> MembershipCard:
     """Build one membership card, with the code that is scanned at check-in (CARD-2)."""
+    member_kind = draft.association.member_kind
+    college = row.college if member_kind.has_organisations else ""
     return copy_fields(
         MembershipCard,
         row,
-        group_label=_("College") if row.college else _("Category"),
-        group=row.college or row.category,
+        group_label=_("College") if college else get_category_title(member_kind),
+        group=college or row.category,
         valid_until_text=_("Valid until {date}", date=format_short_date(row.valid_until)),
         token=build_card_code(draft.association.card_key, row.number, row.valid_until),
     )

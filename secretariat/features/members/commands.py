@@ -152,10 +152,13 @@ class NewMemberData(MemberFacts):
 class AddMember(NewMemberData):
     """Add one member with its contacts.
 
-    Raises ``ValidationError``, in which contact fields are named like ``contacts.0.email``.
+    Raises ``ValidationError``, in which contact fields are named like ``contacts.0.email``. A person joins the
+    household of ``housemate_id``; ``guardian`` is a party id or a new person.
     """
 
     territory: Territory = Territory.METROPOLE
+    housemate_id: int | None = None
+    guardian: int | NewGuardian | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -198,6 +201,8 @@ class EditMember:
     domains: tuple[str, ...] | Unchanged = UNCHANGED
     former_names: tuple[str, ...] | Unchanged = UNCHANGED
     addresses: tuple[NewAddress, ...] | Unchanged = UNCHANGED
+    housemate_id: int | Unchanged | None = UNCHANGED  # None leaves the household
+    guardian: int | NewGuardian | Unchanged | None = UNCHANGED
 
     if TYPE_CHECKING:
 
@@ -464,7 +469,8 @@ class AdmitMembers:
 class BulkChange:
     """Change the same fields of many members in one step. Omitted fields stay unchanged.
 
-    ``state`` goes with ``since``, ``decided_by`` and ``reason`` as in :class:`ChangeState`.
+    ``state`` goes with ``since``, ``decided_by``, ``reason`` and ``cancels_dues`` as in :class:`ChangeState`.
+    ``custom_value`` is the JSON value to store in the field named ``custom_field``; None empties the field.
     """
 
     party_ids: tuple[int, ...]
@@ -478,6 +484,9 @@ class BulkChange:
     since: date | None = None
     decided_by: str = ""
     reason: str = ""
+    cancels_dues: bool = False
+    custom_field: str = ""
+    custom_value: str | float | bool | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -488,6 +497,8 @@ class BulkChange:
             check.require("since", N_("Type the date from which the new state holds."))
             check_decision(check, self.state, self.decided_by, self.reason)
         changes = (self.category_id, self.college_id, self.channel, self.departement, self.state)
-        if all(value is UNCHANGED for value in changes) and not self.add_domains and not self.remove_domains:
+        if all(value is UNCHANGED for value in changes) and not (
+            self.add_domains or self.remove_domains or self.custom_field
+        ):
             check.add_error("category_id", N_("Choose at least one thing to change."))
         check.finish()

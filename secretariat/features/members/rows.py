@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -10,7 +11,7 @@ from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
-from secretariat.features.members.rules.extra_fields import ExtraField, format_extra_value, get_extra_title
+from secretariat.features.members.rules.extra_fields import ExtraField, format_extra_value
 from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, PartyFacts, PersonFacts
 from secretariat.features.members.rules.filter_criteria import Criterion
 
@@ -190,13 +191,12 @@ class MemberDetail(PartyFacts):
     def membership(self) -> MembershipRow | None:
         return self.memberships[0] if self.memberships else None
 
-    @property
-    def extra_texts(self) -> dict[str, str]:
-        """Return the filled extra fields (e.g. « Parrain ») and the former names as texts, by title."""
+    def format_extra_fields(self, fields: Sequence[ExtraField]) -> dict[str, str]:
+        """Return the filled ones of ``fields`` (e.g. « Parrain ») and the former names as texts, by title."""
         filled = {
-            get_extra_title(name): format_extra_value(value)
-            for name, value in self.extra.items()
-            if value not in (None, "")
+            field.title: format_extra_value(value)
+            for field in fields
+            if (value := self.extra.get(field.name)) not in (None, "")
         }
         return filled | ({_("Formerly called"): ", ".join(self.former_names)} if self.former_names else {})
 

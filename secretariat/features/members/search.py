@@ -23,6 +23,7 @@ from secretariat.core.text_normalization import normalize, town_key
 from secretariat.features.members.models import (
     CompetenceDomain,
     Contact,
+    Guardianship,
     Membership,
     Party,
     PartyDomain,
@@ -40,7 +41,7 @@ if TYPE_CHECKING:
 
 
 def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterator[SearchEntry]:
-    """Yield search entries for members, then their contacts, sorted by name.
+    """Yield search entries for members, then the guardians who are no members, then contacts.
 
     The numbers and addresses of a merged record lead to the surviving one.
     """
@@ -112,6 +113,20 @@ def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterato
             email=row.email,
             rank=search_rank,
         )
+    wards = select(Guardianship.guardian_id, Guardianship.minor_id).order_by(Guardianship.id.desc())
+    for guardian_id, minor_id in dict(session.execute(wards).all()).items():
+        if guardian_id not in members and minor_id in members:
+            row, detail = parties_by_id[guardian_id], _("Legal guardian of {name}", name=parties_by_id[minor_id].name)
+            yield SearchEntry(
+                SearchGroup.PEOPLE,
+                MemberRoute(minor_id),
+                SearchEntrySource(row.name, detail),
+                row.name,
+                detail=detail,
+                phones=_list_phones(row),
+                email=row.email,
+                rank=members[minor_id][1],
+            )
     contact = Contact.__table__.c
     contacts = select(
         contact.organisation_id,

@@ -117,6 +117,10 @@ class ChipBar(QWidget):
         chip.setChecked(checked or len(self._chips) == 1)
         return chip
 
+    def add_widget(self, widget: QWidget) -> None:
+        """Add a widget after the last chip, such as a button that acts on its rows."""
+        self._layout.addWidget(widget)
+
     def add_field(self, key: str, text: str) -> Chip:
         """Add a chip that opens a list (connect ``clicked``) and shows the value that is chosen there."""
         if not any(chip._kind == "field" for chip in self._chips.values()) and self._chips:

@@ -418,7 +418,7 @@ def test_a_renamed_member_is_found_by_both_names_and_its_town_by_both_spellings(
     app.members.edit_member(edited)
     assert MemberRoute(before.id) in [answer.route for answer in app.search.find(typed).results]
     assert "Au Bon Pain" in [row.name for row in app.overview.rows() if matches_search_key(typed, row.search_key)]
-    assert before.name in app.members.member(before.id).extra_texts.values()
+    assert before.name in app.members.member(before.id).format_extra_fields(()).values()
 
 
 def test_a_letter_put_right_makes_no_former_name(app: Application, cluster: dict[str, int]) -> None:

@@ -20,6 +20,7 @@ from secretariat.features.members.commands import (
     SetHeadcount,
 )
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind
+from secretariat.features.members.rules.extra_fields import ExtraField
 
 
 @pytest.fixture
@@ -162,6 +163,6 @@ def test_a_list_may_call_its_columns_as_it_likes(app: Application, member: int) 
     extra = {"created_on": "03/02/2024 10:12", "charter_signed_on": "2024-02-03"}
     app.members.edit_member(EditMember(party_id=member, version=detail.version, extra=extra))
     member_detail = app.overview.detail(member)
-    assert "03/02/2024 10:12" in member_detail.detail.extra_texts.values()
-    assert "03/02/2024" in member_detail.detail.extra_texts.values()
+    texts = member_detail.detail.format_extra_fields([ExtraField(name=name) for name in extra])
+    assert list(texts.values()) == ["03/02/2024 10:12", "03/02/2024"]
     assert any("03/02/2024 10:12" in line for line in member_detail.history[0].details)

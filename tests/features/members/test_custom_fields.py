@@ -107,7 +107,9 @@ def test_the_records_follow_a_field_that_is_renamed_and_keep_what_a_removed_one_
     assert held(app, members["Caillou"]) == {"Métier": "Bois"}
     app.members.remove_custom_field(field.id)
     assert "Métier" not in [field.name for field in app.members.custom_fields()]
-    assert app.members.member(members["Caillou"]).extra_texts["Métier"] == "Bois"
+    assert held(app, members["Caillou"]) == {}
+    app.store.undo()
+    assert held(app, members["Caillou"]) == {"Métier": "Bois"}
 
 
 def test_a_member_that_is_renamed_is_named_so_in_the_records_of_others(

@@ -81,7 +81,11 @@ from secretariat.features.member_directory.ui.contact_transfer_death_dialogs imp
 )
 from secretariat.features.member_directory.ui.editor_form import MemberForm
 from secretariat.features.member_directory.ui.filter_controller_and_dialog import open_saved_list_dialog
-from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_headcount_dialog
+from secretariat.features.member_directory.ui.household_and_guardian import open_guardian_dialog
+from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
+    open_departure_dialog,
+    open_headcount_dialog,
+)
 from secretariat.features.members.rules import Channel, State
 from secretariat.features.members.ui.shared.code_and_picker_fields import MemberPickerField
 from secretariat.features.members.ui.shared.consent_history_and_dialog import open_consent_dialog
@@ -132,6 +136,12 @@ def the_limits(window: MainWindow) -> None:
     window.go_to(RelatedVotersRoute())
     settle(window)
     next(widget for widget in window.findChildren(RelatedVotersDialog) if widget.isVisible()).edit_limits()
+
+
+def edit_a_person_who_is_no_member(window: MainWindow) -> None:
+    page = get_members_page(window)
+    person_id = page.app.members.member(company(window).id).contacts[0].person_id
+    open_guardian_dialog(page, page.app.members.member(person_id))
 
 
 def company(window: MainWindow) -> MemberRow:
@@ -413,6 +423,10 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         ),
         (AdmissionDialog, admission),
         (BulkEditDialog._build_form, of_many),
+    ],
+    "members, guardian and departure": [
+        (open_guardian_dialog, edit_a_person_who_is_no_member),
+        (open_departure_dialog, lambda window: open_departure_dialog(get_members_page(window), [company(window)])),
     ],
     "members, notes": [
         (open_objective_dialog, rename_an_objective),

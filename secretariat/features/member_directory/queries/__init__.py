@@ -14,6 +14,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
+from secretariat.features.association.models import Association
+from secretariat.features.association.rules import compute_membership_period
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, compute_member_status
@@ -24,7 +26,9 @@ from secretariat.features.members.models import (
     CompetenceDomain,
     Contact,
     ContactRole,
+    Guardianship,
     Headcount,
+    HouseholdMember,
     Membership,
     Party,
     PartyDomain,
@@ -34,6 +38,7 @@ from secretariat.features.members.models import (
 from secretariat.features.members.queries import select_current_memberships, select_joined_members
 from secretariat.features.members.queries.addressees import MemberEmailResolver
 from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.extra_fields import format_extra_value
 
 _FETCH_SIZE = 1_000
@@ -61,6 +66,9 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     mailboxes = MemberEmailResolver(session, on)
     tags = load_party_domains(session)
     dues_statuses = load_dues_statuses(session, on)
+    households, guardians = load_household_names(session), load_guardian_names(session, on)
+    year_kind, start_month = session.execute(select(Association.year_kind, Association.year_start_month)).one()
+    year_start = compute_membership_period(year_kind, start_month, on).starts_on
     folded = cache(normalize)
     town = cache(lambda city: town_key(normalize(city)))
     status = cache(compute_member_status)
@@ -77,6 +85,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
             party.name,
             party.folded_name,
             party.sort_key,
+            party.first_name,
+            party.last_name,
             party.short_name,
             party.legal_form,
             party.city,
@@ -112,6 +122,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         name,
         folded_name,
         sort_key,
+        first_name,
+        last_name,
         short_name,
         legal_form,
         city,
@@ -143,12 +155,15 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         category = categories[category_id]
         college = colleges[college_id] if college_id is not None else ""
         headcount = counts.get(id_)
+        guardian_id, guardian = guardians.get(id_, (None, ""))
+        has_paid_nothing = result.standing in (DuesStatus.LATE, DuesStatus.DUE) and not result.paid
         # Equivalent to search_key(), but faster because most texts are already normalized.
         key = name_key_from_normalized(
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
             f"{postcode}\n{folded(departement)}\n{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n"
             f"{siret}\n{ridet}\n{mails.lower()}\n{_format_searchable_phone(phone)}\n{_format_searchable_phone(mobile)}\n{folded_domains}\n"
-            f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}"
+            f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}\n"
+            f"{folded(guardian)}"
         )
         rows.append(
             MemberRow(
@@ -159,6 +174,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 kind=kind,
                 name=name,
                 sort_key=sort_key,
+                first_name=intern(first_name),
+                last_name=last_name,
                 short_name=short_name,
                 legal_form=intern(legal_form),
                 representative=representative,
@@ -186,10 +203,38 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 channel=channel,
                 others=tuple(map(intern, others)),
                 extra=extras.get(id_, no_extra),
+                household=households.get(id_, ""),
+                guardian_id=guardian_id,
+                guardian=guardian,
+                has_not_renewed=has_paid_nothing and state is State.ACTIVE and (joined_on or date.min) < year_start,
                 search_key=key,
             )
         )
     return rows
+
+
+def load_household_names(session: Session) -> dict[int, str]:
+    """Return, by party id, the names of all persons of the household, joined by commas."""
+    query = select(HouseholdMember.household_id, Party.id, Party.name).join(Party, Party.id == HouseholdMember.party_id)
+    households: dict[int, dict[int, str]] = defaultdict(dict)
+    for household_id, party_id, name in session.execute(query.order_by(Party.sort_key)):
+        households[household_id][party_id] = name
+    return {party_id: ", ".join(names.values()) for names in households.values() for party_id in names}
+
+
+def load_guardian_names(session: Session, on: date) -> dict[int, tuple[int, str]]:
+    """Return the (party id, name) of each guardian, by the party id of a child who is not yet 18 on a date."""
+    child = Party.__table__.alias("child")
+    query = (
+        select(Guardianship.minor_id, child.c.born_on, Party.id, Party.name)
+        .join(Party, Party.id == Guardianship.guardian_id)
+        .join(child, child.c.id == Guardianship.minor_id)
+    )
+    return {
+        minor_id: (guardian_id, name)
+        for minor_id, born_on, guardian_id, name in session.execute(query)
+        if not is_adult(born_on, on)
+    }
 
 
 def load_latest_headcounts(session: Session, on: date, party_ids: Sequence[int] | None = None) -> dict[int, int]:

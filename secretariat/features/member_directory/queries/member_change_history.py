@@ -15,6 +15,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.db.column_types import EnumType
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.member_directory.rows import MemberHistoryEntry
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
@@ -29,7 +30,7 @@ from secretariat.features.members.models import (
     PartyDomain,
     PartyMerge,
 )
-from secretariat.features.members.rules import AddressKind
+from secretariat.features.members.rules import AddressKind, get_category_title
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
 
@@ -172,6 +173,7 @@ class _ChangeFormatter:
 
     def __init__(self, session: Session, party_id: int) -> None:
         self._party_id = party_id
+        self._category_title = cache(lambda: get_category_title(load_member_kind(session)))
         self._name_in = cache(lambda table, id_: session.scalar(select(table.c.name).where(table.c.id == id_)))
         domains = select(CompetenceDomain.id, CompetenceDomain.name)
         self._domains = {row.id: row.name for row in session.execute(domains)}
@@ -200,7 +202,9 @@ class _ChangeFormatter:
                 yield _("{field} changed", field=field.label)
             else:
                 yield _format_change(
-                    field.label, self._format_column_value(name, old.get(name)), self._format_column_value(name, value)
+                    self._category_title() if name == "category_id" else field.label,
+                    self._format_column_value(name, old.get(name)),
+                    self._format_column_value(name, value),
                 )
 
     def describe_child_row(

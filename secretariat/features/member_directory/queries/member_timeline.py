@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import (
     format_day_month,
     format_file_size,
@@ -254,7 +254,7 @@ def _iter_due_lines(member: MemberOverview, currency: str) -> Iterator[MemberTim
             MemberTimelineTopic.MONEY,
             "euro",
             "ok",
-            _("Call of the dues of {year}", year=due.label),
+            pgettext("column", "Dues {year}", year=due.label),
             _join_parts(format_money(due.called, currency), state, due.reference, *changes),
             due.called_on,
             route=MemberDuesRoute(due.party_id),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Callable, Sequence
+from datetime import date
 from typing import Any, Self
 
 from PySide6.QtCore import QSize
@@ -15,11 +16,13 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.meetings.rows import MeetingRow
 from secretariat.features.meetings.rules import MeetingState
+from secretariat.features.member_directory.member_display_status import is_state_offered
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.commands import AdmitMembers, BulkChange
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary
-from secretariat.features.members.rules import CHANNEL_LABELS, STATE_LABELS, Channel, State
+from secretariat.features.members.rules import CHANNEL_LABELS, STATE_LABELS, Channel, State, get_category_title
+from secretariat.features.members.ui.shared.code_and_picker_fields import build_extra_field_widget
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
@@ -142,26 +145,30 @@ class BulkEditDialog(BulkCommandDialog):
         no_change = (None, _("No change"))
         form = FormWidget()
         categories = [no_change, *((category.id, category.name) for category in setting.categories)]
-        form.add("category_id", _("Category"), _build_combo(categories), 6)
-        colleges = [no_change, *((college.id, college.name) for college in setting.colleges), (_NONE, _("None"))]
-        form.add("college_id", _("College"), _build_combo(colleges), 6)
+        form.add("category_id", get_category_title(setting.member_kind), _build_combo(categories), 6)
+        if setting.member_kind.has_organisations:
+            colleges = [no_change, *((college.id, college.name) for college in setting.colleges), (_NONE, _("None"))]
+            form.add("college_id", _("College"), _build_combo(colleges), 6)
         form.add(
             "channel",
             _("Written to by"),
             _build_combo([no_change, *((channel, _(CHANNEL_LABELS[channel])) for channel in Channel)]),
             6,
         )
-        domain_names = [domain.name for domain in setting.domains]
-        form.add("add_domains", _("Domains to add"), TagsEdit(suggestions=domain_names, name=_("Domains to add")), 12)
-        form.add(
-            "remove_domains",
-            _("Domains to remove"),
-            TagsEdit(suggestions=domain_names, name=_("Domains to remove")),
-            12,
-        )
-        form.add(
-            "state", _("State"), _build_combo([no_change, *((state, _(STATE_LABELS[state])) for state in State)]), 6
-        )
+        if setting.member_kind.has_organisations:
+            domain_names = [domain.name for domain in setting.domains]
+            for key, title in (("add_domains", _("Domains to add")), ("remove_domains", _("Domains to remove"))):
+                form.add(key, title, TagsEdit(suggestions=domain_names, name=title), 12)
+        if setting.custom_fields:
+            titles = [no_change, *((field.name, field.title) for field in setting.custom_fields)]
+            form.add("custom_field", _("Custom field"), _build_combo(titles), 12)
+            names = {row.id: row.name for row in self.page.model.rows}
+            for custom_field in setting.custom_fields:
+                control = build_extra_field_widget(custom_field, names, lambda: setting.today)
+                help_text = _("Leave empty to erase the current values.")
+                form.add(f"extra.{custom_field.name}", custom_field.title, control, 12, help=help_text).hide()
+        states = [(state, _(STATE_LABELS[state])) for state in State if is_state_offered(state, setting.member_kind)]
+        form.add("state", _("State"), _build_combo([no_change, *states]), 6)
         self._state_fields = (  # asked for only once a state is chosen
             form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: setting.today), 6),
             form.add("decided_by", _("Decided by"), QLineEdit(), 6),
@@ -183,13 +190,23 @@ class BulkEditDialog(BulkCommandDialog):
 
     def build_command(self) -> BulkChange:
         """Build the bulk change from the fields that were filled in."""
-        changes = {key: value for key, value in self.form.values().items() if value is not None}
+        values = self.form.values()
+        changes = {key: value for key, value in values.items() if value is not None and not key.startswith("extra.")}
+        if name := changes.get("custom_field"):
+            key = f"extra.{name}"
+            if not self.form.validate(key):
+                raise ValidationError({key: UserError("{reason}", reason=self.form.fields[key].message)})
+            value = values[key]
+            changes["custom_value"] = value.isoformat() if isinstance(value, date) else None if value == "" else value
         if changes.get("college_id") == _NONE:
             changes["college_id"] = None
         return BulkChange(party_ids=self.ids, **changes)
 
     def refresh_preview(self) -> None:
-        """Show the state's extra fields only if a state is chosen, then refresh the preview."""
+        """Show the state's extra fields and a custom field's value only once chosen, then refresh the preview."""
+        for key, field in self.form.fields.items():
+            if key.startswith("extra."):
+                field.setVisible(key == f"extra.{self.form.value('custom_field')}")
         for field in self._state_fields:
             field.setVisible(self.form.value("state") is not None)
         super().refresh_preview()

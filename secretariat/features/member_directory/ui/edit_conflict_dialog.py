@@ -112,8 +112,9 @@ class MemberConflictDialog(ModalDialog):
             value = next((category.name for category in setting.categories if category.id == value), "")
         elif key == "college_id":
             value = next((college.name for college in setting.colleges if college.id == value), "")
-        elif key == "parent_id":
-            value = next((row.name for row in self._page.model.rows if row.id == value), "")
+        elif key in ("parent_id", "housemate_id", "guardian") and isinstance(value, int):
+            rows = self._page.model.rows
+            value = ({row.guardian_id: row.guardian for row in rows} | {row.id: row.name for row in rows}).get(value)
         if isinstance(value, Channel):
             value = _(CHANNEL_LABELS[value])
         elif isinstance(value, date):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -13,6 +13,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import departement_label
+from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.editor_form import MemberForm
 from secretariat.features.member_directory.ui.form_value_conversion import (
     build_add_member_command,
@@ -105,11 +106,12 @@ class MemberEditor(RecordEditor):
         data: MemberEditorData,
         names: Mapping[int, str],
         *,
+        members: Sequence[MemberRow] = (),
         extras: Mapping[str, QWidget] | None = None,
         parent: QWidget | None = None,
     ) -> None:
         self.data = data
-        self.member_form = MemberForm(data, names, context.features, extras=extras)
+        self.member_form = MemberForm(data, names, context.features, members=members, extras=extras)
         super().__init__(
             self.member_form,
             self._build_member_command,
@@ -152,6 +154,7 @@ class MemberEditor(RecordEditor):
         self.begin(values, subtitle=self._subtitle())
         if typed:
             self.form.restore_draft(typed)
+        self.member_form.show_relevant_fields()
         self._update_departement_hint("")
         self._update_dues_hint()
         self._update_titles()

@@ -115,7 +115,7 @@ class ConsentsBox(_EditorSection):
     def __init__(self, page: BaseMembersPage, detail: MemberDetail, on_saved: Callable[[], None]) -> None:
         super().__init__(page, on_saved)
         self._detail = detail
-        unused = list_unused_purposes(page.context.features)
+        unused = list_unused_purposes(page.context.features, page.context.member_kind)
         consents = [consent for consent in detail.consents if consent.purpose not in unused]
         self.box.addWidget(ConsentHistoryWidget(consents, self._record_consent, unused))
 

@@ -6,21 +6,24 @@ from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from typing import Any
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.identifier_validation import (
     check_ape,
     check_email,
     check_iban,
-    check_phone,
     check_ridet,
     check_siret,
 )
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.member_directory.member_display_status import is_state_offered
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.household_and_guardian import HouseholdAndGuardianFields
 from secretariat.features.member_directory.ui.page_data import MemberEditorData
 from secretariat.features.members.importing.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
 from secretariat.features.members.rules import (
@@ -32,6 +35,7 @@ from secretariat.features.members.rules import (
     PartyKind,
     Purpose,
     State,
+    get_category_title,
 )
 from secretariat.features.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, ExtraKind
 from secretariat.features.members.ui.shared.code_and_picker_fields import (
@@ -41,8 +45,10 @@ from secretariat.features.members.ui.shared.code_and_picker_fields import (
     build_extra_field_widget,
     build_headcount_edit,
     build_legal_form_field,
+    build_phone_edit,
 )
 from secretariat.features.members.ui.shared.consent_history_and_dialog import list_unused_purposes
+from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
@@ -55,6 +61,7 @@ class MemberForm(FormWidget):
     """Hold the member's input fields, keyed like the fields of the command.
 
     Addresses use the prefixes ``postal_`` and ``billing_``, representatives ``rep_`` and ``alt_``.
+    A person's form shows the everyday fields, and the others under « Plus ».
     """
 
     def __init__(
@@ -63,6 +70,7 @@ class MemberForm(FormWidget):
         names: Mapping[int, str],
         features: Collection[str],
         *,
+        members: Sequence[MemberRow] = (),
         extras: Mapping[str, QWidget] | None = None,
         parent: QWidget | None = None,
     ) -> None:
@@ -70,29 +78,65 @@ class MemberForm(FormWidget):
 
         Args:
             names: Member names by id, for the member pickers.
+            members: The listed members, from whom a housemate or a guardian is chosen.
             extras: Widgets to insert, by section key.
         """
         super().__init__(parent)
         self.data = data
-        self._unused_purposes = list_unused_purposes(features)
+        self._unused_purposes = list_unused_purposes(features, data.setting.member_kind)
         self._extras, self._names = dict(extras or {}), names
         self._territory = data.setting.territory.value
+        self._has_organisations = data.setting.member_kind.has_organisations
+        self._relatives: HouseholdAndGuardianFields | None = None
+        self._rare_widgets: list[QWidget] = []
         is_person = data.kind is PartyKind.PERSON
         self._add_extra_widget("kinds")
         self._has_prospect_section = data.is_prospect and not is_person
+        if is_person:
+            self._add_everyday_person_fields(members)
+            self._add_rare_person_fields()
+            return
         if self._has_prospect_section:
             self._add_prospect_section()
-        if is_person:
-            self._add_person_section()
-        else:
-            self._add_organisation_section(names)
+        self._add_organisation_section(names)
         self._add_contact_details_section()  # near the top: these fields are corrected most often
         self._add_main_address_section()
-        if not is_person:
-            self._add_contacts_section()
+        self._add_contacts_section()
         self._add_membership_section()
+        if data.setting.custom_fields:
+            self.add_section(_("Fields of the association"))
+            self._add_extra_fields(data.setting.custom_fields)
         self._add_other_address_sections()
         self._add_notes_and_consents()
+
+    def show_relevant_fields(self) -> None:
+        """Show the guardian fields if they apply, and the fields under « Plus » if a draft changed one of them."""
+        if self._relatives is not None:
+            self._relatives.refresh()
+        if any(self.fields.get(key) in self._rare_widgets for key in self.build_draft()):
+            self.show_more()
+
+    def show_more(self) -> None:
+        """Replace the « Plus » button of a person's form with the fields that it stands for."""
+        rare_widgets, self._rare_widgets = self._rare_widgets, []
+        for widget in rare_widgets:
+            widget.show()
+        if rare_widgets:
+            self._more_row.hide()
+
+    def focus(self, key: str) -> None:
+        """Focus a field, after showing it if it is hidden."""
+        if self.fields[key] in self._rare_widgets:
+            self.show_more()
+        self.fields[key].show()
+        super().focus(key)
+
+    def focus_first_empty(self) -> None:
+        """Focus the first empty field, or a person's first name, so that « Plus » stays closed."""
+        if self.data.kind is PartyKind.PERSON:
+            self.focus("first_name")
+        else:
+            super().focus_first_empty()
 
     # Sections
 
@@ -124,18 +168,53 @@ class MemberForm(FormWidget):
             parent.set_stored_member(data.detail.parent_id, data.detail.parent)
         self.add("parent_id", _("Parent group"), parent, 8)
 
-    def _add_person_section(self) -> None:
-        self.add_section(_("Identity"), rule=False)
+    def _add_everyday_person_fields(self, members: Sequence[MemberRow]) -> None:
+        setting = self.data.setting
         self.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
-        self.add("first_name", _("First name"), QLineEdit(), 4)
-        self.add("last_name", _("Family name"), QLineEdit(), 6, required=True)
+        self.add("first_name", _("First name"), QLineEdit(), 3)
+        self.add("last_name", _("Family name"), QLineEdit(), 4, required=True)
+        born_on = BY_KEY["born_on"]
+        assert born_on.tense is not None
+        self.add("born_on", born_on.label, DateEdit(born_on.tense, today=lambda: setting.today), 3)
+        self.add("phone", _("Phone"), self._build_phone_edit(), 3)
+        self.add("mobile", _("Mobile"), self._build_phone_edit(), 3)
+        self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
+        self._add_street_and_town("")
+        self._add_category_field(4)
+        if setting.member_kind.has_persons:
+            self._relatives = HouseholdAndGuardianFields(self, self.data, members)
+        self._next_line()
+        self._add_extra_fields(setting.custom_fields, span=3)
+
+    def _add_rare_person_fields(self) -> None:
+        self.more = button(
+            pgettext("form", "More"), "link", icon="down", compact=True, on=lambda: self.focus("building")
+        )
+        self._more_row = wrap_layout(row(self.more, None))
+        self.add_widget(self._more_row)
+        everyday_widgets = set(self._list_child_widgets())
+        self.add_section(_("Other details"))
+        self._add_address_details("")
+        self._add_departement_field()
         self._add_declared_fields(IDENTITY)
-        self._add_college_field(6)
+        self._add_channel_and_iban()
+        if self._has_organisations:
+            self.add("website", _("Website"), QLineEdit(), 6)
+            self._add_college_field(6)
+        self._add_membership_section()
+        self._add_other_address_sections()
+        self._add_notes_and_consents()
+        self._rare_widgets = [widget for widget in self._list_child_widgets() if widget not in everyday_widgets]
+        for widget in self._rare_widgets:
+            widget.hide()
+
+    def _list_child_widgets(self) -> list[QWidget]:
+        return list(self.findChildren(QWidget, options=Qt.FindChildOption.FindDirectChildrenOnly))
 
     def _add_declared_fields(self, group: str) -> None:
         """Add the declared fields of a group that need no special layout, three per line."""
         for field in BY_KEY.values():
-            if field.group == group and field.form is self.data.kind:
+            if field.group == group and field.form is self.data.kind and field.key not in self.fields:
                 control: QWidget = (
                     QLineEdit() if field.read is collapse_spaces else FormattedCodeEdit(field.read, field.write)
                 )
@@ -148,9 +227,12 @@ class MemberForm(FormWidget):
         self.add("college_id", _("College"), ComboField(options), span)
 
     def _add_main_address_section(self) -> None:
-        person = self.data.kind is PartyKind.PERSON
-        self.add_section(_("Address") if person else _("Address of the seat"))
-        self._add_address_fields("")
+        self.add_section(_("Address of the seat"))
+        self._add_street_and_town("")
+        self._add_address_details("")
+        self._add_departement_field()
+
+    def _add_departement_field(self) -> None:
         departement = QLineEdit()
         departement.setPlaceholderText(_("From the postcode"))
         self.add("departement", _("Département"), departement, 4)
@@ -185,14 +267,22 @@ class MemberForm(FormWidget):
             required=not data.is_new,
             help=_("Left empty: {number}", number=data.next_number) if data.is_new else "",
         )
-        categories = [(category.id, category.name) for category in data.setting.categories]
-        help_text = (
-            "" if categories else _("There is none yet: add one in the settings, under Categories and colleges.")
-        )
-        self.add("category_id", _("Category"), ComboField(categories), 5, required=True, help=help_text)
+        if data.kind is PartyKind.ORGANISATION:
+            self._add_category_field(5)
         if data.is_new:
             states = (State.ACTIVE, State.CANDIDATE, State.PROSPECT)
-            self.add("state", _("State"), ComboField([(state, _(STATE_LABELS[state])) for state in states]), 4)
+            self.add(
+                "state",
+                _("State"),
+                ComboField(
+                    [
+                        (state, _(STATE_LABELS[state]))
+                        for state in states
+                        if is_state_offered(state, data.setting.member_kind)
+                    ]
+                ),
+                4,
+            )
         self.add("joined_on", _("Member since"), DateEdit(DateTense.ENTRY, today=lambda: data.setting.today), 4)
         self.add("admitted_by", _("Admitted by"), QLineEdit(), 8, help=_("Board of 12 March, assembly…"))
         self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
@@ -201,19 +291,29 @@ class MemberForm(FormWidget):
         if not data.is_new:
             self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
         self._add_extra_widget("states")
-        self.add_section(_("Domains of competence"))
-        domain_names = [domain.name for domain in data.setting.domains]
-        self.add("domains", _("Domains"), TagsEdit(suggestions=domain_names, name=_("Domains")), 12)
-        if custom_fields := data.setting.extra_fields[len(PROGRAM_FIELDS) :]:
-            self.add_section(_("Fields of the association"))
-            self._add_extra_fields(custom_fields)
+        if self._has_organisations:
+            self.add_section(_("Domains of competence"))
+            domain_names = [domain.name for domain in data.setting.domains]
+            self.add("domains", _("Domains"), TagsEdit(suggestions=domain_names, name=_("Domains")), 12)
 
-    def _add_extra_fields(self, fields: Sequence[ExtraField]) -> None:
-        """Add inputs for extra fields, which have no database column. Short fields share a line."""
+    def _add_category_field(self, span: int) -> None:
+        setting = self.data.setting
+        categories = [(category.id, category.name) for category in setting.categories]
+        if categories:
+            help_text = ""
+        elif self._has_organisations:
+            help_text = _("There is none yet: add one in the settings, under Categories and colleges.")
+        else:
+            help_text = _("Add a rate in the Dues tab first.")
+        title = get_category_title(setting.member_kind)
+        self.add("category_id", title, ComboField(categories), span, required=True, help=help_text)
+
+    def _add_extra_fields(self, fields: Sequence[ExtraField], span: int = 0) -> None:
+        """Add inputs for extra fields, which have no database column. Without a ``span``, texts get a long one."""
         for field in fields:
             control = build_extra_field_widget(field, self._names, lambda: self.data.setting.today)
             is_long = field.kind in (ExtraKind.TEXT, ExtraKind.MEMBER)
-            self.add(f"extra.{field.name}", field.title, control, 8 if is_long else 4)
+            self.add(f"extra.{field.name}", field.title, control, span or (8 if is_long else 4))
 
     def _add_contact_details_section(self) -> None:
         self.add_section(_("Contact details"))
@@ -222,6 +322,9 @@ class MemberForm(FormWidget):
         if not self._has_prospect_section:
             self.add("phone", _("Phone"), self._build_phone_edit(), 4)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 4)
+        self._add_channel_and_iban()
+
+    def _add_channel_and_iban(self) -> None:
         channels = [(channel, _(CHANNEL_LABELS[channel])) for channel in Channel]
         self.add("channel", _("Written to by"), ComboField(channels), 4)
         self.add("iban", "IBAN", FormattedCodeEdit(check_iban, locale_formatting.format_iban), 8)
@@ -232,11 +335,14 @@ class MemberForm(FormWidget):
             (AddressKind.POSTAL, _("Postal address, when it is another one")),
             (AddressKind.BILLING, _("Billing address, when it is another one")),
         ):
+            if kind is AddressKind.BILLING and not self._has_organisations:
+                continue
             self.add_section(title)
             prefix = f"{kind.value}_"
             self.add(f"{prefix}name", _("Addressee"), QLineEdit(), 6)
             self.add(f"{prefix}attention", _("For the attention of"), QLineEdit(), 6)
-            self._add_address_fields(prefix)
+            self._add_street_and_town(prefix)
+            self._add_address_details(prefix)
 
     def _add_notes_and_consents(self) -> None:
         if not self._has_prospect_section:
@@ -244,22 +350,23 @@ class MemberForm(FormWidget):
             self.add("notes", _("Notes"), QPlainTextEdit(), 12)
         self.add_section(_("Consents"))
         if self.data.is_new:
-            if Purpose.NEWSLETTER not in self._unused_purposes:
-                self.add(
-                    Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.NEWSLETTER])), 12
-                )
-            self.add(
-                Purpose.PUBLICATION, _("Publication"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.PUBLICATION])), 12
-            )
+            purposes = {Purpose.NEWSLETTER: _("Newsletter"), Purpose.PUBLICATION: _("Publication")}
+            if not self._has_organisations:
+                purposes[Purpose.IMAGE] = _(Purpose.IMAGE.label)
+            for purpose, title in purposes.items():
+                if purpose not in self._unused_purposes:
+                    self.add(purpose, title, QCheckBox(_(DEFAULT_CONSENT_TEXTS[purpose])), 12)
         else:
             self._add_extra_widget("consents")
 
     # Helpers
 
-    def _add_address_fields(self, prefix: str) -> None:
-        self.add(f"{prefix}street", _("Street"), QLineEdit(), 6)
+    def _add_street_and_town(self, prefix: str) -> None:
+        self.add(f"{prefix}street", _("Address"), QLineEdit(), 6)
         self.add(f"{prefix}postcode", _("Postcode"), QLineEdit(), 2, check=self._build_postcode_check(prefix))
         self.add(f"{prefix}city", _("City"), QLineEdit(), 4)
+
+    def _add_address_details(self, prefix: str) -> None:
         self.add(f"{prefix}building", _("Building"), QLineEdit(), 4)
         self.add(f"{prefix}locality", _("P.O. box or locality"), QLineEdit(), 4)
         self.add(f"{prefix}country", _("Country"), QLineEdit(), 4)
@@ -273,8 +380,7 @@ class MemberForm(FormWidget):
         return check
 
     def _build_phone_edit(self) -> FormattedCodeEdit:
-        territory = self.data.setting.territory
-        return FormattedCodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
+        return build_phone_edit(self.data.setting.territory)
 
     def _add_extra_widget(self, key: str) -> None:
         widget = self._extras.get(key)

@@ -11,15 +11,11 @@ from PySide6.QtWidgets import QLineEdit, QMenu, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_number
-from secretariat.features.member_directory.member_display_status import STATUS_LABELS
+from secretariat.features.member_directory.member_display_status import STATUS_LABELS, is_state_offered
 from secretariat.features.member_directory.member_filter_evaluation import (
     ALL,
-    CANDIDATES,
-    FORMER,
     GROUP,
-    LATE,
     SEARCH,
-    UP_TO_DATE,
     FilterFieldType,
     MemberFilterField,
     build_filter_fields,
@@ -32,6 +28,7 @@ from secretariat.features.member_directory.member_filter_evaluation import (
 )
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.filter_definitions import (
+    STATES,
     MemberFilterChoice,
     build_field_filters,
     build_state_predicate,
@@ -171,7 +168,8 @@ class CriteriaEdit(QWidget):
         return line
 
     def _add_blank_line(self) -> None:
-        self._add(("departement" if self.lines else GROUP, "", "")).field.setFocus()
+        second_key = "departement" if self._page.setting.member_kind.has_organisations else "category"
+        self._add((second_key if self.lines else GROUP, "", "")).field.setFocus()
         self._on_changed()
 
     def _remove(self, line: CriterionLine) -> None:
@@ -197,8 +195,12 @@ def _build_value_choices(subject: MemberFilterField, page: BaseMembersPage) -> d
     """Return the labels of a choice field's possible values, by criterion value."""
     setting = page.setting
     choices_by_key = {
-        GROUP: {state: format_state_chip(state) for state in (UP_TO_DATE, LATE, CANDIDATES, FORMER)},
-        "status": {status.value: _(label) for status, label in STATUS_LABELS.items()},
+        GROUP: {state: format_state_chip(state) for state in STATES if state != ALL},
+        "status": {
+            status.value: _(label)
+            for status, label in STATUS_LABELS.items()
+            if is_state_offered(status, setting.member_kind)
+        },
         "kind": {kind.value: _(label) for kind, label in PARTY_KIND_LABELS.items()},
         "category": {str(category.id): category.name for category in setting.categories},
         "college": {str(college.id): college.name for college in setting.colleges},
@@ -287,7 +289,9 @@ class MemberFilterController(QObject):
         super().__init__(page)
         self.page = page
         self.is_archived = False
-        self.subjects = build_filter_fields(page.setting.extra_fields, page.setting.date_fields)
+        self.subjects = build_filter_fields(
+            page.setting.extra_fields, page.setting.date_fields, page.setting.member_kind
+        )
         self.criteria: tuple[Criterion, ...] = ()
         self.saved: SavedListRow | None = None
         self._wanted_id: int | None = None
@@ -295,7 +299,9 @@ class MemberFilterController(QObject):
     def refresh_filters(self, rows: Iterable[MemberRow]) -> None:
         """Rebuild the filter choices from reloaded rows and re-evaluate the active saved list."""
         page = self.page
-        self.subjects = build_filter_fields(page.setting.extra_fields, page.setting.date_fields)
+        self.subjects = build_filter_fields(
+            page.setting.extra_fields, page.setting.date_fields, page.setting.member_kind
+        )
         filters = build_field_filters(rows, page.setting)
         # a custom field was removed or renamed
         for removed in page.toolbar.values.keys() - filters.keys():

@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import Any
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import NOTHING
 from secretariat.core.postcode_lookup import departement_label
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS
@@ -16,24 +17,26 @@ from secretariat.features.member_directory.member_filter_evaluation import (
     CANDIDATES,
     FORMER,
     LATE,
+    NOT_RENEWED,
+    UNPAID,
     UP_TO_DATE,
     MemberFilterField,
     build_filter_fields,
-    get_member_group,
+    list_member_groups,
     to_criterion_value,
 )
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings
 from secretariat.features.member_directory.ui.table_columns import iter_optional_columns
-from secretariat.features.members.rules import CHANNEL_LABELS
+from secretariat.features.members.rules import CHANNEL_LABELS, get_category_title
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.ui.widgets.table_column import TableColumn
 
-STATES = (ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER)
+STATES = (ALL, UP_TO_DATE, LATE, UNPAID, NOT_RENEWED, CANDIDATES, FORMER)
 
 _HEADCOUNT = "headcount"
 _HEADCOUNT_RANGES = ((0, 9), (10, 25), (26, 50), (51, 250), (251, None))
-_MAX_CHOICES = 20
+_MAX_CHOICES = 30
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,6 +70,8 @@ def format_state_chip(state: str) -> str:
         ALL: pgettext("members", "All"),
         UP_TO_DATE: _("Nothing overdue"),
         LATE: _("Late"),
+        UNPAID: _("Not paid"),
+        NOT_RENEWED: _("Did not renew"),
         CANDIDATES: _("Candidates"),
         FORMER: pgettext("members", "Former"),
     }[state]
@@ -76,23 +81,23 @@ def build_state_predicate(state: str) -> Callable[[MemberRow], bool]:
     """Return the row predicate of a state chip. « Tous » excludes only former members."""
     if state == ALL:
         return lambda row: not row.has_left
-    return lambda row: get_member_group(row) == state
+    return lambda row: state in list_member_groups(row)
 
 
 def count_states(rows: Iterable[MemberRow]) -> dict[str, int]:
     """Count the members of each state chip. The ``ALL`` count excludes former members."""
     counts = dict.fromkeys(STATES, 0)
     for row in rows:
-        state = get_member_group(row)
-        if state:
+        for state in list_member_groups(row):
             counts[state] += 1
-        counts[ALL] += state != FORMER
+        counts[ALL] += not row.has_left
     return counts
 
 
 def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) -> dict[str, FieldFilter]:
     """Build all field filters by key, with the choices that are relevant to ``rows``."""
     all_rows, subject_by_key = tuple(rows), build_filter_fields(setting.extra_fields)
+    has_organisations = setting.member_kind.has_organisations
 
     def used_values(key: str) -> set[Any]:
         return set(map(subject_by_key[key].get_value, all_rows))
@@ -100,7 +105,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
     def build_filter(key: str, get_options: Callable[[], Iterable[tuple[Any, str]]]) -> FieldFilter:
         return FieldFilter(
             key=key,
-            title=subject_by_key[key].title,
+            title=get_category_title(setting.member_kind) if key == "category" else subject_by_key[key].title,
             find=lambda: (_build_equality_choice(key, *option) for option in get_options()),
         )
 
@@ -147,8 +152,11 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
                 ("email", _("Without e-mail")),
                 ("address", _("Without address")),
                 ("phone", _("Without phone")),
-                ("representative", _("Without representative")),
-                ("founded_on", _("Without founding day")),
+                *(
+                    (("representative", _("Without representative")), ("founded_on", _("Without founding day")))
+                    if has_organisations
+                    else ()
+                ),
             ),
         ),
         *(
@@ -156,7 +164,11 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
             for column in iter_optional_columns(setting.extra_fields)
         ),
     )
-    return {field_filter.key: field_filter for field_filter in filters}
+    filter_by_key = {field_filter.key: field_filter for field_filter in filters}
+    if has_organisations:
+        return filter_by_key
+    custom_keys = (f"extra.{field.name}" for field in setting.custom_fields)
+    return {key: filter_by_key[key] for key in (*custom_keys, "category", "missing", "channel", "departement")}
 
 
 def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: Iterable[MemberRow]) -> FieldFilter:
@@ -164,7 +176,7 @@ def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: 
 
     def choice(text: str, value: str) -> MemberFilterChoice:
         criterion = Criterion(subject.key, CriterionOperator.IS if text else CriterionOperator.EMPTY, value)
-        return MemberFilterChoice(value=text, text=text or _("Not filled in"), criteria=(criterion,))
+        return MemberFilterChoice(value=text or NOTHING, text=text or _("Not filled in"), criteria=(criterion,))
 
     def find() -> Iterable[MemberFilterChoice]:
         value_by_text: dict[str, str] = {}

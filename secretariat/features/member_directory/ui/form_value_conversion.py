@@ -15,6 +15,7 @@ from secretariat.features.members.commands import (
     NewAddress,
     NewConsent,
     NewContact,
+    NewGuardian,
     SetHeadcount,
 )
 from secretariat.features.members.rules import DEFAULT_CONSENT_TEXTS, AddressKind, ContactRoleKind, PartyKind
@@ -24,6 +25,7 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     MEMBERSHIP_FACTS,
     PARTY_FACTS,
 )
+from secretariat.features.members.rules.name_parsing import split_full_name
 
 # Fields that the form shows exactly as stored; the others need a conversion.
 _PLAIN_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains", "former_names")) - {"departement", "extra"}
@@ -41,6 +43,8 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
         values |= {name: getattr(membership, name) for name in MEMBERSHIP_FACTS}
     values["country"] = "" if detail.country in ("", "FR") else detail.country
     values["departement"] = detail.departement if detail.is_departement_manual else ""
+    values["housemate_id"] = detail.household[0].party_id if detail.household else None
+    values["guardian"] = detail.guardian.party_id if detail.guardian else None
     latest = detail.headcounts[0] if detail.headcounts else None
     values["headcount"] = latest.count if latest else None
     values["headcount_on"] = latest.counted_on if latest else None
@@ -105,6 +109,8 @@ def build_add_member_command(data: MemberEditorData, values: Mapping[str, Any]) 
             addresses=addresses,
             consents=consents,
             extra=_merge_extra_values({}, values),
+            housemate_id=values.get("housemate_id"),
+            guardian=_build_guardian(data, values),
             **plain_values,
             **headcount_values,
         )
@@ -120,11 +126,16 @@ def build_edit_member_command(data: MemberEditorData, values: Mapping[str, Any])
     detail = data.detail
     assert detail is not None
     before = build_member_form_values(data)
+    values = {**before, **values}  # the fields that the form leaves out keep their values
     changed = {name: values[name] for name in _PLAIN_FIELDS if name in values and values[name] != before.get(name)}
     if "country" in changed:
         changed["country"] = changed["country"] or "FR"
     if values.get("departement", "") != before["departement"]:
         changed["departement"] = values["departement"]
+    if values["housemate_id"] != before["housemate_id"]:
+        changed["housemate_id"] = values["housemate_id"]
+    if values["guardian"] != before["guardian"]:
+        changed["guardian"] = _build_guardian(data, values)
     extra = _merge_extra_values(detail.extra, values)
     if extra != detail.extra:
         changed["extra"] = extra
@@ -158,6 +169,21 @@ def build_headcount_command(data: MemberEditorData, values: Mapping[str, Any]) -
     if latest is not None and latest.count == count and latest.counted_on == day:
         return None
     return SetHeadcount(party_id=detail.id, count=count, counted_on=day)
+
+
+def _build_guardian(data: MemberEditorData, values: Mapping[str, Any]) -> int | NewGuardian | None:
+    """Return the chosen guardian's party id, a new person if the field holds an unknown name, or None."""
+    guardian: int | str | None = values.get("guardian")
+    if not isinstance(guardian, str):
+        return guardian
+    _civility, first_name, last_name, _function = split_full_name(guardian)
+    return NewGuardian(
+        first_name=first_name,
+        last_name=last_name or guardian,
+        email=values["guardian_email"],
+        phone=values["guardian_phone"],
+        territory=data.setting.territory,
+    )
 
 
 def _build_addresses(values: Mapping[str, Any]) -> tuple[NewAddress, ...]:

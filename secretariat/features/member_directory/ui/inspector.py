@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.routes import Route
+from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES
 from secretariat.features.member_directory.rows import (
     AttendedRow,
     FullMemberRecord,
@@ -31,6 +32,7 @@ from secretariat.features.member_directory.ui.inspector_parts import (
     build_due_entry,
     build_history_entry,
     build_message_entry,
+    build_relative_entries,
     select_recent_history,
 )
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings, build_default_page_settings
@@ -38,6 +40,7 @@ from secretariat.features.member_directory.ui.timeline import MemberTimelinePane
 from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.age import is_minor
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.features.tasks.ui.shared.task_list import TaskList, open_task_editor
 from secretariat.hookspecs.member_directory import MEMBER_RECORD_SECTIONS, MemberRecordSection
@@ -76,6 +79,8 @@ class MemberInspector(Inspector):
     email_requested = Signal()
     address_clicked = Signal()
     payment_requested = Signal()
+    paid_requested = Signal()
+    relative_requested = Signal(object)  # a party id
     menu_requested = Signal(QPoint)
     contact_requested = Signal(object)
     add_contact_requested = Signal()
@@ -93,8 +98,9 @@ class MemberInspector(Inspector):
         self._page, self._can_write, self.is_large = page, not page.context.opened.store.is_read_only, False
         self.panel.head.setContentsMargins(12, 2, 12, 2)
         self.record: FullMemberRecord | None = None
-        self.setting: MemberPageSettings = build_default_page_settings()
+        self.setting: MemberPageSettings = build_default_page_settings(page.context.member_kind)
         self._contacts: tuple[ContactRow, ...] = ()
+        self._relative_ids: list[int] = []
         self._attended: tuple[AttendedRow, ...] = ()
         self._latest: Sequence[MemberTimelineEntry] = ()
         self._narrow_only_sections: list[QWidget] = []  # replaced by the journal when enlarged
@@ -118,8 +124,11 @@ class MemberInspector(Inspector):
         self.email = button(pgettext("mail", "Write"), icon="mail", on=self.email_requested.emit, compact=True)
         self.payment = button(_("Payment"), icon="euro", on=self.payment_requested.emit, compact=True)
         self.payment.setEnabled(self._can_write)
+        self.paid = button(_("Has paid"), icon="euro", on=self.paid_requested.emit, compact=True)
+        self.paid.setEnabled(self._can_write)
+        self.paid.hide()
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
-        self.identity = MemberHeader(self.edit, self.email, self.payment, self.more)
+        self.identity = MemberHeader(self.edit, self.email, self.payment, self.paid, self.more)
         self.name, self.unfinished, self.pinned_box = self.identity.name, MemberDraftList(), PinnedNoteBox(self._page)
         self.phone = PhoneSuggestionPanel(self.save_phone_requested.emit)
         self._first = wrap_layout(column(self.unfinished, self.pinned_box, self.phone, margins=(16, 0, 16, 10)))
@@ -168,13 +177,21 @@ class MemberInspector(Inspector):
         for fact in (self._address, self._phone, self.identity.phone, self._identifier, self._website):
             fact.clicked.connect(self._build_copy_handler(fact))
         self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
+        self._birth_date = FactButton("calendar")
+        self._birth_date.clicked.connect(self._build_copy_handler(self._birth_date))
         section = SidePanelSection(_("Contact details"))
         self._no_details = label(_("No address, phone or e-mail yet."), "small")
         self._phone.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
         self._phone_website_row = row(self._phone, (self._website, 1), spacing=20)
         section.content.setSpacing(4)
         section.add(
-            self._address, self._phone_website_row, self._mail, self._identifier, self._represents, self._no_details
+            self._address,
+            self._phone_website_row,
+            self._mail,
+            self._birth_date,
+            self._identifier,
+            self._represents,
+            self._no_details,
         )
         self._add_section(section)
 
@@ -184,16 +201,26 @@ class MemberInspector(Inspector):
         contacts = SidePanelSection(_("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_requested.emit)
         contacts.add(self._people, self._no_contact)
         self.contacts_section = self._add_section(contacts)
-        self.history, self._no_history = EntryList(), label(_("Nothing yet."), "small")
-        history = SidePanelSection(_("History"), link=_("See all"), on_link=self.enlarge_requested.emit)
-        history.add(self.history, self._no_history)
-        self._narrow_only_sections.append(self._add_section(history))
+        self.relatives, family = EntryList(), SidePanelSection(_("Family"))
+        self.no_guardian = button(
+            _("Name the legal guardian…"), "link", compact=True, on=self.edit_requested.emit
+        )
+        family.add(self.relatives, row(self.no_guardian, None))
+        self._family_section = self._add_section(family)
         self.fields = CustomFieldValuesPanel()
         fields = SidePanelSection(
             _("Your fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
         )
         fields.add(self.fields)
-        self._fields_part = self._add_section(fields)
+        self.history, self._no_history = EntryList(), label(_("Nothing yet."), "small")
+        history = SidePanelSection(_("History"), link=_("See all"), on_link=self.enlarge_requested.emit)
+        history.add(self.history, self._no_history)
+        if self.setting.member_kind.has_organisations:
+            self._narrow_only_sections.append(self._add_section(history))
+            self._fields_part = self._add_section(fields)
+        else:
+            self._fields_part = self._add_section(fields)
+            self._narrow_only_sections.append(self._add_section(history))
         self._domains, domains = PillFlow(), SidePanelSection(_("Domains of competence"))
         domains.add(self._domains)
         self._domains_section = self._add_section(domains)
@@ -267,7 +294,10 @@ class MemberInspector(Inspector):
         self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))
         self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
         self.composer.set_contacts(self._contacts)
-        self.identity.set_member(member, is_large=self.is_large)
+        self.identity.set_member(member, setting, is_large=self.is_large)
+        can_settle = not setting.member_kind.has_organisations and member.dues_status.standing in UNPAID_STATUSES
+        self.paid.setVisible(can_settle)
+        self.payment.setVisible(not can_settle)
         self.pinned_box.set_record(record, today, is_large=self.is_large)
         self.phone.set_suggestion(record.new_phone if self.composer.is_writable else None)
         self._show_contact_details(member)
@@ -276,8 +306,10 @@ class MemberInspector(Inspector):
         for index, entry_widget in enumerate(self._people.lines()):
             _connect_click_once(entry_widget, self._build_contact_handler(index))
         self._no_contact.setVisible(not self._contacts)
-        self.fields.set_values(detail.extra_texts)
-        self._fields_part.setVisible(self.is_large or bool(detail.extra_texts))
+        self._show_relatives(detail)
+        field_texts = detail.format_extra_fields(setting.extra_fields)
+        self.fields.set_values(field_texts)
+        self._fields_part.setVisible(self.is_large or bool(field_texts))
         self._show_domains(detail)
         self._dues.set_entries([build_due_entry(due, setting) for due in member.dues[:_DUES_SHOWN]])
         for entry_widget in self._dues.lines():
@@ -293,6 +325,16 @@ class MemberInspector(Inspector):
             )
         else:
             self._show_recent_activity(record)
+
+    def _show_relatives(self, detail: MemberDetail) -> None:
+        entries = build_relative_entries(detail)
+        self._relative_ids = list(entries)
+        self.relatives.set_entries(list(entries.values()))
+        for index, entry_widget in enumerate(self.relatives.lines()):
+            _connect_click_once(entry_widget, partial(self._on_relative_clicked, index))
+        lacks_guardian = detail.guardian is None and is_minor(detail.born_on, self.setting.today)
+        self.no_guardian.setVisible(lacks_guardian)
+        self._family_section.setVisible(self.setting.member_kind.has_persons and (bool(entries) or lacks_guardian))
 
     def _show_recent_activity(self, record: FullMemberRecord) -> None:
         member, today = record.overview, self.setting.today
@@ -328,6 +370,8 @@ class MemberInspector(Inspector):
         self._show_phone(locale_formatting.format_phone(phone) if phone else "")
         self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
         self._mail.set_fact(detail.email, hint=_("Click to write"))
+        born_on = locale_formatting.format_short_date(detail.born_on) if detail.born_on else ""
+        self._birth_date.set_fact(born_on and _("Date of birth: {date}", date=born_on), hint=copy)
         identifier = ""
         if detail.siret:
             identifier = f"SIRET{locale_formatting.NO_BREAK}{locale_formatting.format_siret(detail.siret)}"
@@ -356,7 +400,7 @@ class MemberInspector(Inspector):
             pills.append(PillSpec(text=f"+{locale_formatting.NO_BREAK}{len(rest)}"))
         self._domains.set_pills(pills)
         self._domains.setToolTip(", ".join(detail.domains))
-        self._domains_section.setVisible(bool(pills))
+        self._domains_section.setVisible(bool(pills) and self.setting.member_kind.has_organisations)
 
     # Event handlers
 
@@ -373,6 +417,9 @@ class MemberInspector(Inspector):
 
     def _build_occasion_handler(self, index: int) -> Callable[[], None]:
         return lambda: self.occasion_requested.emit(self._attended[index]) if index < len(self._attended) else None
+
+    def _on_relative_clicked(self, index: int) -> None:
+        self.relative_requested.emit(self._relative_ids[index])
 
     def _on_message_clicked(self, index: int) -> None:
         if self.record is not None:

@@ -17,6 +17,7 @@ from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
+from secretariat.features.member_directory.member_display_status import format_payment_status
 from secretariat.features.member_directory.rows import (
     AttendedRow,
     FullMemberRecord,
@@ -28,7 +29,7 @@ from secretariat.features.member_directory.rows import (
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings
 from secretariat.features.member_directory.ui.timeline import format_journal_time
-from secretariat.features.members.rows import ContactRow
+from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ROLE_LABELS, STATE_LABELS, State
 from secretariat.features.tasks.ui.shared.task_list import CaptionedTextButton, TaskList
 from secretariat.ui.badge_and_gauge_painting import PillSpec, get_tone_text_token
@@ -81,7 +82,7 @@ class MemberHeader(Panel):
         else:
             self.content.insertWidget(1, self.pills)
 
-    def set_member(self, member: MemberOverview, *, is_large: bool) -> None:
+    def set_member(self, member: MemberOverview, setting: MemberPageSettings, *, is_large: bool) -> None:
         """Show the name, key facts and status pills of a member."""
         detail, membership = member.detail, member.detail.membership
         self._avatar.set_name(detail.name)
@@ -103,9 +104,12 @@ class MemberHeader(Panel):
         pills = []
         if member.status is not None:
             tone, sign = formatters_and_sort_keys.STATUS_STYLES[member.status]
-            pills.append(
-                PillSpec(text=formatters_and_sort_keys.format_member_status(member.status), tone=tone, sign=sign)
+            status_text = (
+                formatters_and_sort_keys.format_member_status(member.status)
+                if setting.member_kind.has_organisations
+                else format_payment_status(member.status, member.dues_status.balance, setting.currency)
             )
+            pills.append(PillSpec(text=status_text, tone=tone, sign=sign))
         if membership is not None and membership.scheduled_state is not None:
             coming = membership.scheduled_state
             text = _(
@@ -115,7 +119,8 @@ class MemberHeader(Panel):
             )
             pills.append(PillSpec(text=text, tone="warn", sign="wait"))
         if membership is not None:
-            pills += [PillSpec(text=name) for name in dict.fromkeys((membership.category, membership.college))]
+            college = membership.college if setting.member_kind.has_organisations else ""
+            pills += [PillSpec(text=name) for name in dict.fromkeys((membership.category, college)) if name]
         if detail.is_archived:
             pills.append(PillSpec(text=_("Archived"), sign="none"))
         self.pills.set_pills(pills)
@@ -147,6 +152,22 @@ def build_contact_entry(contact: ContactRow, today: date) -> ListEntry:
     return ListEntry(title=contact.name, detail=detail, pills=pills, avatar=True, tip=_("Open the contact"))
 
 
+def build_relative_entries(detail: MemberDetail) -> dict[int, ListEntry]:
+    """Build one list entry per guardian, child and housemate of a member, by party id."""
+    links = (
+        (_("Legal guardian"), (detail.guardian,) if detail.guardian else ()),
+        (_("Child"), detail.wards),
+        (_("Same household"), detail.household),
+    )
+    entries: dict[int, ListEntry] = {}
+    for title, persons in links:
+        for person in persons:
+            phone = locale_formatting.format_phone(person.phone) if person.phone and person is detail.guardian else ""
+            text = " · ".join(filter(None, (title, phone)))
+            entries.setdefault(person.party_id, ListEntry(title=person.name, detail=text, avatar=True, tip=_("Open")))
+    return entries
+
+
 def build_due_entry(due: DueRow, setting: MemberPageSettings) -> ListEntry:
     """Build the list entry of a due, with its payment status and remaining amount."""
     icon, tone = _DUE_STYLES.get(due.standing, ("clock", "info"))
@@ -168,7 +189,7 @@ def build_due_entry(due: DueRow, setting: MemberPageSettings) -> ListEntry:
     if due.balance > 0 and not due.is_cancelled:
         right = _("{amount} left", amount=right)
     return ListEntry(
-        title=f"{due.year} · {due.reference}",
+        title=" · ".join(filter(None, (due.label, due.reference))),
         detail=detail,
         right=right,
         icon=icon,

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, get_member_group
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
@@ -49,18 +50,23 @@ def _format_job_total(rows: Sequence[MemberRow]) -> str:
     )
 
 
-def format_print_summary(rows: Sequence[MemberRow]) -> tuple[str, ...]:
+def format_print_summary(rows: Sequence[MemberRow], member_kind: MemberKind = MemberKind.BOTH) -> tuple[str, ...]:
     """Return the subtitle lines of a printed list: the number of members and the jobs they represent."""
+    if not member_kind.has_organisations:
+        return (_format_member_counts(rows),)
     return (f"{_format_member_counts(rows)} · {_format_job_total(rows)}",)
 
 
-def format_member_totals(rows: Sequence[MemberRow], currency: str, *, with_dues: bool = True) -> tuple[str, ...]:
-    """Return texts for the total jobs, dues called and amount owed of the rows."""
-    parts = [_format_job_total(rows)]
+def format_member_totals(
+    rows: Sequence[MemberRow], currency: str, member_kind: MemberKind = MemberKind.BOTH, *, with_dues: bool = True
+) -> tuple[str, ...]:
+    """Return texts for the total jobs, dues called and amount owed of the rows; for persons, only the last."""
+    parts = [_format_job_total(rows)] if member_kind.has_organisations else []
     if with_dues:
         called = sum((row.called for row in rows), Decimal(0))
         owed = sum((row.balance for row in rows), Decimal(0))
-        parts.append(_("{amount} called", amount=locale_formatting.format_money(called, currency)))
+        if member_kind.has_organisations:
+            parts.append(_("{amount} called", amount=locale_formatting.format_money(called, currency)))
         if owed:
             message = N_("{amount} owed in all") if any(row.owes_other_years for row in rows) else N_("{amount} owed")
             parts.append(_(message, amount=locale_formatting.format_money(owed, currency)))

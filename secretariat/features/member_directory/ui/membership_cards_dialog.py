@@ -53,7 +53,8 @@ class MembershipCardsDialog(LabelSheetDialog):
     def add_options(self, form: FormWidget) -> None:
         """Add the options for the year, one card per contact and members with late dues."""
         form.add("year", _("Year"), ComboField([(None, "")]), 12).hide()
-        form.add("with_contacts", _("For whom"), QCheckBox(_("One card per contact")), 12)
+        if self.context.member_kind.has_organisations:
+            form.add("with_contacts", _("For whom"), QCheckBox(_("One card per contact")), 12)
         form.add("no_late", _("Late with their dues"), QCheckBox(), 12).hide()
 
     def on_option_changed(self, key: str) -> None:
@@ -70,7 +71,7 @@ class MembershipCardsDialog(LabelSheetDialog):
     def load(self) -> None:
         """Load the cards that match the chosen options, in the background."""
         app, selected_ids, year = self._app, self._party_ids, self.form.value("year")
-        with_contacts, no_late = bool(self.form.value("with_contacts")), bool(self.form.value("no_late"))
+        with_contacts, no_late = bool(self.form.values().get("with_contacts")), bool(self.form.value("no_late"))
 
         def read(
             _progress: Progress,
@@ -119,7 +120,7 @@ class MembershipCardsDialog(LabelSheetDialog):
             "{count} card, valid for {year}", "{count} cards, valid for {year}", count, year=draft.year_label
         )
         if draft.cards and (until := draft.cards[0].valid_until) - self.context.today() < _EXPIRY_WARNING_DELAY:
-            summary += ". " + _("They expire on {date}: no door takes them after that day.", date=format_date(until))
+            summary += ". " + _("They expire on {date}.", date=format_date(until))
         self.set_ready(
             count, today=draft.year_label, summary=summary, left_out=left_out, missing=("",) * excluded_count
         )

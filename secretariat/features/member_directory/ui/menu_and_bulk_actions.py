@@ -15,6 +15,7 @@ from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
 from secretariat.features.dues.routes import SendRemindersRoute
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.mail.routes import WriteToMembersRoute
+from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES, MemberStatus
 from secretariat.features.member_directory.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.filter_controller_and_dialog import (
@@ -23,6 +24,7 @@ from secretariat.features.member_directory.ui.filter_controller_and_dialog impor
 )
 from secretariat.features.member_directory.ui.note_and_attachment_actions import MemberNotesController
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
+from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import ENDED, PartyKind, State
 from secretariat.features.privacy.routes import PersonalDataRoute
@@ -41,11 +43,19 @@ class MemberActions(QObject):
     def __init__(self, page: BaseMembersPage, filtering: MemberFilterController, notes: MemberNotesController) -> None:
         super().__init__(page)
         self.page, self._filtering, self._notes = page, filtering, notes
+        self._has_organisations = page.context.member_kind.has_organisations
 
     # Menus and bulk bar
 
     def build_bulk_bar_actions(self) -> list[tuple[str, str, ActionCallback]]:
         """Return the actions of the bulk bar as ``(text, icon name, callback)``."""
+        if not self._has_organisations:
+            return [
+                (_("Has paid"), "euro", lambda: self.mark_paid(self._selected_rows())),
+                (pgettext("mail", "Write"), "mail", lambda: self.write_to(self._selected_rows())),
+                (_("Cards"), "card", lambda: self.make_cards(self._selected_rows())),
+                (_("Labels"), "tag", lambda: self.make_labels(self._selected_rows())),
+            ]
         return [
             (_("Cards"), "card", lambda: self.make_cards(self._selected_rows())),
             (_("Labels"), "tag", lambda: self.make_labels(self._selected_rows())),
@@ -58,8 +68,30 @@ class MemberActions(QObject):
 
         The actions of the bulk bar are repeated, because a narrow window hides their buttons.
         """
+        general_actions: list[tuple[str, str, ActionCallback]] = [
+            (_("Change a custom field…"), "edit", self.change_custom_field),
+            (_("Mark as having left…"), "usercheck", lambda: self.mark_as_left(self._selected_rows())),
+        ]
+        if self.page.context.member_kind.has_persons:
+            general_actions.append((_("Group into one household"), "people", self.group_into_household))
+        removals: list[tuple[str, str, ActionCallback]] = [
+            *([] if self.page.app.store.is_read_only else [(_("Merge…"), "link", self.merge)]),
+            (_("Archive"), "folder", lambda: self.archive(self._selected_rows())),
+            (_("Delete"), "trash", lambda: self.delete(self._selected_rows())),
+        ]
+        if not self._has_organisations:
+            return [
+                *self.build_bulk_bar_actions(),
+                (pgettext("dues", "Remind"), "send", lambda: self.remind(self._selected_rows())),
+                (_("Export"), "download", lambda: self.export(self._selected_rows())),
+                (_("Print the list"), "printer", lambda: self.print_list(self._selected_rows())),
+                (_("Change the rate or state…"), "edit", lambda: self.open_bulk_change("category_id")),
+                *general_actions,
+                *removals,
+            ]
         return [
             *self.build_bulk_bar_actions(),
+            (_("Has paid"), "euro", lambda: self.mark_paid(self._selected_rows())),
             (_("Export whole records…"), "download", lambda: self.export_records(self._selected_rows())),
             (_("Print the list"), "printer", lambda: self.print_list(self._selected_rows())),
             (_("Change category…"), "edit", lambda: self.open_bulk_change("category_id")),
@@ -68,9 +100,8 @@ class MemberActions(QObject):
             (_("Add or remove domains…"), "tag", lambda: self.open_bulk_change("domains")),
             (_("Admit…"), "usercheck", lambda: self.admit(self._selected_rows())),
             (_("Change state…"), "edit", lambda: self.open_bulk_change("state")),
-            *([] if self.page.app.store.is_read_only else [(_("Merge…"), "link", self.merge)]),
-            (_("Archive"), "folder", lambda: self.archive(self._selected_rows())),
-            (_("Delete"), "trash", lambda: self.delete(self._selected_rows())),
+            *general_actions,
+            *removals,
         ]
 
     def show_menu(self, position: QPoint, rows: Sequence[MemberRow]) -> None:
@@ -91,7 +122,7 @@ class MemberActions(QObject):
             self._add_single_member_actions(add_action, menu, rows[0])
         else:
             for text, name, call in self.build_bulk_menu_actions():
-                if name in ("edit", "card", "folder") and text in (_("Change category…"), _("Archive")):
+                if text in (_("Change category…"), _("Change the rate or state…"), _("Archive")):
                     menu.addSeparator()
                 add_action(text, name, call)
         menu.addSeparator()
@@ -101,11 +132,11 @@ class MemberActions(QObject):
     def _add_single_member_actions(self, add_action: Callable[..., None], menu: QMenu, row: MemberRow) -> None:
         add_action(_("Edit"), "edit", self.page.edit_record)
         add_action(pgettext("mail", "Write"), "mail", lambda: self.write_to((row,)))
-        if row.standing is DuesStatus.LATE:
-            add_action(
-                pgettext("dues", "Remind"), "send", lambda: self.page.context.go_to(SendRemindersRoute((row.id,)))
-            )
+        if row.standing is DuesStatus.LATE or (row.is_unpaid and not self._has_organisations):
+            add_action(pgettext("dues", "Remind"), "send", lambda: self.remind((row,)))
         if not self.page.context.opened.store.is_read_only:
+            if row.is_unpaid or row.status is MemberStatus.NOT_CALLED:
+                add_action(_("Has paid"), "checkcircle", lambda: self.mark_paid((row,)))
             add_action(_("Record a payment"), "euro", self.record_payment)
             if not self._filtering.is_archived:
                 add_action(
@@ -125,17 +156,20 @@ class MemberActions(QObject):
         if row.state in ENDED:
             add_action(_("Readmit…"), "undo", self.readmit, _("comes back joins again"))
         else:
+            if not self._has_organisations:
+                add_action(_("Mark as having left…"), "usercheck", lambda: self.mark_as_left((row,)))
             keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
             # for an organisation, a death is recorded on a contact
             death_keywords = _("death deceased died") if is_person else ""
             add_action(_("Change state…"), "usercheck", self.change_state, f"{keywords} {death_keywords}")
-        add_action(
-            _("It is an organisation") if is_person else _("It is a person"),
-            "building" if is_person else "user",
-            lambda: self.toggle_party_kind(row),
-        )
+        if self._has_organisations or not is_person:
+            add_action(
+                _("It is an organisation") if is_person else _("It is a person"),
+                "building" if is_person else "user",
+                lambda: self.toggle_party_kind(row),
+            )
         if not self.page.app.store.is_read_only:
-            if is_person:
+            if is_person and self._has_organisations:
                 add_action(
                     _("Becomes the contact of an organisation…"), "building", lambda: self.convert_to_contact(row)
                 )
@@ -205,6 +239,53 @@ class MemberActions(QObject):
         from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 
         BulkEditDialog(self.page, self._selected_rows(), field).begin()
+
+    def change_custom_field(self) -> None:
+        """Open the dialog that sets a custom field of the selected members, or the settings if there is no field."""
+        if self.page.setting.custom_fields:
+            self.open_bulk_change("custom_field")
+        else:
+            self.page.context.go_to(CustomFieldsRoute())
+
+    def group_into_household(self) -> None:
+        ids, members = [row.id for row in self._selected_rows()], self.page.app.members
+        act(self.page.context, lambda _progress: members.group_into_household(ids))
+
+    def mark_as_left(self, rows: Sequence[MemberRow]) -> None:
+        """Open the dialog that records the resignation of those who are still members."""
+        from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_departure_dialog
+
+        if current_members := [row for row in rows if not row.has_left]:
+            open_departure_dialog(self.page, current_members)
+        else:
+            self.page.context.notify(_("These members have already left."), kind="refused")
+
+    def mark_paid(self, rows: Sequence[MemberRow]) -> None:
+        """Ask for the method and the date, and record that each member paid what they owe."""
+        from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
+
+        ask_and_mark_paid(self.page, self.page.context, [row.id for row in rows])
+
+    def remind(self, rows: Sequence[MemberRow]) -> None:
+        """Open the reminders for those of the members who have dues to pay."""
+        if ids := tuple(row.id for row in rows if row.standing in UNPAID_STATUSES):
+            self.page.context.go_to(SendRemindersRoute(ids))
+        else:
+            self.page.context.notify(_("These members have nothing to pay."), kind="refused")
+
+    def open_relative(self, party_id: int) -> None:
+        """Show the record of a person linked to the current member, or edit the details of one who is no member."""
+        from secretariat.features.member_directory.ui.household_and_guardian import open_guardian_dialog
+
+        page, members = self.page, self.page.app.members
+        act(
+            page.context,
+            lambda _progress: members.member(party_id),
+            on_done=lambda detail: (
+                page.show_record(party_id) if detail.membership else open_guardian_dialog(page, detail)
+            ),
+            owner=self,
+        )
 
     def admit(self, rows: Sequence[MemberRow]) -> None:
         """Open the dialog that records the decision to admit the members."""

@@ -86,12 +86,13 @@ class MemberFooterController(QObject):
             page.model.matching_rows(ignoring="state"),
         )
         currency, with_dues, is_compact = page.setting.currency, not page.editing.is_open, page.page_layout.is_compact
+        kind = page.setting.member_kind
         saved_at = "" if is_compact else self.saved_at
         self._last_request_id += 1
         request_id = self._last_request_id
 
         def count(_progress: Progress | None = None) -> tuple[dict[str, int], tuple[str, ...]]:
-            total_texts = () if is_compact else format_member_totals(visible_rows, currency, with_dues=with_dues)
+            total_texts = () if is_compact else format_member_totals(visible_rows, currency, kind, with_dues=with_dues)
             return count_states(matching_rows), (format_visible_member_count(rows, visible_rows), *total_texts)
 
         def show_counts(result: tuple[dict[str, int], tuple[str, ...]]) -> None:
@@ -112,7 +113,9 @@ class MemberFooterController(QObject):
         )
         page.foot.set_selected(count, text)
         if count > 1:
-            totals_text = " · ".join(format_member_totals(page.view.selected_rows(), page.setting.currency))
+            totals_text = " · ".join(
+                format_member_totals(page.view.selected_rows(), page.setting.currency, page.setting.member_kind)
+            )
             page.bulk.count.setToolTip(totals_text)
             page.bulk.count.setAccessibleDescription(totals_text)
 
@@ -207,9 +210,15 @@ class MembersPage(BaseMembersPage):
         self.model.set_filter("state", build_state_predicate(ALL))
         self.view.notes = lambda rows: (
             self.filtering.format_active_filters(self.toolbar.search.text().strip()),
-            *format_print_summary(rows),
+            *format_print_summary(rows, self.setting.member_kind),
+        )
+        cards = (
+            ()
+            if self.setting.member_kind.has_organisations
+            else (button(_("Cards…"), "link", icon="card", compact=True, on=lambda: self.go_to(PrintCardsRoute())),)
         )
         self.footer = StatusFooter(
+            *cards,
             button(_("Import…"), "link", icon="upload", compact=True, tip="Ctrl+I", on=self.actions_.import_file),
             button(_("Export…"), "link", icon="download", compact=True, tip="Ctrl+Shift+E", on=self.export_records),
         )
@@ -235,6 +244,7 @@ class MembersPage(BaseMembersPage):
         toolbar.archived_requested.connect(filtering.show_archived)
         toolbar.columns_requested.connect(view.show_columns_menu)
         toolbar.new_requested.connect(self.new_record)
+        toolbar.reminders_requested.connect(self._remind_listed_members)
         self.model.shown_changed.connect(self._on_visible_rows_changed)
         view.current_changed.connect(self._on_current_row_changed)
         view.selection_count.connect(self.footer_controller.show_selection_count)
@@ -258,6 +268,8 @@ class MembersPage(BaseMembersPage):
         inspector.email_requested.connect(lambda: actions.write_to(self.current_rows()))
         inspector.address_clicked.connect(lambda: actions.write_to(self.current_rows(), by_email=True))
         inspector.payment_requested.connect(actions.record_payment)
+        inspector.paid_requested.connect(lambda: actions.mark_paid(self.current_rows()))
+        inspector.relative_requested.connect(actions.open_relative)
         inspector.menu_requested.connect(lambda position: actions.show_menu(position, self.current_rows()))
         inspector.add_contact_requested.connect(actions.add_contact)
         inspector.contact_requested.connect(actions.edit_contact)
@@ -336,6 +348,9 @@ class MembersPage(BaseMembersPage):
             case MembersRoute():
                 self.live.call_when_loaded(self.filtering.clear)
 
+    def _remind_listed_members(self) -> None:
+        self.actions_.remind([row for row in self.model.matching_rows(ignoring="state") if row.is_unpaid])
+
     def _selected_or_visible_rows(self) -> tuple[MemberRow, ...]:
         """Return the selected members if there are several, otherwise all visible ones."""
         ticked = self.view.selected_rows()
@@ -352,6 +367,9 @@ class MembersPage(BaseMembersPage):
             return
         self.filtering.clear()
         row = next((member for member in self.model.rows if member.id == record_id), None)
+        if row is None and (ward := next((row for row in self.model.rows if row.guardian_id == record_id), None)):
+            self.show_record(ward.id)  # a guardian who is no member appears on the child's record
+            return
         if row is None:
             self._wanted_id = record_id
             self.load_members()
@@ -400,7 +418,9 @@ class MembersPage(BaseMembersPage):
         self.filtering.refresh_filters(data.rows)
         self.page_layout.update_layout(keeps_panel=not first)
         wanted, self._wanted_id = data.survivors.get(self._wanted_id or 0, self._wanted_id), None
-        if wanted is not None and (self.filtering.is_archived or any(row.id == wanted for row in data.rows)):
+        if wanted is not None and (
+            self.filtering.is_archived or any(wanted in (row.id, row.guardian_id) for row in data.rows)
+        ):
             self.show_record(wanted)  # leaves the archive view if necessary
         elif wanted is not None:
             self.context.notify(_("This record is not in the list of members."), kind="refused")

@@ -25,10 +25,10 @@ class BaseMembersPage(Page):
     def __init__(self, context: UiContext) -> None:
         super().__init__()
         self.context = context
-        self.setting: MemberPageSettings = build_default_page_settings()
+        self.setting: MemberPageSettings = build_default_page_settings(context.member_kind)
         self.member: MemberOverview | None = None
         self._wanted_id: int | None = None
-        self.toolbar = MembersToolbar()
+        self.toolbar = MembersToolbar(context.member_kind)
         self.model = RowTableModel(build_member_columns(lambda: self.setting), parent=self)
         self.view = RowTableView(self.model, lead=16, name=_("Members"), several=True)
         self.inspector = MemberInspector(self)

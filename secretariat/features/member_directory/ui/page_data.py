@@ -9,6 +9,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import ScaleRow
@@ -25,6 +26,7 @@ from secretariat.hookspecs.member_directory import MemberDateField
 class MemberPageSettings:
     """Hold the association settings that member screens need. ``year`` is the current membership year."""
 
+    member_kind: MemberKind = MemberKind.BOTH
     currency: str = "EUR"
     territory: Territory = Territory.METROPOLE
     year: int
@@ -38,6 +40,11 @@ class MemberPageSettings:
     lists: tuple[SavedListRow, ...] = ()
     date_fields: tuple[MemberDateField, ...] = ()  # loaded for the list only
 
+    @property
+    def custom_fields(self) -> tuple[ExtraField, ...]:
+        """Return the extra fields that the association added."""
+        return self.extra_fields[len(PROGRAM_FIELDS) :]
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MembersPageData:
@@ -48,10 +55,10 @@ class MembersPageData:
     survivors: dict[int, int]
 
 
-def build_default_page_settings() -> MemberPageSettings:
+def build_default_page_settings(member_kind: MemberKind = MemberKind.BOTH) -> MemberPageSettings:
     """Return placeholder settings, used until the members page has loaded."""
     today = date.today()
-    return MemberPageSettings(year=today.year, year_label=str(today.year), today=today)
+    return MemberPageSettings(member_kind=member_kind, year=today.year, year_label=str(today.year), today=today)
 
 
 def load_members_page(app: Application, *, archived: bool = False) -> MembersPageData:
@@ -71,6 +78,7 @@ def load_member_page_settings(app: Application, association: AssociationDetail) 
     today = app.clock.today(association.time_zone)
     period = app.association.period(today)
     return MemberPageSettings(
+        member_kind=association.member_kind,
         currency=association.currency,
         territory=association.territory,
         year=period.year,

@@ -27,6 +27,7 @@ from secretariat.features.member_directory.ui.page_data import MemberEditorData,
 from secretariat.features.member_directory.ui.table_columns import WIDE_COLUMNS, build_member_columns
 from secretariat.features.members.commands import AddMember, EditMember
 from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.members.rules.errors import NotAdmittedError
 from secretariat.ui import theme
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.widgets.basic_controls import column
@@ -53,14 +54,16 @@ class MemberEditorController(QObject):
 
     # Opening and closing
 
-    def open_new(self, *, name: str = "", kind: PartyKind = PartyKind.ORGANISATION) -> None:
-        """Open the editor for a new member, optionally with the name prefilled."""
+    def open_new(self, *, name: str = "", kind: PartyKind | None = None) -> None:
+        """Open the editor for a new member, by default of the association's usual kind."""
         self._name = name
-        self._load_and_open(None, kind)
+        usual_kind = PartyKind.ORGANISATION if self.page.context.member_kind.has_organisations else PartyKind.PERSON
+        self._load_and_open(None, kind or usual_kind)
 
     def open_prefilled(self, route: NewMemberRoute) -> None:
         """Open the editor for a new member, prefilled with the route's name, phone and prospect state."""
-        initial_values = {"phone": route.phone, "state": State.PROSPECT if route.is_prospect else ""}
+        is_prospect = route.is_prospect and self.page.context.member_kind.has_organisations
+        initial_values = {"phone": route.phone, "state": State.PROSPECT if is_prospect else ""}
         self._typed = {key: value for key, value in initial_values.items() if value}
         self.open_new(name=route.name)
 
@@ -99,10 +102,12 @@ class MemberEditorController(QObject):
         names = {
             row.id: row.name
             for row in page.model.rows
-            if row.kind is PartyKind.ORGANISATION and (data.detail is None or row.id != data.detail.id)
+            if row.kind in (PartyKind.ORGANISATION, data.kind) and (data.detail is None or row.id != data.detail.id)
         }
         data = replace(data, is_prospect=data.is_new and (self._typed or {}).get("state") == State.PROSPECT)
-        editor = MemberEditor(page.context, data, names, extras=self._build_extra_widgets(data))
+        editor = MemberEditor(
+            page.context, data, names, members=page.model.rows, extras=self._build_extra_widgets(data)
+        )
         self.editor = editor
         editor.recorded.connect(self._save)
         editor.closed.connect(self._on_closed)
@@ -116,11 +121,15 @@ class MemberEditorController(QObject):
 
     def _build_extra_widgets(self, data: MemberEditorData) -> dict[str, QWidget]:
         if data.detail is not None:
-            return {
-                "contacts": ContactsBox(self.page, data.detail, self.refresh),
+            boxes: dict[str, QWidget] = {
                 "states": MemberStatesBox(self.page, data.detail, self.refresh),
                 "consents": ConsentsBox(self.page, data.detail, self.refresh),
             }
+            if data.kind is PartyKind.ORGANISATION:
+                boxes["contacts"] = ContactsBox(self.page, data.detail, self.refresh)
+            return boxes
+        if not data.setting.member_kind.has_organisations:
+            return {}
         organisation, person = pgettext("kind", "Organisation"), _("Person")
         kinds = ((PartyKind.ORGANISATION.value, organisation), (PartyKind.PERSON.value, person))
         segment = SegmentedControl(kinds, name=_("Kind of member"))
@@ -155,6 +164,7 @@ class MemberEditorController(QObject):
             page.view.restore_columns_state(self.columns_before)
         self._layout.set_arranging(False)
         self.columns_before = None
+        self._layout.update_custom_field_columns()
         self._layout.replace_panel(None)
         page.show_pending_drafts()
         page.refresh_counts()
@@ -224,6 +234,8 @@ class MemberEditorController(QObject):
                 owner=self,
             )
             return
+        if isinstance(error, NotAdmittedError):
+            editor.form.focus("admitted_by")
         editor.show_error(error)
 
     def _open_conflict_dialog(self, fresh: MemberEditorData) -> None:
@@ -262,6 +274,8 @@ class MembersPageLayout(QObject):
     def __init__(self, page: BaseMembersPage) -> None:
         super().__init__(page)
         self._page = page
+        # The two sets of columns differ, and one computer may open associations of both kinds.
+        self._settings_key = "members" if page.context.member_kind.has_organisations else "members_persons"
         self.editing = MemberEditorController(page, self)
         self._columns_before: dict[str, Any] | None = None  # set while the list is compact
         self._list_width = _LIST_WIDTH
@@ -277,7 +291,7 @@ class MembersPageLayout(QObject):
         """Save the state of the columns and the panel in the workstation's settings."""
         page = self._page
         if page.context.settings is not None:
-            page.context.settings.ui["members"] = {
+            page.context.settings.ui[self._settings_key] = {
                 "columns": self._full_columns_state() or self.editing.columns_before or page.view.columns_state(),
                 "list_width": page.split.list_width or self._list_width,
                 "has_chosen": self._has_custom_columns,
@@ -287,7 +301,7 @@ class MembersPageLayout(QObject):
     def restore(self) -> None:
         """Restore the state of the columns and the panel from the workstation's settings."""
         page = self._page
-        saved = page.context.settings.ui.get("members", {}) if page.context.settings is not None else {}
+        saved = page.context.settings.ui.get(self._settings_key, {}) if page.context.settings is not None else {}
         self._has_custom_columns = bool(saved.get("has_chosen", False))
         self._is_panel_wanted = bool(saved.get("panel", True))
         self._list_width = int(saved.get("list_width", _LIST_WIDTH))
@@ -299,15 +313,20 @@ class MembersPageLayout(QObject):
         """Rebuild the table columns to include the custom fields, which are only known after loading."""
         page = self._page
         columns = build_member_columns(lambda: page.setting)
-        if [spec.title() for spec in columns] == [spec.title() for spec in page.model.columns] or self.editing.is_open:
+        if self.editing.is_open:
             return
+        saved_columns, self._saved_columns = self._saved_columns, None
+        if [spec.title() for spec in columns] == [spec.title() for spec in page.model.columns]:
+            return
+        was_compact = self.is_compact
+        self._set_compact(False)
         self._is_arranging = True
         state = page.view.columns_state()
         page.model.set_columns(columns)
         page.view.column_layout.set_columns(columns)
-        page.view.restore_columns_state(self._saved_columns or state)
-        self._saved_columns = None
+        page.view.restore_columns_state(saved_columns or state)
         self._is_arranging = False
+        self._set_compact(was_compact)
 
     def open_panel(self, *, focus: bool = False) -> None:
         """Show the inspector. With ``focus``, also focus its Edit button."""
@@ -428,7 +447,7 @@ class MembersPageLayout(QObject):
             self._show_panel()
         else:
             self._hide_panel()
-        if not self._has_custom_columns and not self.is_compact:
+        if page.setting.member_kind.has_organisations and not self._has_custom_columns and not self.is_compact:
             self._is_arranging = True
             for key in WIDE_COLUMNS:
                 useful = key != "college" or bool(page.setting.colleges)

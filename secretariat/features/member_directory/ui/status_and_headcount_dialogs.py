@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from decimal import Decimal
 from typing import Any
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money
+from secretariat.features.member_directory.member_display_status import is_state_offered
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
-from secretariat.features.members.commands import ChangeState, Readmit, SetHeadcount
-from secretariat.features.members.rules import ENDED, STATE_LABELS, list_next_states
+from secretariat.features.members.commands import BulkChange, ChangeState, Readmit, SetHeadcount
+from secretariat.features.members.rules import ENDED, STATE_LABELS, State, get_category_title, list_next_states
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -28,7 +30,11 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
     """Open the dialog that changes a member's state as of a date, which may be in the future."""
     app, today = page.app, page.setting.today
     form = FormWidget()
-    possible = [(state, _(STATE_LABELS[state])) for state in list_next_states(row.kind, row.state)]
+    possible = [
+        (state, _(STATE_LABELS[state]))
+        for state in list_next_states(row.kind, row.state)
+        if is_state_offered(state, page.setting.member_kind)
+    ]
     membership = page.member.detail.membership if page.member is not None and page.member.detail.id == row.id else None
     if membership is not None and membership.scheduled_state is not None:
         possible.append((row.state, _("{state}: nothing changes any more", state=_(STATE_LABELS[row.state]))))
@@ -67,18 +73,42 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
     return dialog
 
 
+def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> FormDialog:
+    """Open the dialog that records the resignation of members in one step, by default cancelling what they owe."""
+    setting, ids = page.setting, tuple(row.id for row in rows)
+    form = FormWidget()
+    form.add("since", _("Left on"), DateEdit(DateTense.EITHER, today=lambda: setting.today), 6, required=True)
+    if owed := sum((row.balance for row in rows), Decimal(0)):
+        cancels = QCheckBox(_("Cancel the {amount} still owed", amount=format_money(owed, setting.currency)))
+        form.add("cancels_dues", _("Dues"), cancels, 12)
+    dialog = FormDialog(
+        page,
+        form,
+        title=ngettext("Departure of {name}", "Departure of {count} members", len(rows), name=rows[0].name),
+        subtitle=_("The records are kept under “Former”."),
+        verb=_("Save"),
+        size=QSize(520, 340),
+        make=lambda values: BulkChange(party_ids=ids, state=State.RESIGNED, **values),
+        send=page.app.members.bulk_change,
+        draft_name=f"departure:{hash(ids)}",
+    )
+    dialog.begin({"since": setting.today, "cancels_dues": not setting.member_kind.has_organisations})
+    return dialog
+
+
 def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallback = None) -> FormDialog:
     """Open the dialog that starts a new membership period for a former member, who keeps the same number."""
     app, setting = page.app, page.setting
     form = FormWidget()
     form.add(
         "category_id",
-        _("Category"),
+        get_category_title(setting.member_kind),
         ComboField([(category.id, category.name) for category in setting.categories]),
         6,
         required=True,
     )
-    form.add("college_id", _("College"), ComboField([(None, "—"), *((c.id, c.name) for c in setting.colleges)]), 6)
+    if setting.member_kind.has_organisations:
+        form.add("college_id", _("College"), ComboField([(None, "—"), *((c.id, c.name) for c in setting.colleges)]), 6)
     form.add("joined_on", _("Joined on"), DateEdit(DateTense.ENTRY, today=lambda: setting.today), 4, required=True)
     form.add("admitted_by", _("Admitted by"), QLineEdit(), 8)
     form.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 4)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from operator import itemgetter
 from typing import Any
@@ -11,12 +12,13 @@ from typing import Any
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import normalize
-from secretariat.features.member_directory.rows import OTHER_FIELDS, MemberRow
+from secretariat.features.member_directory.member_display_status import format_payment_status
+from secretariat.features.member_directory.rows import ORGANISATION_FIELDS, OTHER_FIELDS, MemberRow
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY
-from secretariat.features.members.rules import CHANNEL_LABELS, PARTY_KIND_LABELS
+from secretariat.features.members.rules import CHANNEL_LABELS, PARTY_KIND_LABELS, get_category_title
 from secretariat.features.members.rules.extra_fields import (
     ExtraField,
     ExtraKind,
@@ -39,8 +41,76 @@ _CITY = (
 def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[TableColumn, ...]:
     """Build all columns of the members table.
 
-    ``setting`` returns the current currency, year and extra fields.
+    ``setting`` returns the current kind of members, currency, year and extra fields.
     """
+    columns = _build_general_columns(setting)
+    if setting().member_kind.has_persons:
+        columns += (
+            TableColumn(key="household", title=lambda: _("Household"), kind="muted", width=180, is_hidden=True),
+            TableColumn(key="guardian", title=lambda: _("Legal guardian"), kind="muted", width=150, is_hidden=True),
+        )
+    return columns if setting().member_kind.has_organisations else _adapt_columns_to_persons(columns, setting)
+
+
+def _adapt_columns_to_persons(
+    columns: Sequence[TableColumn], setting: Callable[[], MemberPageSettings]
+) -> tuple[TableColumn, ...]:
+    """Show names, phone, e-mail, rate, dues and custom fields. Hide the rest, and drop what describes organisations."""
+    general = {column.key: column for column in columns if column.key not in (*ORGANISATION_FIELDS, "called")}
+    shown = (
+        general["tick"],
+        replace(
+            general["name"],
+            title=lambda: _("Name"),
+            text=lambda row: row.last_name or row.name,
+            width=128,
+            min_width=104,
+            max_width=200,
+            stretch=1,
+        ),
+        TableColumn(
+            key="first_name",
+            title=lambda: _("First name"),
+            width=104,
+            min_width=88,
+            max_width=180,
+            stretch=1,
+            is_brief=True,
+        ),
+        replace(
+            general["phone"],
+            text=lambda row: locale_formatting.format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
+        ),
+        replace(general["email"], width=210, min_width=140, max_width=320, stretch=3),
+        replace(
+            general["category"],
+            title=lambda: get_category_title(setting().member_kind),
+            width=88,
+            min_width=76,
+            max_width=180,
+            stretch=1,
+        ),
+        replace(
+            general["status"],
+            key="dues",
+            title=lambda: pgettext("one year", "Dues"),
+            text=lambda row: format_payment_status(row.status, row.balance, setting().currency),
+            sort=lambda row: (row.is_unpaid, row.balance, row.status),
+            width=128,
+        ),
+        *(
+            replace(general[f"extra.{field.name}"], width=96, min_width=80, max_width=220, stretch=1)
+            for field in setting().custom_fields
+        ),
+    )
+    shown_keys = {column.key for column in shown}
+    return (
+        *(replace(column, is_hidden=False) for column in shown),
+        *(replace(column, is_hidden=True, is_brief=False) for key, column in general.items() if key not in shown_keys),
+    )
+
+
+def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[TableColumn, ...]:
 
     def money_formatter(name: str) -> Callable[[MemberRow], str]:
         return lambda row: (

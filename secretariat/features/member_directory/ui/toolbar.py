@@ -8,9 +8,18 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import Territory
-from secretariat.features.member_directory.member_filter_evaluation import ALL, CANDIDATES, FORMER
+from secretariat.features.member_directory.member_filter_evaluation import (
+    ALL,
+    CANDIDATES,
+    FORMER,
+    LATE,
+    NOT_RENEWED,
+    UNPAID,
+    UP_TO_DATE,
+)
 from secretariat.features.member_directory.ui.filter_definitions import STATES, FieldFilter, format_state_chip
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -40,18 +49,25 @@ class MembersToolbar(Toolbar):
     archived_requested = Signal(bool)
     columns_requested = Signal(QWidget)
     new_requested = Signal()
+    reminders_requested = Signal()
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(self, member_kind: MemberKind = MemberKind.BOTH, parent: QWidget | None = None) -> None:
         super().__init__(parent)
+        self._has_organisations = member_kind.has_organisations
+        self._has_candidates = False
         self.filters: dict[str, FieldFilter] = {}
         self.values: dict[str, str] = {}
         self.is_archived = False
         self.list_name = ""
         self._menu_filter_keys: list[str] = []
-        self.search = SearchField(_("Name, SIRET, town…"), key="Ctrl+F")
+        hint = _("Name, SIRET, town…") if self._has_organisations else _("Name, phone, town…")
+        self.search = SearchField(hint, key="Ctrl+F")
+        self.remind = button(pgettext("dues", "Remind"), icon="send", compact=True, on=self.reminders_requested.emit)
         self.chips = ChipBar()
         for key in STATES:
             self.chips.add_state(key, format_state_chip(key), checked=key == ALL)
+            if key == UNPAID:
+                self.chips.add_widget(self.remind)
         self._separator = divider_line(vertical=True)
         self._separator.setFixedHeight(20)
         self.fields = {
@@ -68,6 +84,8 @@ class MembersToolbar(Toolbar):
 
     def set_territory(self, territory: Territory) -> None:
         """Make the search hint mention RIDET in New Caledonia, and SIRET elsewhere."""
+        if not self._has_organisations:
+            return
         is_caledonian = territory is Territory.CALEDONIE
         self.search.set_hint(_("Name, RIDET, town…") if is_caledonian else _("Name, SIRET, town…"))
 
@@ -101,6 +119,8 @@ class MembersToolbar(Toolbar):
     def set_counts(self, counts: dict[str, int]) -> None:
         """Update the member counts on the state chips."""
         self.chips.set_counts(counts)
+        self._has_candidates = bool(counts.get(CANDIDATES))
+        self.remind.setEnabled(bool(counts.get(UNPAID)))
         self.fit()
 
     # Fitting
@@ -118,7 +138,12 @@ class MembersToolbar(Toolbar):
 
     def fit(self) -> None:
         """Hide the chips that do not fit the width, least important first, and resize the search field."""
-        hidden: set[str] = set()
+        hidden = (
+            {UNPAID, NOT_RENEWED} if self._has_organisations else {UP_TO_DATE, LATE, NOT_RENEWED, *_DEDICATED_CHIPS}
+        )
+        if not (self._has_organisations or self._has_candidates):
+            hidden.add(CANDIDATES)
+        self.remind.setVisible(UNPAID not in hidden or self.chips.current() == UNPAID)
         if "college" in self.filters and not self.filters["college"].choices:
             hidden.add("college")
         order = [key for key in _HIDE_ORDER if key not in hidden]
@@ -137,7 +162,11 @@ class MembersToolbar(Toolbar):
         visible_chips = [self.chips.chip(key) for key in STATES if key not in hidden or key == self.chips.current()]
         visible_chips += [chip for key, chip in self.fields.items() if key not in hidden]
         chips = sum(chip.sizeHint().width() + 8 for chip in visible_chips)
-        buttons_width = sum(widget.sizeHint().width() + 8 for widget in (self.columns, self.new))
+        buttons_width = sum(
+            widget.sizeHint().width() + 8
+            for widget in (self.remind, self.columns, self.new)
+            if widget.isVisibleTo(self)
+        )
         return 32 + search_width + 16 + chips + 9 + buttons_width + 8
 
     def _update_chip_texts(self, hidden: set[str]) -> None:
@@ -172,8 +201,9 @@ class MembersToolbar(Toolbar):
             self._add_choice_actions(menu, self.filters.get(key))
             return menu
         self.lists_requested.emit(menu)
-        for state in (CANDIDATES, FORMER):
-            if not self.chips.chip(state).isVisibleTo(self):
+        for state in (UNPAID, NOT_RENEWED, CANDIDATES, FORMER):
+            is_useful = state != CANDIDATES or self._has_organisations or self._has_candidates
+            if is_useful and not self.chips.chip(state).isVisibleTo(self):
                 action = menu.addAction(format_state_chip(state))
                 action.triggered.connect(self._build_state_handler(state))
         for name, field_filter in self.filters.items():

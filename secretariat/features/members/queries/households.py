@@ -15,12 +15,12 @@ from secretariat.features.members.rules.age import is_adult, is_minor
 
 def load_household_ids(session: Session) -> dict[int, int]:
     """Load the household id of each person who has one, by party id."""
-    return dict(session.execute(select(HouseholdMember.party_id, HouseholdMember.household_id)).tuples().all())
+    return dict(session.execute(select(HouseholdMember.party_id, HouseholdMember.household_id)).all())
 
 
 def load_guardian_ids(session: Session) -> dict[int, int]:
     """Load the party id of each recorded guardian, by the party id of the child, even one who is now an adult."""
-    return dict(session.execute(select(Guardianship.minor_id, Guardianship.guardian_id)).tuples().all())
+    return dict(session.execute(select(Guardianship.minor_id, Guardianship.guardian_id)).all())
 
 
 def load_housemates(session: Session, party_id: int, on: date) -> tuple[RelativeRow, ...]:

@@ -9,7 +9,8 @@ from fractions import Fraction
 from functools import lru_cache
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels
+from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.postcode_lookup import find_departement, find_province
 from secretariat.core.text_normalization import normalize, sort_name
 
@@ -56,6 +57,11 @@ TRANSITIONS: Mapping[State, frozenset[State]] = {
     State.SUSPENDED: frozenset({State.ACTIVE}) | ENDED,
     **dict.fromkeys(ENDED, frozenset()),
 }
+
+
+def get_category_title(member_kind: MemberKind) -> str:
+    """Return the translated word for a category, which an association of persons knows as a rate."""
+    return _("Category") if member_kind.has_organisations else pgettext("member", "Rate")
 
 
 def adapt_state_to_kind(kind: PartyKind, state: State) -> State:
@@ -116,7 +122,7 @@ DEFAULT_CONSENT_TEXTS = {
     Purpose.NEWSLETTER: N_("Agrees to receive the newsletter"),
     Purpose.TENDERS: N_("Agrees to receive the calls for tenders"),
     Purpose.PUBLICATION: N_("Agrees to have name and logo published"),
-    Purpose.IMAGE: N_("Agrees to appear on the photographs of the site, the networks and the report"),
+    Purpose.IMAGE: N_("Agrees to appear on the photographs that the association publishes"),
 }
 """Text stored with a consent, unless another text was used to ask for it."""
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
+from secretariat.core.field_copying_and_validation import Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_journal import counter
@@ -33,12 +34,14 @@ from secretariat.features.members.mutations.edit_member import (
     set_headcount,
     toggle_party_kind,
 )
+from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_payer_rows
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
     load_non_duplicate_pairs,
 )
+from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
 from secretariat.features.members.rules import (
@@ -121,6 +124,10 @@ class MembersService(
             if command.state is State.ACTIVE:
                 self._check_admission_decided(unit, command.admitted_by and command.admitted_on)
             party_id = insert_members(unit, [command], self._today(unit))[0]
+            if command.housemate_id is not None:
+                group_into_household(unit, (party_id, command.housemate_id))
+            if command.guardian is not None:
+                set_guardian(unit, party_id, command.guardian)
             for add_tasks in ADD_TASKS.all() if tasks else ():
                 add_tasks(unit, party_id, tasks)
             return party_id
@@ -137,6 +144,10 @@ class MembersService(
         """
         with self._store.write(N_("Member {name} changed"), name="") as unit:
             party = edit_party(unit, command)
+            if not isinstance(command.housemate_id, Unchanged):
+                _move_to_household(unit, party.id, command.housemate_id)
+            if not isinstance(command.guardian, Unchanged):
+                set_guardian(unit, party.id, command.guardian)
             if headcount is not None:
                 set_headcount(unit, party.id, headcount.count, headcount.counted_on)
             for add_tasks in ADD_TASKS.all() if tasks else ():
@@ -286,6 +297,16 @@ class MembersService(
     def _check_not_future(self, unit: ReadUnit, since: date) -> None:
         if since > self._today(unit):
             raise WrongStateError(N_("This day is still to come: record the admission on its day."))
+
+
+def _move_to_household(unit: WriteUnit, party_id: int, housemate_id: int | None) -> None:
+    """Move one person to another's household, or to none, leaving the former housemates together."""
+    household_ids = load_household_ids(unit.session)
+    if housemate_id in household_ids and household_ids[housemate_id] == household_ids.get(party_id):
+        return
+    remove_from_household(unit, party_id)
+    if housemate_id is not None:
+        group_into_household(unit, (party_id, housemate_id))
 
 
 def _set_journal_label(unit: WriteUnit, rows: Sequence[Party], messages: tuple[str, str]) -> None:

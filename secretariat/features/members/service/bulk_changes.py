@@ -10,14 +10,17 @@ from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.members.commands import AdmitMembers, BulkChange
+from secretariat.features.members.hookspecs import WRITE_OFF_DEBTS
 from secretariat.features.members.models import Category, College, CompetenceDomain, Membership, Party, PartyDomain
 from secretariat.features.members.mutations.bulk_insert import get_or_create_domain_ids
 from secretariat.features.members.mutations.edit_member import set_departement
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.rows import AdmissionSummary, BulkLine, BulkSummary
-from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind
+from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind, get_category_title
 from secretariat.features.members.rules.errors import WrongStateError
+from secretariat.features.members.rules.extra_fields import format_extra_value
 
 WAITING = frozenset({State.PROSPECT, State.CANDIDATE})
 _MAX_LISTED_NAMES = 5
@@ -110,7 +113,7 @@ def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
     if not isinstance(command.category_id, Unchanged):
         category = unit.get(Category, command.category_id)
         differs = [party.id for party, membership in members if membership.category_id != category.id]
-        add_line("category_id", _("Category"), category.name, differs)
+        add_line("category_id", get_category_title(load_member_kind(unit.session)), category.name, differs)
     if not isinstance(command.college_id, Unchanged):
         college = unit.get(College, command.college_id).name if command.college_id else _("None")
         differs = [party.id for party, membership in members if membership.college_id != command.college_id]
@@ -132,6 +135,9 @@ def summarize_bulk_change(unit: ReadUnit, command: BulkChange) -> BulkSummary:
             else:
                 refused.append(party.name)
         add_line("state", _("State"), _(command.state.label), differs)
+    if name := command.custom_field:
+        differs = [party.id for party, _membership in members if party.extra.get(name) != command.custom_value]
+        add_line("custom_field", name, format_extra_value(command.custom_value), differs)
     for name in command.add_domains:
         differs = [party.id for party, _membership in members if normalize(name) not in tags.get(party.id, {})]
         add_line("add_domains", _("Domain added"), name, differs)
@@ -164,6 +170,10 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
             party.channel = command.channel
         if command.departement is not UNCHANGED:
             set_departement(party, command.departement)
+        is_custom_changed = bool(command.custom_field) and party.extra.get(command.custom_field) != command.custom_value
+        if is_custom_changed:
+            values = party.extra | {command.custom_field: command.custom_value}
+            party.extra = {name: value for name, value in values.items() if value is not None}
         is_moved = (
             not isinstance(command.state, Unchanged)
             and adapt_state_to_kind(party.kind, command.state) != membership.state
@@ -182,8 +192,12 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
             unit.session.add(PartyDomain(party_id=party.id, domain_id=domain_id))
         for tag in lost:
             unit.session.delete(tag)
-        changed += before != after or is_moved or bool(gained) or bool(lost)
+        changed += before != after or is_moved or is_custom_changed or bool(gained) or bool(lost)
     unit.session.flush()
+    if command.cancels_dues and isinstance(command.state, State) and command.state in ENDED:
+        for write_off in WRITE_OFF_DEBTS.all():
+            for party, _membership in members:
+                write_off(unit, party.id, today, command.reason or _(command.state.label))
     return changed
 
 

@@ -105,10 +105,13 @@ class CustomFieldActions(BaseService):
             return row.id
 
     def remove_custom_field(self, field_id: int) -> None:
-        """Remove a custom field's definition. Its values stay on the records as extra information."""
+        """Remove a custom field and its values."""
         with self._store.write("") as unit:
             row = unit.load(CustomField, field_id)
             unit.label(N_("Field {name} removed"), name=row.name)
+            for party in unit.session.query(Party).filter(Party.extra != {}):
+                if row.name in party.extra:
+                    party.extra = {name: value for name, value in party.extra.items() if name != row.name}
             unit.delete(row)
 
 

@@ -62,7 +62,7 @@ class CustomFieldCard(RecordEditCard):
         self._show_choices()
         used = record.used_count if record is not None else 0
         remove = self.add_footer(draft, ngettext("{count} record", "{count} records", used), {})
-        remove.setToolTip(_("What the records hold stays among their notes"))
+        remove.setToolTip(_("Its values are erased from the records too."))
 
     def _show_choices(self, _index: int = 0) -> None:
         self.form.fields["choices"].setVisible(self.kind.value() is ExtraKind.CHOICE)

@@ -55,11 +55,11 @@ class PersonalDataSummary(QWidget):
     """Show a dossier. ``consent`` is called with (purpose, is_refused); None means read-only."""
 
     def __init__(
-        self, consent: Callable[[str, bool], Any] | None, request: Callable[[], Any], features: Collection[str]
+        self, consent: Callable[[str, bool], Any] | None, request: Callable[[], Any], unused_purposes: Collection[str]
     ) -> None:
         super().__init__()
         self._consent, self._request = consent, request
-        self._unused_purposes = list_unused_purposes(features)
+        self._unused_purposes = unused_purposes
         self._box = column(spacing=10)
         self.setLayout(self._box)
         self._dossier: PersonalDataDossier | None = None
@@ -158,7 +158,9 @@ class PersonalDataBrowserSection(PrivacySection):
         self.back = button(_("All people"), "quiet", icon="back", compact=True, on=self.on_escape)
         fill_layout(self.head, self.search, self.back)
         self.summary = PersonalDataSummary(
-            None if self.is_read_only else self.note_consent, self._note_request, context.features
+            None if self.is_read_only else self.note_consent,
+            self._note_request,
+            list_unused_purposes(context.features, context.member_kind),
         )
         self.body.add(self.about, (self.view, 1), (self.summary, 1))
         self.open = button(_("See all that is held"), "primary", on=self._open_current)

@@ -12,7 +12,10 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.identifier_validation import check_phone
+from secretariat.core.locale_formatting import format_phone
 from secretariat.core.text_normalization import name_key, normalize
+from secretariat.features.association.rules import Territory
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
@@ -82,6 +85,11 @@ class FormattedCodeEdit(QLineEdit):
         super().focusOutEvent(event)
 
 
+def build_phone_edit(territory: Territory) -> FormattedCodeEdit:
+    """Build the input for a phone number, which is read as a number of ``territory`` unless it has a prefix."""
+    return FormattedCodeEdit(lambda text: check_phone(text, territory.value), format_phone)
+
+
 def build_headcount_edit() -> CountEdit:
     """Build the input for an organisation's number of employees. Zero is allowed."""
     return CountEdit(N_("Type a whole number of jobs, for example 38."), minimum=0, max_digits=8)
@@ -113,6 +121,7 @@ class MemberPickerField(QLineEdit):
     """Pick a member by name, with completion. ``value()`` returns the member's id."""
 
     value_changed = Signal(object)
+    is_closed = True  # Enter and Tab then accept the only suggestion
 
     def __init__(
         self,
@@ -167,7 +176,9 @@ class MemberPickerField(QLineEdit):
         # Build the completer on first focus: there may be thousands of names to sort.
         if not self._has_completer:
             self._has_completer = True
-            self.setCompleter(make_completer(sorted(self._names.values(), key=normalize), self, is_closed=True))
+            self.setCompleter(
+                make_completer(sorted(self._names.values(), key=normalize), self, is_closed=self.is_closed)
+            )
         super().focusInEvent(event)
 
 

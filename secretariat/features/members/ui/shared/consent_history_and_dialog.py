@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.rows import ConsentRow
 from secretariat.features.members.rules import DEFAULT_CONSENT_TEXTS, Purpose
@@ -24,9 +25,10 @@ PURPOSES: dict[str, str] = {purpose.value: purpose.label for purpose in Purpose}
 _OPT_OUT_PURPOSES = (Purpose.NEWSLETTER, Purpose.TENDERS)
 
 
-def list_unused_purposes(features: Collection[str]) -> tuple[Purpose, ...]:
-    """List the purposes that only concern a feature that is switched off."""
-    return () if "newsletter" in features else _OPT_OUT_PURPOSES
+def list_unused_purposes(features: Collection[str], member_kind: MemberKind = MemberKind.BOTH) -> tuple[Purpose, ...]:
+    """List the purposes that only concern a feature that is switched off, or organisations that are not there."""
+    switched_off = () if "newsletter" in features else _OPT_OUT_PURPOSES
+    return switched_off if member_kind.has_organisations else (*switched_off, Purpose.TENDERS, Purpose.PUBLICATION)
 
 
 class ConsentHistoryWidget(QWidget):

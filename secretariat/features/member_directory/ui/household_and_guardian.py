@@ -1,0 +1,169 @@
+"""Provide the household and guardian fields of the member form, and the dialog for a guardian who is no member."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QObject, QSize
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.text_normalization import normalize
+from secretariat.features.member_directory.rows import MemberRow
+from secretariat.features.member_directory.ui.page_data import MemberEditorData
+from secretariat.features.members.commands import EditMember
+from secretariat.features.members.rows import MemberDetail
+from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.age import is_minor
+from secretariat.features.members.ui.shared.code_and_picker_fields import (
+    FormattedCodeEdit,
+    MemberPickerField,
+    build_phone_edit,
+)
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.basic_controls import set_shown
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
+
+if TYPE_CHECKING:
+    from secretariat.features.member_directory.ui.page_base import BaseMembersPage
+
+_NEW_GUARDIAN_KEYS = ("guardian_email", "guardian_phone")
+
+
+class GuardianPickerField(MemberPickerField):
+    """Pick a known person by name. For an unknown full name, the value is that name instead of an id."""
+
+    is_closed = False
+
+    def checked_value(self) -> Any:
+        """Return the person's id, a new person's name, or None if empty. Raises ``UserError`` for a single word."""
+        try:
+            return super().checked_value()
+        except UserError:
+            words = sorted(normalize(self.text()).split())
+        if len(words) < 2:
+            raise UserError(N_("Type the first name and the family name."))
+        same_words = (id_ for id_, name in self._names.items() if sorted(normalize(name).split()) == words)
+        return next(same_words, self.text().strip())
+
+    def set_value(self, id_: Any) -> None:
+        if isinstance(id_, str):
+            self.setText(id_)
+        else:
+            super().set_value(id_)
+
+
+class HouseholdAndGuardianFields(QObject):
+    """Add a person's household and guardian fields to the member form, and show those that apply."""
+
+    def __init__(self, form: FormWidget, data: MemberEditorData, members: Sequence[MemberRow]) -> None:
+        super().__init__(form)
+        self._form, self._data = form, data
+        detail = data.detail
+        own_id = detail.id if detail else None
+        self._persons = {row.id: row for row in members if row.kind is PartyKind.PERSON and row.id != own_id}
+        names = _build_unique_names(self._persons)
+        housemate = MemberPickerField(names, hint=_("Name of a member"))
+        guardians = {row.guardian_id: row.guardian for row in members if row.guardian_id not in (None, own_id)}
+        guardian = GuardianPickerField(guardians | names, hint=_("First name and family name"))  # type: ignore[arg-type]
+        if detail is not None and detail.household:
+            housemate.set_stored_member(
+                detail.household[0].party_id, names.get(detail.household[0].party_id, detail.household[0].name)
+            )
+        if detail is not None and detail.guardian is not None:
+            guardian.set_stored_member(
+                detail.guardian.party_id, names.get(detail.guardian.party_id, detail.guardian.name)
+            )
+        housemate.setClearButtonEnabled(True)
+        form.add("housemate_id", _("Same household as…"), housemate, 8, check=self._describe_household)
+        form.add("guardian", _("Legal guardian"), guardian, 5, check=self._describe_guardian)
+        form.add("guardian_email", _("Guardian’s e-mail"), FormattedCodeEdit(check_email), 4)
+        form.add("guardian_phone", _("Guardian’s phone"), build_phone_edit(data.setting.territory), 3)
+        for key in ("guardian", *_NEW_GUARDIAN_KEYS):
+            form.fields[key].hide()
+        # The completer sets the text without an edit signal.
+        housemate.textChanged.connect(self._on_housemate_changed)
+        guardian.textChanged.connect(self.refresh)
+        form.changed.connect(self.refresh)
+
+    def refresh(self) -> None:
+        """Show the guardian field for a minor, and the e-mail and phone fields for a guardian who is new."""
+        form = self._form
+        guardian, is_new_guardian = form.fields["guardian"], isinstance(form.value("guardian"), str)
+        assert isinstance(guardian.control, QLineEdit)
+        is_typed = bool(guardian.control.text().strip())
+        is_needed = is_minor(form.value("born_on"), self._data.setting.today)
+        set_shown(guardian, is_needed or is_typed or guardian.control.hasFocus())
+        for key in _NEW_GUARDIAN_KEYS:
+            set_shown(form.fields[key], is_new_guardian)
+        if is_needed and not is_typed:
+            guardian.set_state("help", _("This member is a minor. Who receives the mail?"))
+        elif form.value("guardian") is not None:
+            form.validate("guardian")
+        if form.value("housemate_id") is not None:
+            form.validate("housemate_id")
+
+    def _on_housemate_changed(self) -> None:
+        """Propose the housemate's address if none is typed."""
+        form = self._form
+        field, housemate = form.fields["housemate_id"], self._persons.get(form.value("housemate_id"))
+        field.set_state("")
+        if housemate is None or not field.control.hasFocus():
+            return
+        form.validate("housemate_id")
+        if not any(form.value(key) for key in ("street", "postcode", "city")):
+            address = {key: housemate.get_other(key) for key in ("street", "building", "locality", "country")}
+            address |= {"postcode": housemate.postcode, "city": housemate.city}
+            for key, value in address.items():
+                if not form.value(key) and (key, value) != ("country", "FR"):
+                    set_control_value(form.fields[key].control, value)
+
+    def _describe_household(self, housemate_id: int) -> tuple[str, str] | None:
+        """Name the whole household if it has more persons than the chosen one."""
+        housemate, detail = self._persons.get(housemate_id), self._data.detail
+        stored_names = {person.party_id: person.name for person in detail.household} if detail else {}
+        if housemate_id in stored_names:
+            names = ", ".join(stored_names.values()) if len(stored_names) > 1 else ""
+        else:
+            names = housemate.household if housemate else ""
+        return ("help", _("In this household: {names}", names=names)) if names else None
+
+    def _describe_guardian(self, guardian: int | str) -> tuple[str, str] | None:
+        return ("help", _("This person will not be counted as a member.")) if isinstance(guardian, str) else None
+
+
+def _build_unique_names(persons: Mapping[int, MemberRow]) -> dict[int, str]:
+    """Return the names by party id, with the member number after those of namesakes."""
+    counts = Counter(row.sort_key for row in persons.values())
+    return {
+        id_: row.name if counts[row.sort_key] == 1 else f"{row.name} · {row.number}" for id_, row in persons.items()
+    }
+
+
+def open_guardian_dialog(page: BaseMembersPage, guardian: MemberDetail) -> FormDialog:
+    """Open the dialog that edits the name and contact details of a guardian who is no member."""
+    form, territory = FormWidget(), page.setting.territory
+    form.add("first_name", _("First name"), QLineEdit(), 6)
+    form.add("last_name", _("Family name"), QLineEdit(), 6, required=True)
+    form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
+    form.add("mobile" if guardian.mobile else "phone", _("Phone"), build_phone_edit(territory), 6)
+    form.add("street", _("Address"), QLineEdit(), 6)
+    form.add("postcode", _("Postcode"), QLineEdit(), 2)
+    form.add("city", _("City"), QLineEdit(), 4)
+    dialog = FormDialog(
+        page,
+        form,
+        title=guardian.name,
+        subtitle=_("This person is not a member."),
+        verb=_("Save"),
+        size=QSize(680, 420),
+        make=lambda values: EditMember(party_id=guardian.id, version=guardian.version, territory=territory, **values),
+        send=page.app.members.edit_member,
+        draft_name=f"guardian:{guardian.id}",
+    )
+    dialog.begin({key: getattr(guardian, key) for key in form.fields})
+    return dialog
