@@ -73,6 +73,7 @@ class ReplyPageContent:
         video_link: URL for attending remotely.
         return_before: Deadline, such as « le 15 juin 2027 à 12 h ».
         allows_proxies: If False, the page has only the reply coupon.
+        asks_organisation: If True, the proxy form has a line for the holder's organisation.
         scope: Extent of the proxy (« pour me représenter à cette assemblée, … »).
         return_text: Where to send the page, and the rules on proxies.
     """
@@ -87,6 +88,7 @@ class ReplyPageContent:
     advance_title: str = ""
     advance_text: tuple[str, ...] = ()
     allows_proxies: bool = True
+    asks_organisation: bool = True
     scope: str = ""
     return_text: str = ""
 

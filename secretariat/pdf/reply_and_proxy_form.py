@@ -180,10 +180,10 @@ class ProxyPages:
 
     def _draw_mandate(self, canvas: PdfCanvas, shift: float) -> None:
         y = 174.0 + shift
-        for left, right, caption in (
-            (MARGIN, 100.0, _("Surname and first name")),
-            (108.0, RIGHT, _("Organisation represented")),
-        ):
+        blanks = [(MARGIN, 100.0 if self._content.asks_organisation else RIGHT, _("Surname and first name"))]
+        if self._content.asks_organisation:
+            blanks.append((108.0, RIGHT, _("Organisation represented")))
+        for left, right, caption in blanks:
             canvas.draw_rule(left, y, right, y, stroke=INK, weight=0.7)
             canvas.tag(PARAGRAPH)
             canvas.draw_text(left, y + 4.4, caption, size=8.0, fill=INK_FAINT)

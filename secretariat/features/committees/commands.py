@@ -82,6 +82,17 @@ class SaveMandate:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class NameOfficers:
+    """Enter the bureau that is already in office, as ``(office, person id)`` pairs. A person may hold several offices."""
+
+    officers: tuple[tuple[MandateFunction, int], ...]
+
+    def __post_init__(self) -> None:
+        if not self.officers:
+            raise UserError(N_("Name at least one person."))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class EndMandate:
     """Record the actual end date of a mandate and the reason, such as a resignation."""
 

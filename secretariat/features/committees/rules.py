@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -9,6 +10,7 @@ from typing import Any, TypeVar
 
 from secretariat.core.date_parsing_and_holidays import add_months, next_working_day
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
+from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.rules import Gender, infer_gender
 
@@ -73,6 +75,30 @@ PROTOCOL_ORDER = {
         )
     )
 }
+
+
+SINCE_ALWAYS = date(1901, 7, 1)
+"""The start of a mandate that was already running when it was entered. It is never shown."""
+
+# The first match wins: « vice-présidente » is not a president.
+_OFFICE_PATTERNS = (
+    (MandateFunction.VICE_PRESIDENT, r"vice.?pres\w*"),
+    (MandateFunction.CO_PRESIDENT, r"co.?pres\w*"),
+    (MandateFunction.DEPUTY_TREASURER, r"tresor\w* adj\w*|vice.?tresor\w*"),
+    (MandateFunction.DEPUTY_SECRETARY, r"secret\w* adj\w*|vice.?secret\w*"),
+    (MandateFunction.PRESIDENT, r"presidente?|pdte?"),
+    (MandateFunction.TREASURER, r"tresoriere?|treasurer"),
+    (MandateFunction.SECRETARY, r"secretaire|secretary"),
+    (MandateFunction.MEMBER, r"membre du bureau|assesseure?"),
+)
+
+
+def guess_office(text: str) -> MandateFunction | None:
+    """Return the office that a text such as « Trésorière adjointe » names; None for a former or honorary one."""
+    folded = normalize(text)
+    if re.search(r"\b(ancien\w*|ex|honneur|honoraire)\b", folded):
+        return None
+    return next((office for office, pattern in _OFFICE_PATTERNS if re.search(rf"\b({pattern})\b", folded)), None)
 
 
 def get_mandate_end(planned_end_on: date | None, ended_on: date | None) -> date | None:

@@ -7,19 +7,27 @@ from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.errors import UndoDependencyError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.committees import documents, queries
-from secretariat.features.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
+from secretariat.features.committees.commands import (
+    EndMandate,
+    NameOfficers,
+    RecordDeclaration,
+    SaveCommittee,
+    SaveMandate,
+)
 from secretariat.features.committees.documents import write_officers
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.committees.models import Committee, Declaration, Mandate
@@ -32,10 +40,14 @@ from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, 
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     JOINABLE_KINDS,
+    PROTOCOL_ORDER,
+    SINCE_ALWAYS,
     CommitteeKind,
+    MandateFunction,
     MandateOrigin,
     compute_planned_end,
     do_periods_overlap,
+    format_mandate_title,
     get_mandate_end,
 )
 from secretariat.features.members.models import Party
@@ -154,6 +166,10 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
         end_on=get_mandate_end(end_on, command.ended_on),
         excluded_id=command.mandate_id,
     )
+    if other is not None and other.starts_on == SINCE_ALWAYS:
+        raise OverlappingMandateError(
+            N_("{person} is already in “{body}”: end that mandate first."), person=person, body=body.name
+        )
     if other is not None:
         raise OverlappingMandateError(
             N_("{person} already sits in “{body}” since {date}: end that mandate first."),
@@ -161,6 +177,14 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
             body=body.name,
             date=format_short_date(other.starts_on),
         )
+
+
+def _get_or_create_bureau(unit: WriteUnit) -> Committee:
+    name = _(CommitteeKind.BUREAU.label)
+    bureau = unit.session.scalar(select(Committee).where(Committee.kind == CommitteeKind.BUREAU).order_by(Committee.id))
+    if bureau is None and queries.find_committee_by_name(unit.session, name) is not None:
+        raise CommitteeNameTakenError(N_("There is already a body named “{name}”: choose another name."), name=name)
+    return bureau or unit.add(Committee(kind=CommitteeKind.BUREAU, name=name))
 
 
 class CommitteeNameTakenError(UserError):
@@ -183,6 +207,7 @@ class CommitteesService(BaseService):
     """Provide one method per action on committees, mandates and declarations."""
 
     person_choices = query_method(queries.load_person_choices)
+    proposed_officers = query_method(queries.propose_officers)
     officers_change = query_method(officers_and_declarations.load_officers_change)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
@@ -245,6 +270,37 @@ class CommitteesService(BaseService):
             end_on = resolve_planned_end(unit, body, command, load_predecessor(unit, command))
             check_mandate_allowed(unit, body, command, end_on, person.name)
             return unit.save(Mandate, command.mandate_id, command, planned_end_on=end_on).id
+
+    def name_officers(self, command: NameOfficers) -> None:
+        """Record the bureau already in office, which is no change to declare to the prefecture.
+
+        The president becomes the signatory of letters if there is none. Raises ``UserError`` if the bureau already has
+        mandates.
+        """
+        with self._store.write(N_("Officers recorded")) as unit:
+            bureau = _get_or_create_bureau(unit)
+            if queries.has_mandates(unit.session, bureau.id):
+                raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
+            offices_by_person: dict[int, list[MandateFunction]] = defaultdict(list)
+            for office, person_id in sorted(set(command.officers), key=lambda pair: (PROTOCOL_ORDER[pair[0]], pair[1])):
+                if office is not MandateFunction.MEMBER or person_id not in offices_by_person:
+                    offices_by_person[person_id].append(office)
+            needs_signatory = not association_queries.load_signatories(unit.session)
+            for person_id, offices in offices_by_person.items():
+                person = unit.get(Party, person_id)
+                first, *others = (format_mandate_title(office, "", person.civility, bureau.kind) for office in offices)
+                title = format_list([first, *map(str.lower, others)])
+                unit.add(
+                    Mandate(
+                        body_id=bureau.id,
+                        person_id=person_id,
+                        function=offices[0],
+                        title=title if others else "",
+                        starts_on=SINCE_ALWAYS,
+                    )
+                )
+                if needs_signatory and offices[0] in (MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT):
+                    unit.add(AssociationSignatory(name=person.name, title=title))
 
     def end_mandate(self, command: EndMandate) -> None:
         """Record a mandate's actual end date and the reason."""

@@ -22,7 +22,7 @@ from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.features.meetings.routes import DecisionsRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import LOCKED_MINUTES, AttendanceStatus, MeetingState, MinutesState
-from secretariat.features.meetings.statutes.rules.questions import QUESTIONS
+from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.text import format_unanswered_count
 from secretariat.features.meetings.text import format_notice_period
 from secretariat.hookspecs.dashboard import (
@@ -219,10 +219,10 @@ def iter_minutes_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[
         )
 
 
-def iter_statutes_todos(open_count: int) -> Iterator[TodoItem]:
+def iter_statutes_todos(interview: StatutesInterview) -> Iterator[TodoItem]:
     """Yield a to-do item while questions about the statutes are unanswered."""
-    if open_count:
-        is_begun = open_count < len(QUESTIONS)
+    if open_count := len(interview.unanswered_keys()):
+        is_begun = open_count < len(interview.answers)
         yield TodoItem(
             key="statutes",
             urgency=Urgency.WEEK,

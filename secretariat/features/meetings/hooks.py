@@ -327,7 +327,7 @@ def _load_prefecture_todos(app: Application, now: datetime) -> Iterable[TodoItem
 def _load_statutes_todos(app: Application, _now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.meetings.dashboard import iter_statutes_todos
 
-    return iter_statutes_todos(len(app.statutes.interview().unanswered_keys()))
+    return iter_statutes_todos(app.statutes.interview()) if app.statutes.is_interview_due() else ()
 
 
 @UPCOMING_DATES.implement(FEATURE, order=10)

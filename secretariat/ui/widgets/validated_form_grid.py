@@ -122,6 +122,13 @@ class FormWidget(QWidget):
         self._grid_row, self._grid_column = 0, 0
         self.sending = FormSubmission(self)
 
+    def set_required(self, key: str, is_required: bool, missing: str = "") -> None:
+        """Make a field required or optional; ``missing`` is the error shown if it is left empty."""
+        if is_required:
+            self._required[key] = missing or _("This field is required: fill it in.")
+        else:
+            self._required.pop(key, None)
+
     def add_section(self, title: str, *, rule: bool = True) -> None:
         """Start a titled group of fields, with a separator above all but the first."""
         self._next_line()
@@ -159,8 +166,7 @@ class FormWidget(QWidget):
         self.fields[key] = field
         if check is not None:
             self._checks[key] = check
-        if required or missing:
-            self._required[key] = missing or _("This field is required: fill it in.")
+        self.set_required(key, required or bool(missing), missing)
         for watched in {control, control.focusProxy() or control}:
             self._keys[watched] = key
             watched.installEventFilter(self)

@@ -70,6 +70,8 @@ class Statutes:
     reference_day: VotingRightsCutoff = VotingRightsCutoff.MEETING
     voting_seniority_months: int = 0
     organisations_vote: bool = True
+    voting_age: int = 16
+    guardian_votes: bool = True
     requires_attendance: bool = False
     one_vote_each: bool = False
     votes_by_college: bool = False

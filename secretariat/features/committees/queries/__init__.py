@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 from typing import Any
 
@@ -9,20 +10,26 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.text_normalization import search_key
+from secretariat.core.text_normalization import normalize, search_key
 from secretariat.db.statement_cache import Query, alias, cache_statement, find_record_by
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
 from secretariat.features.committees.rules import (
     PROTOCOL_ORDER,
+    MandateFunction,
     do_periods_overlap,
     format_mandate_title,
     get_mandate_end,
+    guess_office,
     is_mandate_active,
     select_in_office,
 )
-from secretariat.features.members.models import Contact, Party
-from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.rules import PartyKind, State
+
+# Other fields are not read: « Secrétaire » may be a member's profession.
+_OFFICE_FIELD = re.compile(r"bureau|fonction|role|poste|responsab|mandat|statut|qualite|titre|conseil|\bca\b|office")
+_PLAIN_MEMBER_VALUES = ("membre", "oui", "x", "true")
 
 
 def load_committee_rows(session: Session, on: date) -> tuple[CommitteeRow, ...]:
@@ -115,6 +122,31 @@ def load_person_choices(session: Session) -> tuple[CommitteePersonChoice, ...]:
         )
         for person_id, name, organisation_id, organisation_name in session.execute(query)
     )
+
+
+def propose_officers(session: Session) -> tuple[tuple[MandateFunction, int], ...]:
+    """Find the members whose custom field, such as « Bureau », names an office: ``(office, person id)`` pairs by rank.
+
+    Only the field that names the most different offices is read. A field on the bureau also gives its plain members.
+    """
+    query = (
+        select(Party.id, Party.extra)
+        .join(Membership, Membership.party_id == Party.id)
+        .where(Party.kind == PartyKind.PERSON, Membership.state == State.ACTIVE)
+        .order_by(Party.sort_key, Party.id)
+    )
+    by_field: dict[str, list[tuple[MandateFunction, int]]] = {}
+    for person_id, extra in session.execute(query):
+        for name, value in extra.items():
+            if not _OFFICE_FIELD.search(normalize(name)):
+                continue
+            office = guess_office(str(value))
+            if office is None and "bureau" in normalize(name) and normalize(str(value)) in _PLAIN_MEMBER_VALUES:
+                office = MandateFunction.MEMBER
+            if office is not None:
+                by_field.setdefault(name, []).append((office, person_id))
+    officers = max(by_field.values(), key=lambda pairs: len({office for office, _id in pairs}), default=[])
+    return tuple(sorted(officers, key=lambda pair: PROTOCOL_ORDER[pair[0]]))
 
 
 @cache_statement

@@ -25,6 +25,7 @@ from secretariat.features.committees.rows import (
 )
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
+    SINCE_ALWAYS,
     CommitteeKind,
     MandateOrigin,
     MandateTerm,
@@ -141,7 +142,7 @@ def _check_end_dates(
             )
     for mandate in seats:
         if mandate.last_on is None and (body.term_months is not None or body.kind in GOVERNING_KINDS):
-            if mandate.origin is not MandateOrigin.BY_RIGHT:
+            if mandate.origin is not MandateOrigin.BY_RIGHT and mandate.starts_on != SINCE_ALWAYS:
                 yield CommitteeWarning(
                     kind=CommitteeWarningKind.NO_END,
                     message=N_("{name}: the mandate has no planned end."),

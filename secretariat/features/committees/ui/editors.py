@@ -19,6 +19,7 @@ from secretariat.features.committees.rules import (
     JOINING_LABELS,
     ORIGIN_LABELS,
     SIGNATURE_LABELS,
+    SINCE_ALWAYS,
     CommitteeKind,
     MandateFunction,
     MandateOrigin,
@@ -62,7 +63,7 @@ class MandateEditor(RecordEditor):
         planned_end = DateEdit(DateTense.COMING, today=lambda: self._today)
         form.add("planned_end_on", _("Until (planned)"), planned_end, 6, help=_("Empty: the term of the body"))
         form.add("ended_on", _("Ended on"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6)
-        form.add("end_reason", _("Reason of the end"), QLineEdit(), 6, help=_("Resignation, end of the employment…"))
+        form.add("end_reason", _("Reason of the end"), QLineEdit(), 6, help=_("Resignation, move…"))
         self.replaces = ComboField([(None, "—")])
         self._governing_fields = (
             signature,
@@ -121,7 +122,9 @@ class MandateEditor(RecordEditor):
                 *(
                     (
                         other.id,
-                        _(
+                        f"{other.person} ({other.body})"
+                        if other.starts_on == SINCE_ALWAYS
+                        else _(
                             "{name} ({body}, since {date})",
                             name=other.person,
                             body=other.body,
@@ -133,9 +136,16 @@ class MandateEditor(RecordEditor):
                 ),
             ]
         )
+        self.form.set_required("starts_on", not self._has_no_start)
+        if self._has_no_start:
+            values["starts_on"] = None
         name = f"mandate:{mandate.id}" if mandate else "mandate:new"
         self.begin(values, title=_("Edit the mandate") if mandate else _("New mandate"), draft_name=name)
         self._on_committee_changed()
+
+    @property
+    def _has_no_start(self) -> bool:
+        return self._mandate is not None and self._mandate.starts_on == SINCE_ALWAYS
 
     @property
     def _kind(self) -> CommitteeKind:
@@ -153,6 +163,8 @@ class MandateEditor(RecordEditor):
 
     def _build_command(self, values: dict[str, Any]) -> SaveMandate:
         person: CommitteePersonChoice | None = values.pop("person")
+        if self._has_no_start:
+            values["starts_on"] = values["starts_on"] or SINCE_ALWAYS
         return SaveMandate(
             **{key: value for key, value in values.items() if not self.form.fields[key].isHidden()},
             person_id=person.person_id if person else None,

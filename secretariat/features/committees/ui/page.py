@@ -25,11 +25,13 @@ from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     ORIGIN_LABELS,
     SIGNATURE_LABELS,
+    SINCE_ALWAYS,
     CommitteeKind,
     MandateOrigin,
     compute_renewal_lots,
 )
 from secretariat.features.committees.ui.shared.mandates_page import MANDATES, MandatesPage
+from secretariat.features.committees.ui.shared.officers_dialog import ask_officers
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
@@ -48,6 +50,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.layout_containers import (
     CardPanel,
+    EmptyState,
     Panel,
     ScrollColumn,
 )
@@ -63,6 +66,7 @@ class CommitteeOverviewData:
     today: date
     details: tuple[CommitteeDetail, ...]
     declarations: tuple[DeclarationRow, ...]
+    has_officers: bool
 
 
 class CommitteeOverviewPage(QWidget):
@@ -73,6 +77,7 @@ class CommitteeOverviewPage(QWidget):
     committee_requested = Signal(int)
     list_requested = Signal(object)
     declared = Signal(object)
+    officers_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -82,6 +87,11 @@ class CommitteeOverviewPage(QWidget):
     def show_overview(self, data: CommitteeOverviewData) -> None:
         """Show the committees, preceded by any pending declaration."""
         clear_layout(self._cards.content)
+        if not data.has_officers:
+            name_officers = button(_("Name the officers"), "primary", on=self.officers_requested.emit)
+            text = _("Name the president, the treasurer and the secretary. The president will sign your letters.")
+            self._cards.add(40, EmptyState("people", _("Who are the officers?"), text, [name_officers]), None)
+            return
         pending = [declaration for declaration in data.declarations if declaration.declared_on is None]
         for declaration in pending[:1]:
             self._cards.add(self._build_pending_declaration(declaration))
@@ -208,7 +218,9 @@ def _format_term(seat: MandateRow) -> str:
         if end is None
         else _("from {start} to {end}", start=format_short_date(seat.starts_on), end=format_short_date(end))
     )
-    parts = [text]
+    if seat.starts_on == SINCE_ALWAYS:
+        text = "" if end is None else _("until {date}", date=format_short_date(end))
+    parts = [text] if text else []
     if seat.lot is not None:
         parts.append(_("lot {number}", number=seat.lot))
     if seat.signature is not None:
@@ -261,6 +273,7 @@ def _load_overview(app: Application) -> CommitteeOverviewData:
         today=today,
         details=tuple(detail for detail in app.committees.overview() if detail.body.kind in _KINDS),
         declarations=app.committees.declarations(today),
+        has_officers=any(mandate.body_kind in GOVERNING_KINDS for mandate in app.committees.mandates()),
     )
 
 
@@ -277,6 +290,7 @@ class CommitteesPage(MandatesPage):
         self.board.committee_requested.connect(self._open_committee_by_id)
         self.board.list_requested.connect(self._print_officers)
         self.board.declared.connect(self._declare)
+        self.board.officers_requested.connect(lambda: ask_officers(self))
 
     def _show_overview(self, overview: CommitteeOverviewData) -> None:
         self.board.show_overview(overview)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from fractions import Fraction
 from functools import cached_property
@@ -31,7 +31,13 @@ from secretariat.features.mail.text.merge_fields import (
 from secretariat.features.mail.text.template_engine import compile_template
 from secretariat.features.meetings.pdf.convocation_content import Convocation, ConvocationRecipient, LetterListItem
 from secretariat.features.meetings.rows import AgendaRow, ConvocationDraft, MeetingDetail, RecipientRow
-from secretariat.features.meetings.rules import AssemblyPart, DocumentState, compute_proxy_due_date
+from secretariat.features.meetings.rules import (
+    AssemblyPart,
+    DocumentState,
+    compute_proxy_due_date,
+    find_guardian_note,
+    is_too_young_to_vote,
+)
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
 from secretariat.features.meetings.text import (
     TO_MEETING,
@@ -92,6 +98,7 @@ def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
     return (f"{allowed} {once}",)
 
 
+_DOTTED_LINE = "………………………………………"
 _QUORUM_BASE_LABELS = {
     QuorumBase.ROLL: N_("members on the roll"),
     QuorumBase.ROLL_UP_TO_DATE: N_("members up to date with their dues"),
@@ -148,7 +155,7 @@ class ConvocationBuilder:
         subtitle = rank if is_assembly else meeting.title
         if self._is_erratum:
             subtitle = _("Corrected convocation, which replaces the one before · {subtitle}", subtitle=subtitle)
-        return Convocation(
+        content = Convocation(
             letterhead=build_letterhead(draft.association, draft.logo),
             title=_("Convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
             subtitle=subtitle,
@@ -171,6 +178,11 @@ class ConvocationBuilder:
             participation=self._build_participation(neutral),
             mark=_("Fingerprint that vouches for our minutes: {mark}", mark=draft.mark) if draft.mark else "",
         )
+        if not self._allows_proxies or meeting.statutes.guardian_votes:
+            return content
+        neutral |= {"allows_proxies": False, "max_proxies": "", "blank_rule": ""}
+        notices, participation = self._letter.render_part("notices", neutral), self._build_participation(neutral)
+        return replace(content, without_proxy=replace(content, notices=notices, participation=participation))
 
     def build_letter(self, row: RecipientRow, *notes: str) -> ConvocationRecipient:
         """Build the personal part of a convocation, with its proxy token (decision 25).
@@ -181,12 +193,26 @@ class ConvocationBuilder:
         votes = format_vote_count(row.votes)
         number = _("No. {number}", number=row.number) if row.number else ""
         opening = self._letter.render_part("opening", values)
+        closing = self._letter.render_part("closing", values)
+        if (note := find_guardian_note(row.reasons)) is not None:
+            guardian = note[1].get("name") or _DOTTED_LINE
+            signer = _("{guardian}, legal guardian of {child}", guardian=guardian, child=row.name)
+            values = {**values, "giver": signer, "e": "(e)"}
+            if row.may_vote:
+                sentence = _(
+                    "{child} is under {age} and is {represented}. No proxy is needed for that.",
+                    child=row.name,
+                    age=self.draft.meeting.statutes.voting_age,
+                    represented=format_reasons((note,)),
+                )
+                closing = (sentence, *closing)
         giver = self._proxy.render_part("giver", values) if self._allows_proxies else ()
         return ConvocationRecipient(
             address_lines=row.address_lines or (row.name,),
             salutation=opening[0] if opening else "",
             opening=opening[1:],
-            closing=self._letter.render_part("closing", values),
+            closing=closing,
+            has_proxy_form=not is_too_young_to_vote(row.reasons),
             reference_lines=(
                 *((_("Member no. {number} · {votes}", number=row.number, votes=votes),) if row.number else ()),
                 *filter(None, notes),
@@ -215,13 +241,17 @@ class ConvocationBuilder:
             title=_("Receipts of the convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
             facts=(capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)), meeting.reference),
             rows=tuple(AttendanceSheetRow(number=row.number, name=row.name, detail=row.representative) for row in rows),
-            headings=(_("Name and organisation"), _("Day"), _("Signature")),
+            headings=(
+                _("Name and organisation") if draft.association.member_kind.has_organisations else _("Name"),
+                _("Day"),
+                _("Signature"),
+            ),
             certification=_("Each signatory received the convocation by hand on the day written beside the signature."),
         )
 
     def _build_participation(self, values: Mapping[str, Any]) -> ReplyPageContent:
         meeting = self.draft.meeting
-        due = values["proxies_due"]
+        due, allows_proxies = values["proxies_due"], values["allows_proxies"]
         ways: list[ParticipationOption] = []
         if meeting.place:
             town = ", ".join(part for part in (meeting.street, meeting.city) if part)
@@ -233,7 +263,7 @@ class ConvocationBuilder:
             if meeting.video_opens:
                 lines.append(_("Opens at {hour}", hour=format_time(meeting.video_opens)))
             ways.append(ParticipationOption(mode=ReplyChoice.REMOTE, title=_("Remotely"), lines=tuple(lines)))
-        if self._allows_proxies:
+        if allows_proxies:
             text = _("Fill in the proxy form and return it by {when}", when=due)
             ways.append(ParticipationOption(mode=ReplyChoice.PROXY, title=_("By proxy"), lines=(text,)))
         return ReplyPageContent(
@@ -257,7 +287,8 @@ class ConvocationBuilder:
             candidacy_text=format_candidacy_paragraphs(self.draft),
             advance_title=_("Voting before the sitting"),
             advance_text=format_advance_voting_paragraphs(meeting.statutes),
-            allows_proxies=self._allows_proxies,
+            allows_proxies=allows_proxies,
+            asks_organisation=self.draft.association.member_kind.has_organisations,
             scope="\n".join(self._proxy.render_part("scope", values)),
             return_text=" ".join(self._proxy.render_part("return", values)),
         )
@@ -408,7 +439,7 @@ def build_member_values(
     values = build_recipient_values(row, facts)
     return {
         **values,
-        "giver": values["giver"] or "………………………………………",
+        "giver": values["giver"] or _DOTTED_LINE,
         "votes": row.votes,
         "may_vote": row.may_vote,
         "counts_without_vote": row.counts_without_vote,

@@ -55,6 +55,9 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
             meeting.place or meeting.video_link,
         ),
         rows=(),
+        headings=None
+        if draft.association.member_kind.has_organisations
+        else (_("Surname and first name"), _("Votes held"), _("Signature, or represented by")),
         spare_line_count=_SPARE_LINES,
         totals=(
             (pgettext("total", "Present"), ""),

@@ -39,7 +39,7 @@ ATTENDANCE_BY_MODE = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Elector:
-    """Describe a member on the roll. Without the right to vote, ``votes`` is 0 and ``reasons`` is set."""
+    """Describe a member on the roll. Without the right to vote, ``votes`` is 0 and ``reasons`` says why."""
 
     party_id: int
     number: str

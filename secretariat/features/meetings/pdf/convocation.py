@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from functools import cached_property
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
@@ -56,6 +57,8 @@ def build_convocation_pdfs(convocation: Convocation, recipients: Iterable[Convoc
 
 def build_convocation_letter(convocation: Convocation, recipient: ConvocationRecipient) -> Letter:
     """Build one recipient's convocation letter, without the reply page."""
+    if not recipient.has_proxy_form:
+        convocation = convocation.without_proxy or convocation
     agenda = LetterList(title=_("Agenda"), points=convocation.agenda)
     parts = (
         LetterParagraphs(paragraphs=tuple(filter(None, (recipient.salutation, *recipient.opening)))),
@@ -78,17 +81,23 @@ class _ConvocationWriter:
     """Write a meeting's letters, each followed by its reply page."""
 
     def __init__(self, pdf: PdfWriter, convocation: Convocation) -> None:
-        self._convocation = convocation
+        self._pdf, self._convocation = pdf, convocation
         self._letters = LetterPageWriter(pdf, convocation.letterhead, convocation.mark)
         self._proxy = ProxyPages(pdf, convocation.letterhead, convocation.participation, convocation.title)
 
+    @cached_property
+    def _reply_only(self) -> ProxyPages:
+        content = self._convocation.without_proxy or self._convocation
+        return ProxyPages(self._pdf, content.letterhead, content.participation, content.title)
+
     def write(self, recipient: ConvocationRecipient) -> int:
         """Write one recipient's letter and reply page, and return the page count."""
+        reply = self._proxy if recipient.has_proxy_form else self._reply_only
         letter_pages = self._letters.write(
-            build_convocation_letter(self._convocation, recipient), following=self._proxy.page_count
+            build_convocation_letter(self._convocation, recipient), following=reply.page_count
         )
-        count = letter_pages + self._proxy.page_count
-        self._proxy.write(
+        count = letter_pages + reply.page_count
+        reply.write(
             recipient.giver,
             number_text=recipient.number_text,
             votes_text=recipient.votes_text,

@@ -16,7 +16,7 @@ class Convocation:
 
     Examples: ``title`` « Convocation à l’assemblée générale ordinaire », ``subtitle`` « Sur première convocation »,
     ``case_line`` « Dossier suivi par … ». ``notices`` are the rendered paragraphs of the box on quorum and proxies,
-    where ``<b>…</b>`` is bold.
+    where ``<b>…</b>`` is bold. ``without_proxy`` is the version for the recipients who get no proxy form.
     """
 
     letterhead: Letterhead
@@ -29,6 +29,7 @@ class Convocation:
     case_line: str = ""
     notices: tuple[str, ...] = ()
     mark: str = ""  # a line at the foot of each page, such as a fingerprint
+    without_proxy: Convocation | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,3 +54,4 @@ class ConvocationRecipient:
     votes_text: str = ""
     proxy_token: str = ""
     access_code: str = ""
+    has_proxy_form: bool = True

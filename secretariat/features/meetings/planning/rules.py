@@ -6,13 +6,17 @@ import enum
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 from secretariat.features.association.rules import (
     ASSEMBLIES,
     MeetingKind,
+    MembershipPeriod,
+    MembershipYearKind,
     Statutes,
     Territory,
     compute_earliest_second_meeting_date,
+    compute_membership_period,
 )
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, compute_convocation_deadline
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
@@ -235,6 +239,25 @@ class DefaultAgendaItem:
     ballot: Ballot = Ballot.OPEN
     subject: AgendaSubject = AgendaSubject.OTHER
     part: AssemblyPart = AssemblyPart.ORDINARY
+
+
+_END_OF_SEASON_MONTHS = 3
+
+
+def compute_agenda_years(kind: MembershipYearKind, start_month: int, held_on: date) -> dict[str, str]:
+    """Return the labels of the years of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
+
+    An assembly reports on the last completed year. In the last three months of a season, such as June for a September
+    season, it reports on the season that is ending, and votes both the budget and the dues of the next.
+    """
+
+    def compute_period(months_later: int) -> MembershipPeriod:
+        return compute_membership_period(kind, start_month, add_months(held_on, months_later))
+
+    previous, current, following = (compute_period(months) for months in (-12, 0, 12))
+    if current.starts_on.month != 1 and compute_period(_END_OF_SEASON_MONTHS) != current:
+        return {"past_year": current.label, "year": following.label, "next_year": following.label}
+    return {"past_year": previous.label, "year": current.label, "next_year": following.label}
 
 
 class AgendaSuggestionKind(TextChoices):

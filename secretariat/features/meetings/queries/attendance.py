@@ -21,7 +21,8 @@ from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rows import AbsenceRow, MeetingAttendanceRow, RollDetail
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, Reason, RollEntry
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, Reason, RollEntry, find_guardian_note
+from secretariat.features.meetings.text import format_reasons
 
 
 def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -> tuple[MeetingAttendanceRow, ...]:
@@ -52,13 +53,16 @@ def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -
 def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly: bool) -> MeetingAttendanceRow:
     attendee = attendance.organisation if attendance is not None and attendance.organisation != entry.name else ""
     person = attendee or entry.representative  # Name the alternate who came, not the expected representative.
+    name, detail = (person, entry.name) if is_assembly and person else (entry.name, entry.representative)
+    if (note := find_guardian_note(entry.reasons)) is not None:
+        name, detail = entry.name, format_reasons((note,))
     return copy_fields(
         MeetingAttendanceRow,
         entry,
         key=f"p{entry.party_id}",
         attendance_id=attendance.id if attendance else None,
-        name=(person or entry.name) if is_assembly else entry.name,
-        organisation=entry.name if is_assembly and person else entry.representative,
+        name=name,
+        organisation=detail,
         title="" if is_assembly else entry.college,
         presence=attendance.presence if attendance else None,
         represented_by=attendance.represented_by if attendance else "",

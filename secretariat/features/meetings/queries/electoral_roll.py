@@ -5,20 +5,26 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_member_kind
 from secretariat.features.association.rules import ASSEMBLIES, Statutes
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatusResult
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
-from secretariat.features.meetings.queries.members_to_convene import is_member_after, load_meeting_mandates
+from secretariat.features.meetings.queries.members_to_convene import (
+    CONVENED_STATES,
+    is_member_after,
+    load_meeting_mandates,
+)
 from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.meetings.rules import (
     AttendanceStatus,
@@ -29,9 +35,18 @@ from secretariat.features.meetings.rules import (
     compute_quorum_figures,
     compute_roll_reference_date,
 )
-from secretariat.features.members.models import Category, College, Membership, MembershipState, Party, PartyMerge
+from secretariat.features.members.models import (
+    Category,
+    College,
+    Guardianship,
+    Membership,
+    MembershipState,
+    Party,
+    PartyMerge,
+)
 from secretariat.features.members.queries.addressees import find_contact_name_by_role, load_role_holders
-from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules import ContactRoleKind, Gender, PartyKind, State, infer_gender
+from secretariat.features.members.rules.age import is_younger_than
 
 
 def load_roll_detail(session: Session, meeting: Meeting, statutes: Statutes, today: date) -> RollDetail:
@@ -92,15 +107,55 @@ def _build_entries(
 ) -> tuple[RollEntry, ...]:
     if statutes.one_vote_each:
         members = [voter if voter.votes <= 1 else replace(voter, votes=1) for voter in members]
+    children = load_children(session, statutes.voting_age, meeting.held_on)
     return build_electoral_roll(
-        members,
+        (
+            replace(voter, is_under_age=True, is_female=child.is_female, representative=child.guardian)
+            if (child := children.get(voter.party_id))
+            else voter
+            for voter in members
+        ),
         reference_on=reference_on,
         requires_up_to_date=statutes.requires_up_to_date,
         seniority_months=statutes.voting_seniority_months,
         admissions_by_board=statutes.admissions_by_board,
         organisations_vote=statutes.organisations_vote,
         attended=_load_recent_attendee_ids(session, meeting.held_on) if statutes.requires_attendance else None,
+        voting_age=statutes.voting_age,
+        guardian_votes=statutes.guardian_votes,
     )
+
+
+class ChildMember(NamedTuple):
+    """Describe a member under a given age; ``guardian`` is a name, empty if none is recorded."""
+
+    name: str
+    is_female: bool
+    guardian: str
+
+
+def load_children(session: Session, age: int, on: date) -> dict[int, ChildMember]:
+    """Load the members under an age on a date, by party id and sorted by name; none in an association of organisations."""
+    guardian = alias(Party, "guardian")
+    query = (
+        select(Party.id, Party.name, Party.civility, Party.born_on, guardian.name)
+        .join(Membership, Membership.party_id == Party.id)
+        .outerjoin(Guardianship, Guardianship.minor_id == Party.id)
+        .outerjoin(guardian, guardian.id == Guardianship.guardian_id)
+        .where(
+            Party.kind == PartyKind.PERSON,
+            Party.born_on >= add_months(on, -12 * age),
+            Membership.state.in_(CONVENED_STATES),
+            is_member_after(on),
+        )
+        .order_by(Party.sort_key, Party.id)
+    )
+    children = {
+        party_id: ChildMember(name, infer_gender(civility) is Gender.WOMAN, guardian_name or "")
+        for party_id, name, civility, born_on, guardian_name in session.execute(query)
+        if is_younger_than(age, born_on, on)
+    }
+    return children if children and load_member_kind(session).has_persons else {}
 
 
 def _load_recent_attendee_ids(session: Session, held_on: date) -> frozenset[int] | None:
@@ -256,7 +311,7 @@ def _build_unpaid_reason(status: DuesStatusResult | None) -> Reason | None:
     message, values = status.reason
     if all(isinstance(value, str) for value in values.values()):
         return message, dict(values)
-    return N_("{year} dues partly paid"), {"year": str(status.year)}
+    return N_("{year} dues partly paid"), {"year": str(values.get("year", status.year))}
 
 
 def _load_committee_entries(session: Session, meeting: Meeting) -> tuple[RollEntry, ...]:

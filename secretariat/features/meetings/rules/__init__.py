@@ -105,7 +105,8 @@ class Voter:
     """Hold the data that determines a member's right to vote on the reference date.
 
     ``unpaid`` is the reason (``N_`` message and values) why dues bar the vote, or None. ``is_admission_decided`` is
-    true if the board has admitted the member by then.
+    true if the board has admitted the member by then. ``is_under_age`` refers to the statutes' voting age on the date of
+    the meeting; ``representative`` is then the guardian, if one is recorded.
     """
 
     membership_id: int
@@ -123,11 +124,16 @@ class Voter:
     unpaid: Reason | None = None
     is_admission_decided: bool = True
     is_organisation: bool = False
+    is_under_age: bool = False
+    is_female: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RollEntry:
-    """Describe a member on the roll, with their votes or the reasons for having none."""
+    """Describe a member on the roll, with their votes or the reasons for having none.
+
+    ``reasons`` also says, even for a voter, that the guardian casts the vote: see :func:`find_guardian_note`.
+    """
 
     membership_id: int
     party_id: int
@@ -153,10 +159,28 @@ _NOT_ADMITTED = N_("admission not decided by the board")
 _NOT_SENIOR = N_("member for less than the {months} months that the statutes ask for")
 _LEGAL_PERSON = N_("legal person: the statutes give it no vote")
 _STAYED_AWAY = N_("came to no assembly within the year")
+_UNDER_AGE = N_("under {age} years old")
 MERGED = N_("same member as {name}: the two records were merged")
 # These reasons exclude a member from every quorum; unpaid dues only suspend the vote (AG-20).
 _NO_RIGHT = frozenset((_CONSULTATIVE, _TOO_RECENT, _SUSPENDED, _NOT_ADMITTED, _NOT_SENIOR, _LEGAL_PERSON, _STAYED_AWAY))
-_NO_RIGHT |= {MERGED}
+_NO_RIGHT |= {MERGED, _UNDER_AGE}
+# By (the child is a girl, the guardian's name is known).
+_GUARDIAN_NOTES = {
+    (False, True): N_("represented by their legal guardian, {name}"),
+    (True, True): N_("represented by her legal guardian, {name}"),
+    (False, False): N_("represented by their legal guardian"),
+    (True, False): N_("represented by her legal guardian"),
+}
+
+
+def find_guardian_note(reasons: Iterable[Reason]) -> Reason | None:
+    """Find, among the reasons of a roll entry, the note that a child's guardian votes in the child's name."""
+    return next((reason for reason in reasons if reason[0] in _GUARDIAN_NOTES.values()), None)
+
+
+def is_too_young_to_vote(reasons: Iterable[Reason]) -> bool:
+    """Return whether the reasons of a roll entry deny a child any vote, even through the guardian."""
+    return any(message == _UNDER_AGE for message, _values in reasons)
 
 
 def build_electoral_roll(
@@ -168,6 +192,8 @@ def build_electoral_roll(
     admissions_by_board: bool = False,
     organisations_vote: bool = True,
     attended: Collection[int] | None = None,
+    voting_age: int = 0,
+    guardian_votes: bool = True,
 ) -> tuple[RollEntry, ...]:
     """Determine each member's right to vote on the reference date, sorted by name (AG-12, AG-14).
 
@@ -177,6 +203,8 @@ def build_electoral_roll(
 
     def list_exclusions(voter: Voter) -> list[Reason]:
         reasons: list[Reason] = [(_LEGAL_PERSON, {})] if voter.is_organisation and not organisations_vote else []
+        if voter.is_under_age and not guardian_votes:
+            reasons.append((_UNDER_AGE, {"age": voting_age}))
         return reasons if attended is None or voter.party_id in attended else [*reasons, (_STAYED_AWAY, {})]
 
     return tuple(
@@ -208,13 +236,16 @@ def _build_entry(
     if requires_up_to_date and voter.is_voting_category and voter.unpaid is not None:
         reasons.append(voter.unpaid)
     may_vote = not reasons
+    if voter.is_under_age and not is_too_young_to_vote(reasons):
+        note = _GUARDIAN_NOTES[voter.is_female, bool(voter.representative)]
+        reasons.append((note, {"name": voter.representative} if voter.representative else {}))
     return RollEntry(
         membership_id=voter.membership_id,
         party_id=voter.party_id,
         number=voter.number,
         name=voter.name,
         sort_key=voter.sort_key,
-        representative=voter.representative,
+        representative="" if is_too_young_to_vote(reasons) else voter.representative,
         college=voter.college,
         votes=voter.votes if may_vote else 0,
         may_vote=may_vote,
@@ -373,13 +404,13 @@ def find_convocation_gaps(
     if not association.strip():
         gaps.append((N_("the name of the association (Association settings)"), {}))
     if not seat_city.strip():
-        gaps.append((N_("the address of the seat (Association settings)"), {}))
+        gaps.append((N_("the address of the association"), {}))
     if not place.strip() and not video_link.strip():
         gaps.append((N_("the place of the meeting, or a video link"), {}))
     if not agenda_count:
         gaps.append((N_("the agenda: add at least one item"), {}))
     if not signatory_count:
-        gaps.append((N_("who signs (Association settings, signatories)"), {}))
+        gaps.append((N_("the name of the person who signs"), {}))
     return tuple(gaps)
 
 

@@ -23,7 +23,7 @@ from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
-from secretariat.features.meetings.queries.electoral_roll import load_join_dates
+from secretariat.features.meetings.queries.electoral_roll import load_children, load_join_dates
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
 from secretariat.features.meetings.rules import (
@@ -45,6 +45,7 @@ from secretariat.features.meetings.service.base_and_state_checks import (
 )
 from secretariat.features.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
 from secretariat.features.meetings.service.roll_and_attendance import RollActions
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 
 
 class DraftMinutesActions(MeetingsServiceBase):
@@ -118,6 +119,13 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
             meeting = unit.get(Meeting, meeting_id)
             roll = self._load_roll(unit, meeting)
             return queries.load_meeting_detail(unit.session, meeting, self._today(unit), roll.quorum), roll
+
+    def minors_without_guardian(self, meeting_id: int) -> dict[int, str]:
+        """Return the names, by party id, of the members who are minors at an assembly and have no recorded guardian."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            minors = load_children(unit.session, AGE_OF_MAJORITY, meeting.held_on) if meeting.kind in ASSEMBLIES else {}
+            return {party_id: minor.name for party_id, minor in minors.items() if not minor.guardian}
 
     def list_warnings(self, meeting_id: int) -> tuple[Reason, ...]:
         """Return takeover warnings for an assembly, or absence warnings for a committee meeting."""

@@ -43,6 +43,7 @@ from secretariat.features.meetings.statutes.rules.questions import (
     INTERVIEW_RULE_KEYS,
     QUESTIONS,
     find_inapplicable_questions,
+    list_questions,
 )
 from secretariat.features.meetings.statutes.text import StatutesScenario, compute_statute_effects
 from secretariat.features.meetings.voting.models import Resolution
@@ -71,7 +72,8 @@ def load_interview(session: Session, today: date) -> StatutesInterview:
         )
     answer_dates = [rule.effective_on for rule in recorded if (rule.meeting_kind, rule.name) in INTERVIEW_RULE_KEYS]
     first_on = session.scalar(select(func.min(Meeting.held_on))) or today
-    answers = {question.key: build_answer(question, recorded, date.max, board) for question in QUESTIONS}
+    questions = list_questions(association_queries.load_member_kind(session))
+    answers = {key: build_answer(question, recorded, date.max, board) for key, question in questions.items()}
     ordinary, extra, board_rules = (resolve_statutes(recorded, kind, date.max) for kind in _KINDS)
     return StatutesInterview(
         today=today,
@@ -85,6 +87,18 @@ def load_interview(session: Session, today: date) -> StatutesInterview:
         adoptions=_load_adoptions(session),
         drafts=tuple((meeting.title, meeting.held_on, meeting.kind) for meeting in load_unfrozen_meetings(session)),
     )
+
+
+def is_interview_begun(session: Session) -> bool:
+    """Return whether any question about the statutes was answered."""
+    recorded = association_queries.load_statute_rows(session)
+    return any((rule.meeting_kind, rule.name) in INTERVIEW_RULE_KEYS for rule in recorded)
+
+
+def is_interview_due(session: Session) -> bool:
+    """Return whether to remind the user of the questions: once begun, or once there is a general assembly."""
+    assembly = select(Meeting.id).where(Meeting.kind.in_(ASSEMBLIES)).limit(1)
+    return session.scalar(assembly) is not None or is_interview_begun(session)
 
 
 def load_unfrozen_meetings(session: Session) -> list[Meeting]:

@@ -43,6 +43,8 @@ class StatutesService(BaseService):
     """Read and record the answers about the statutes, their effective date and the statutes' PDF."""
 
     text = query_method(queries.load_statutes_passages)
+    is_interview_begun = query_method(queries.is_interview_begun)
+    is_interview_due = query_method(queries.is_interview_due)
 
     def load_sanitized_pdf(self) -> bytes:
         """Return the latest PDF of the statutes, rewritten to be safe to display; empty if there is none."""

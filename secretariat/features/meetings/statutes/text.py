@@ -110,7 +110,13 @@ def _describe_voters(scenario: StatutesScenario) -> StatuteEffect:
     if figures.vote_count != figures.voter_count:
         detail = join_clauses((detail, ngettext("{count} vote", "{count} votes", figures.vote_count)))
     value = ngettext("{count} member", "{count} members", figures.voter_count)
-    names = ("requires_up_to_date", "voting_seniority_months", "organisations_vote", "requires_attendance")
+    names = (
+        "requires_up_to_date",
+        "voting_seniority_months",
+        "organisations_vote",
+        "requires_attendance",
+        "voting_age",
+    )
     return _build_effect("voters", _("Voting"), value, detail, scenario.ordinary, *names)
 
 

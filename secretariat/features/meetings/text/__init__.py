@@ -10,7 +10,13 @@ from secretariat.core.i18n import N_, _, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase, MeetingKind, Statutes, compute_quorum_threshold
-from secretariat.features.meetings.rules import ConvocationDeadline, MinutesState, QuorumFigures, Reason
+from secretariat.features.meetings.rules import (
+    ConvocationDeadline,
+    MinutesState,
+    QuorumFigures,
+    Reason,
+    find_guardian_note,
+)
 
 _ARTICLE = re.compile(r"^art(?:icle|\.)?\s*(?P<number>[0-9].*)$", re.IGNORECASE)
 _NUMBERS = {
@@ -370,3 +376,16 @@ def format_minutes_state(state: MinutesState) -> str:
         MinutesState.APPROVED: pgettext("short", "Minutes approved"),
         MinutesState.SEALED: _("Minutes sealed"),
     }[state]
+
+
+def format_representative(representative: str, reasons: Sequence[Reason]) -> str:
+    """Name who votes for a member on the roll: a child's guardian, said as such, or else the representative."""
+    note = find_guardian_note(reasons)
+    return representative if note is None else format_reasons((note,))
+
+
+def format_voting_age_rule(statutes: Statutes) -> str:
+    """Say in a sentence what becomes of the vote of a member under the voting age."""
+    if statutes.guardian_votes:
+        return _("Before the age of {age}, the legal guardian votes for the child.", age=statutes.voting_age)
+    return _("Members vote from the age of {age}.", age=statutes.voting_age)

@@ -28,6 +28,7 @@ from secretariat.features.meetings.text import (
     format_reasons,
     format_sending_deadline,
     format_sending_title,
+    format_voting_age_rule,
 )
 from secretariat.features.meetings.ui.labels_and_status_pills import (
     format_sending_progress,
@@ -164,11 +165,18 @@ class StatuteChecksCard(CardPanel):
         if self.heading.link is not None:
             self.heading.link.setText(_("Show the computation") if self.steps.isHidden() else _("Hide the computation"))
 
-    def show_detail(self, meeting: MeetingDetail, plan: MeetingPlan | None = None) -> None:
+    def show_detail(
+        self, meeting: MeetingDetail, plan: MeetingPlan | None = None, *, has_children: bool = False
+    ) -> None:
         """Show the statute checks of a meeting. ``plan`` adds the gaps in the agenda of an upcoming one."""
         clear_layout(self._lines)
         for picture, token, title, detail in _evaluate_rules(meeting, plan):
             self._lines.addWidget(_build_check_row(picture, token, title, detail))
+        if has_children:
+            rule = format_voting_age_rule(meeting.statutes)
+            if not meeting.statutes.specifies("voting_age"):
+                rule += " " + _("This is the default rule.")
+            self._lines.addWidget(_build_check_row("checkcircle", "ok", _("Vote of minors"), rule))
         steps = explain_sending_deadline(meeting.sending, meeting.held_on)
         self.steps.setText("\n".join(f"{number}. {step}" for number, step in enumerate(steps, start=1)))
 

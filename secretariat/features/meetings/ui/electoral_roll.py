@@ -13,7 +13,12 @@ from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES, RollEntry
-from secretariat.features.meetings.text import format_no_vote, format_quorum_summary, format_reasons
+from secretariat.features.meetings.text import (
+    format_no_vote,
+    format_quorum_summary,
+    format_reasons,
+    format_representative,
+)
 from secretariat.features.meetings.ui import labels_and_status_pills
 from secretariat.ui import theme
 from secretariat.ui.actions import act
@@ -46,8 +51,8 @@ _EXPORTED_VOTE_COLUMNS = (
 )
 
 
-def _build_columns() -> tuple[TableColumn, ...]:
-    return (
+def _build_columns(has_organisations: bool) -> tuple[TableColumn, ...]:
+    columns = (
         TableColumn(
             key="number",
             title=lambda: pgettext("column", "No."),
@@ -67,8 +72,12 @@ def _build_columns() -> tuple[TableColumn, ...]:
         ),
         TableColumn(
             key="representative",
-            title=lambda: _("Representative"),
-            text=lambda line: line.entry.representative,
+            title=lambda: _("Representative") if has_organisations else _("Legal guardian"),
+            text=lambda line: (
+                format_representative(line.entry.representative, line.entry.reasons)
+                if has_organisations
+                else line.entry.representative
+            ),
             width=160,
             min_width=92,
             stretch=1,
@@ -97,6 +106,7 @@ def _build_columns() -> tuple[TableColumn, ...]:
             tip=lambda line: "" if line.entry.may_vote else format_no_vote(line.entry.reasons),
         ),
     )
+    return tuple(column for column in columns if has_organisations or column.key != "college")
 
 
 class ElectoralRollView(MeetingSubview):
@@ -119,7 +129,7 @@ class ElectoralRollView(MeetingSubview):
         self.chips.add_state("all", pgettext("roll", "All"), checked=True)
         self.chips.add_state("voting", _("May vote"))
         self.chips.add_state("silent", _("Without a vote"))
-        self.model = RowTableModel(_build_columns())
+        self.model = RowTableModel(_build_columns(context.member_kind.has_organisations))
         self.table = RowTableView(self.model, row_height=36, name=_("Electoral roll"))
         self.figures = label("", "small", wrap=True)
         card = wrap_in_card(self.table)
@@ -132,7 +142,7 @@ class ElectoralRollView(MeetingSubview):
         """Hide the college column when the view is narrow."""
         super().resizeEvent(event)
         is_narrow = self.width() < theme.current().px(_NARROW)
-        if is_narrow != self._is_narrow:
+        if is_narrow != self._is_narrow and self._context.member_kind.has_organisations:
             self._is_narrow = is_narrow
             self.table.column_layout.set_shown("college", not is_narrow)
 

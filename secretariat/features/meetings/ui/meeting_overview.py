@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -28,7 +28,15 @@ from secretariat.features.meetings.planning.rows import AgendaSuggestion, Meetin
 from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDetail
-from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, AttendanceStatus, Ballot, MeetingState
+from secretariat.features.meetings.rules import (
+    LOCKED_MINUTES,
+    AssemblyPart,
+    AttendanceStatus,
+    Ballot,
+    MeetingState,
+    find_guardian_note,
+    is_too_young_to_vote,
+)
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
 from secretariat.features.meetings.text import explain_quorum, format_quorum_summary, format_vote_count
 from secretariat.features.meetings.ui import labels_and_status_pills
@@ -37,6 +45,7 @@ from secretariat.features.meetings.ui.documents_checks_deadlines_cards import (
     MeetingDeadlinesCard,
     StatuteChecksCard,
 )
+from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.icons import icon_pixmap
@@ -55,6 +64,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import Gauge, Legend
 from secretariat.ui.widgets.layout_containers import CardPanel, PageHeader, Panel, ScrollColumn, SectionTitle
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 from secretariat.ui.widgets.text_list import TextList
 
@@ -411,6 +421,7 @@ class MeetingView(QFrame):
     documents_requested = Signal(QWidget)
     more_requested = Signal(QWidget)
     step_requested = Signal(str)
+    member_requested = Signal(int)
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -437,6 +448,14 @@ class MeetingView(QFrame):
         self.planning = MeetingDeadlinesCard()
         self.rules, self.quorum = StatuteChecksCard(), MeetingQuorumCard()
         left = Panel("window", margins=(0,), spacing=12)
+        self.statutes_offer, self.guardian_warning = ResultStrip("info"), ResultStrip("warn")
+        self.statutes_offer.add_action(button(_("Answer the questions"), on=self.rules.statutes_requested.emit))
+        self._minor_id = 0
+        self.guardian_warning.add_action(
+            button(_("Open the record"), on=lambda: self.member_requested.emit(self._minor_id))
+        )
+        left.add(self.statutes_offer, self.guardian_warning)
+        self.show_advice(False, {})
         left.add(self.agenda, self.documents, self.planning, None)
         self.summary_panel = Panel("window", margins=(0,), spacing=12)
         self.summary_panel.add(self.rules, self.quorum, None)
@@ -474,10 +493,29 @@ class MeetingView(QFrame):
         self.agenda.show_suggestions(suggestions if is_coming and detail.first_meeting_id is None else ())
         self.documents.show_documents(detail.documents)
         self.planning.show_plan(plan if is_coming else None)
-        self.rules.show_detail(detail, plan if is_coming else None)
+        has_children = any(find_guardian_note(row.reasons) or is_too_young_to_vote(row.reasons) for row in roll.entries)
+        self.rules.show_detail(detail, plan if is_coming else None, has_children=has_children)
         self.quorum.show_roll(detail, roll)
         self.quorum.roll.setVisible(detail.kind in ASSEMBLIES)
         self._update_main_button(detail)
+
+    def show_advice(self, offers_statutes: bool, minors_without_guardian: Mapping[int, str]) -> None:
+        """Offer the questions on the statutes, and name the minors (by party id) whose guardian is missing."""
+        self.statutes_offer.set_result(
+            "info",
+            _("What do your statutes say?") if offers_statutes else "",
+            _(
+                "You may convene without answering. All members then vote, with no quorum and no limit on proxies, and"
+                " 15 days’ notice is advised."
+            ),
+        )
+        self.statutes_offer.setVisible(offers_statutes)
+        names = list(minors_without_guardian.values())
+        self._minor_id = next(iter(minors_without_guardian), 0)
+        title = ngettext("{count} minor has no legal guardian", "{count} minors have no legal guardian", len(names))
+        advice = _("Name the guardian before convening: {names}.", names=format_truncated_names(names)) if names else ""
+        self.guardian_warning.set_result("warn", title if names else "", advice)
+        self.guardian_warning.setVisible(bool(names))
 
     def _update_main_button(self, detail: MeetingDetail) -> None:
         """Set the primary button to the meeting's next step."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property, partial
@@ -13,7 +13,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
-from secretariat.core.routes import Route, StatutesRoute
+from secretariat.core.routes import MemberRoute, Route, StatutesRoute
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
@@ -26,7 +27,7 @@ from secretariat.features.meetings.routes import (
     NewMeetingRoute,
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.features.meetings.ui.decisions_view import DecisionsView
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.labels_and_status_pills import is_held_today
@@ -68,6 +69,8 @@ class MeetingOverviewData:
     roll: RollDetail
     plan: MeetingPlan
     suggestions: tuple[AgendaSuggestion, ...]
+    offers_statutes: bool
+    minors_without_guardian: Mapping[int, str]
 
 
 def load_meeting_list(app: Application) -> tuple[tuple[MeetingRow, ...], date, Any]:
@@ -90,11 +93,14 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
             AttendanceStatus.REPRESENTED: quorum.represented,
         }
         detail = replace(detail, presences={**detail.presences, **opening_counts})
+    is_to_convene = detail.kind in ASSEMBLIES and detail.state is MeetingState.DRAFT
     return MeetingOverviewData(
         detail=detail,
         roll=roll,
         plan=app.planning.plan(meeting_id),
         suggestions=app.planning.agenda_suggestions(meeting_id),
+        offers_statutes=is_to_convene and not app.statutes.is_interview_begun(),
+        minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if is_to_convene else {},
     )
 
 
@@ -292,6 +298,7 @@ class MeetingsPage(Page, ScanHandler):
         if overview.detail.id != self._requested_id:
             return
         self.view.show_meeting(overview.detail, overview.roll, overview.plan, overview.suggestions)
+        self.view.show_advice(overview.offers_statutes, overview.minors_without_guardian)
         roll_tool = self.record_actions.find_tool(MeetingStep.ROLL)
         self.view.quorum.show_tool_link(_(roll_tool.title) if roll_tool is not None else "")
         if self.right.currentIndex() == 0:
@@ -453,6 +460,7 @@ def connect_page_signals(page: MeetingsPage) -> None:
     editing = page.editing
     page.list.chosen.connect(page.on_meeting_selected)
     page.view.rules.statutes_requested.connect(lambda: page.context.go_to(StatutesRoute()))
+    page.view.member_requested.connect(lambda party_id: page.context.go_to(MemberRoute(party_id)))
     page.list.clicked.connect(page.on_meeting_clicked)
     page.list.entered.connect(lambda _row: page.view.main.setFocus())
     page.list.create_requested.connect(page.new_record)

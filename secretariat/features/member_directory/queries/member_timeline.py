@@ -23,7 +23,7 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.features.association.queries import load_enabled_features
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
+from secretariat.features.committees.rules import JOINABLE_KINDS, SINCE_ALWAYS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
@@ -311,16 +311,17 @@ def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[MemberTimel
         detail = _join_parts(
             committee.name, format_mandate_title(mandate.function, mandate.title, civility, committee.kind)
         )
-        yield MemberTimelineEntry(
-            f"mandate:{mandate.id}",
-            MemberTimelineTopic.GATHERINGS,
-            "meeting",
-            "plum",
-            _("Mandate of {name} begins", name=name),
-            detail,
-            mandate.starts_on,
-            route=route,
-        )
+        if mandate.starts_on != SINCE_ALWAYS:
+            yield MemberTimelineEntry(
+                f"mandate:{mandate.id}",
+                MemberTimelineTopic.GATHERINGS,
+                "meeting",
+                "plum",
+                _("Mandate of {name} begins", name=name),
+                detail,
+                mandate.starts_on,
+                route=route,
+            )
         if mandate.ended_on is not None:
             yield MemberTimelineEntry(
                 f"ended:{mandate.id}",

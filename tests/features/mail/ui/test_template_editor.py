@@ -258,7 +258,7 @@ def test_a_click_beside_the_words_only_puts_the_cursor_there(
 ) -> None:
     from secretariat.features.mail.ui.shared.letter_editor import ConditionalCasesPopup
 
-    text = _at(letter_editor, "consultables au siège")
+    text = _at(letter_editor, "consultables sur demande")
     letter_editor.ensureWidgetVisible(text)
     hands.wait()
     text.moveCursor(QTextCursor.MoveOperation.End)

@@ -19,7 +19,13 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import search_key
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
-from secretariat.features.committees.rules import JOINABLE_KINDS, ORIGIN_LABELS, CommitteeKind, MandateOrigin
+from secretariat.features.committees.rules import (
+    JOINABLE_KINDS,
+    ORIGIN_LABELS,
+    SINCE_ALWAYS,
+    CommitteeKind,
+    MandateOrigin,
+)
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -75,7 +81,7 @@ def build_mandate_columns(on: Callable[[], date]) -> tuple[TableColumn, ...]:
         TableColumn(
             key="since",
             title=lambda: _("Since"),
-            text=lambda row: format_short_date(row.starts_on),
+            text=lambda row: "—" if row.starts_on == SINCE_ALWAYS else format_short_date(row.starts_on),
             width=96,
             sort=lambda row: row.starts_on,
         ),
@@ -191,7 +197,10 @@ class MandatesPage(MeetingSubview):
         self.on = with_accessible_name(
             DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("Who sat on"), width=136
         )
-        self.search = SearchField(_("Person, organisation…"), widths=(120, 216))
+        self.search = SearchField(
+            _("Person, organisation…") if self.context.member_kind.has_organisations else _("Type a name…"),
+            widths=(120, 216),
+        )
         self.edit_committee_button = button(_("Edit the body"), "link", on=self._edit_selected_committee)
         self.model = RowTableModel(
             build_mandate_columns(lambda: self._loaded.on if self._loaded is not None else self.context.today()),

@@ -20,11 +20,12 @@ class CommitteePersonField(QLineEdit):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._choices: dict[str, CommitteePersonChoice] = {}
-        self.setPlaceholderText(_("Name or organisation…"))
 
     def set_choices(self, choices: Sequence[CommitteePersonChoice]) -> None:
         """Set the people who can be selected."""
         self._choices = {_format_choice(choice): choice for choice in choices}
+        has_organisations = any(choice.organisation for choice in choices)
+        self.setPlaceholderText(_("Name or organisation…") if has_organisations else _("Type a name…"))
         self.setCompleter(make_completer(list(self._choices), self, is_closed=True))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
@@ -49,9 +50,11 @@ class CommitteePersonField(QLineEdit):
         """Return ``("error", message)`` for the form if no single person is selected, else None."""
         if isinstance(value, CommitteePersonChoice):
             return None
-        return "error", self.ambiguity_message() or _(
-            "Nobody has this name: add the person as a contact of a member first."
-        )
+        if any(choice.organisation for choice in self._choices.values()):
+            unknown = _("Nobody has this name: add the person as a contact of a member first.")
+        else:
+            unknown = _("Nobody has this name. Check the spelling, or add the person to the members first.")
+        return "error", self.ambiguity_message() or unknown
 
     def _find_matches(self) -> list[CommitteePersonChoice]:
         text = self.text().strip()

@@ -31,6 +31,7 @@ from secretariat.features.meetings.models import Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.queries.electoral_roll import load_missing_roll_entries
+from secretariat.features.meetings.rules import find_guardian_note
 from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.features.meetings.service.roll_and_attendance import save_roll_lines
 from secretariat.features.meetings.voting.vote_times import load_voting_progress
@@ -150,7 +151,9 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             unit.label(N_("Roll corrected for {name}: {reason}"), name=line.name, reason=command.reason.strip())
             self._check_no_vote_decided(unit, meeting)
             line.may_vote, line.votes = command.may_vote, command.votes if command.may_vote else 0
-            line.reasons = [] if command.may_vote else [[command.reason.strip(), {}]]
+            note = find_guardian_note(line.reasons)
+            reasons = [] if command.may_vote else [[command.reason.strip(), {}]]
+            line.reasons = reasons if note is None else [*reasons, list(note)]
             line.correction = command.reason.strip()
 
     def add_newcomers(self, meeting_id: int) -> tuple[str, ...]:

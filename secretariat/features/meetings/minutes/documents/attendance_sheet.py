@@ -25,8 +25,8 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFac
 from secretariat.features.meetings.minutes.rules.names_and_numbers import prefix_with_of
 from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES, ProxyStatus
 from secretariat.features.meetings.rows import MinutesDraft
-from secretariat.features.meetings.rules import AttendanceStatus
-from secretariat.features.meetings.text import format_vote_count, join_clauses
+from secretariat.features.meetings.rules import AttendanceStatus, find_guardian_note
+from secretariat.features.meetings.text import format_representative, format_vote_count, join_clauses
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 
 _ABSENCE_HEADINGS = {AttendanceStatus.EXCUSED: N_("Excused members"), AttendanceStatus.ABSENT: N_("Absent members")}
@@ -329,6 +329,8 @@ def _list_remote_connections(
 def _format_row_detail(elector: Elector, detail: LiveMeetingDetail, title: str) -> str:
     if detail.meeting.kind not in ASSEMBLIES:
         return ", ".join(part for part in (title, elector.representative) if part)
+    if find_guardian_note(elector.reasons):
+        return format_representative(elector.representative, elector.reasons)
     attendee = next((row.person for row in reversed(detail.movements) if row.party_id == elector.party_id), "")
     return attendee or elector.representative
 

@@ -22,6 +22,8 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     join_formatted_names,
 )
 from secretariat.features.meetings.queries import electoral_roll as rolls
+from secretariat.features.meetings.rules import find_guardian_note
+from secretariat.features.meetings.text import format_reasons
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Gender, PartyKind, infer_gender
 
@@ -57,6 +59,9 @@ class ParticipantNames:
         """Format a party's name: « Mme Claire Aubert », or « Abeille Data (Mme Claire Aubert) »."""
         name, civility, kind = self._get_party(party_id)
         elector = self._electors.get(party_id)
+        if elector and (note := find_guardian_note(elector.reasons)):
+            child = build_formatted_name(elector.name, civility)
+            return FormattedName(text=f"{child.text} ({format_reasons((note,))})", gender=child.gender)
         if kind is PartyKind.PERSON or not self._is_assembly:
             return build_formatted_name(elector.name if elector else name, civility)
         person = self._persons.get(party_id) or (elector.representative if elector else "")
@@ -69,7 +74,7 @@ class ParticipantNames:
         name, _civility, kind = self._get_party(party_id)
         elector = self._electors[party_id]
         if kind is PartyKind.PERSON or not self._is_assembly:
-            return elector.name, ""
+            return (find_guardian_note(elector.reasons) and elector.representative) or elector.name, ""
         return self._persons.get(party_id) or elector.representative, elector.name or name
 
     def was_absent(self, name: str) -> bool:

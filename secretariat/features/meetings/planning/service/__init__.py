@@ -28,7 +28,12 @@ from secretariat.features.meetings.planning import queries
 from secretariat.features.meetings.planning.calendar_export import build_calendar_entries
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
-from secretariat.features.meetings.planning.rules import DEFAULT_AGENDAS, PREVIOUS_MINUTES, AgendaSuggestionKind
+from secretariat.features.meetings.planning.rules import (
+    DEFAULT_AGENDAS,
+    PREVIOUS_MINUTES,
+    AgendaSuggestionKind,
+    compute_agenda_years,
+)
 from secretariat.features.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
 from secretariat.features.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.features.meetings.rules import (
@@ -348,8 +353,8 @@ class MeetingPlanningService(BaseService):
 def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
     """Give a new meeting the default agenda of its kind, plus the items left by earlier meetings."""
     unit.session.flush()
-    year = meeting.held_on.year
-    years = {"year": year, "past_year": year - 1, "next_year": year + 1}
+    association = association_queries.load_association_detail(unit.session)
+    years = compute_agenda_years(association.year_kind, association.year_start_month, meeting.held_on)
     suggestions = load_agenda_suggestions(unit.session, meeting)
     default_items = list(DEFAULT_AGENDAS[meeting.kind])
     is_first = not any(suggestion.kind is AgendaSuggestionKind.APPROVAL for suggestion in suggestions)

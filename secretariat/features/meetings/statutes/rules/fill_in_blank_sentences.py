@@ -164,6 +164,17 @@ LEGAL_PERSONS = FillInSentence(
         ),
     },
 )
+MINORS = FillInSentence(
+    key="minors",
+    text=N_("A member votes from the age of {age}; before that, {who}."),
+    add_label=N_("Vote of minors"),
+    blanks={
+        "age": question_blanks.VOTING_AGE,
+        "who": build_choice_blank(
+            "guardian_votes", {True: (N_("the legal guardian votes"), ""), False: (N_("the child has no vote"), "")}
+        ),
+    },
+)
 ATTENDANCE = FillInSentence(
     key="attendance",
     text=N_("To have come to an assembly within the year {is_needed}."),

@@ -127,6 +127,13 @@ AGE = _build_open_blank(
     lambda count: ngettext("{count} year", "{count} years", count),
     lambda _count: "",
 )
+VOTING_AGE = _build_open_blank(
+    "voting_age",
+    ((option,) for option in range(19)),
+    (16,),
+    lambda count: ngettext("{count} year", "{count} years", count),
+    lambda _count: "",
+)
 HELD_WITHIN = _build_open_blank(
     "held_within_months", ((option,) for option in range(1, 13)), (6,), _format_months, lambda _count: ""
 )

@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from secretariat.core.i18n import N_
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MeetingKind, Statutes
 from secretariat.features.meetings.statutes.rules import StatuteQuestion
 from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences as s
@@ -64,8 +65,9 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Right to vote"),
         effect="voters",
         cue="droit de vote|votent|voix deliberative|assemblee.*(?:comprend|se compose|est composee)",
-        silence=N_("All members vote, whether they have paid or not."),
-        lines=(s.VOTERS, s.LEGAL_PERSONS, s.ATTENDANCE),
+        silence=N_("All members vote, whether they have paid or not. Before the age of 16, the legal guardian votes."),
+        lines=(s.VOTERS, s.MINORS, s.LEGAL_PERSONS, s.ATTENDANCE),
+        links=((s.MINORS.add_label, ("minors",)),),
     ),
     StatuteQuestion(
         key="seniority",
@@ -259,6 +261,23 @@ INTERVIEW_RULE_KEYS = frozenset(
     (line.kind, name) for question in QUESTIONS for line in question.lines for name in line.names
 )
 """The (meeting kind, rule name) pairs that the questions record."""
+
+
+def list_questions(member_kind: MemberKind) -> dict[str, StatuteQuestion]:
+    """Return the questions to ask by key, without what concerns a kind of member that the association does not have."""
+    questions = dict(QUESTIONS_BY_KEY)
+    voters = questions["voters"]
+    if not member_kind.has_organisations:
+        del questions["votes"]
+        questions["voters"] = replace(voters, lines=[line for line in voters.lines if line is not s.LEGAL_PERSONS])
+    elif not member_kind.has_persons:
+        questions["voters"] = replace(
+            voters,
+            lines=[line for line in voters.lines if line is not s.MINORS],
+            links=(),
+            silence=N_("All members vote, whether they have paid or not."),
+        )
+    return questions
 
 
 def find_inapplicable_questions(

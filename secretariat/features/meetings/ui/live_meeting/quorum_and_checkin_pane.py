@@ -10,7 +10,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.live_meeting.rules import Elector, ParticipationMode
-from secretariat.features.meetings.text import format_no_vote
+from secretariat.features.meetings.text import format_no_vote, format_representative
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
@@ -341,7 +341,9 @@ class MeetingCheckInPanel(Panel):
         live = self._live
         assert live is not None
         last = live.last_movement(elector.party_id)
-        detail = " · ".join(part for part in (elector.representative, elector.number) if part)
+        detail = " · ".join(
+            part for part in (format_representative(elector.representative, elector.reasons), elector.number) if part
+        )
         if not live.is_present(elector.party_id):
             if not elector.may_vote:
                 detail = format_no_vote(elector.reasons) or _("no vote")

@@ -290,7 +290,8 @@ def open_observer_dialog(location: MinutesLocation) -> FactDialog:
     )
     dialog.form.add("name", _("Name"), QLineEdit(), required=True)
     dialog.form.add("title", _("Function"), QLineEdit(), 6)
-    dialog.form.add("organisation", _("Organisation"), QLineEdit(), 6)
+    if location.context.member_kind.has_organisations:
+        dialog.form.add("organisation", _("Organisation"), QLineEdit(), 6)
 
     def build_command(values: dict[str, Any]) -> RecordPresence:
         return RecordPresence(meeting_id=location.meeting_id, presence=AttendanceStatus.PRESENT, **values)

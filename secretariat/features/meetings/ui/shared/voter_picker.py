@@ -30,6 +30,7 @@ from secretariat.core.text_normalization import (
     split_words,
 )
 from secretariat.features.meetings.live_meeting.rules import Elector
+from secretariat.features.meetings.text import format_representative
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import ENTER_KEYS, PeopleList, PersonLine
 from secretariat.features.meetings.ui.live_meeting.vote_count_boxes import SHORTCUT_LETTERS
 from secretariat.ui import theme
@@ -432,5 +433,7 @@ class VoterPicker(QWidget):
 
 def build_voter_line(elector: Elector) -> PersonLine:
     """Build the list row of a voter, with member number and representative."""
-    detail = " · ".join(part for part in (elector.number, elector.representative) if part)
+    detail = " · ".join(
+        part for part in (elector.number, format_representative(elector.representative, elector.reasons)) if part
+    )
     return PersonLine(id=elector.party_id, icon="user", token="text2", text=elector.name, detail=detail)

@@ -69,6 +69,7 @@ _NARROW = 700
 _MIN_LIST_HEIGHT = 264
 _ADVISED = ("notice_days", "documents_days", "days_to_pay", "admissions_watch", "proxies_watch")
 _ADVANCE_VOTE_RULES = ("quorum_counts_advance", "advance_for_elections_only", "advance_vote_prevails")
+_ORGANISATION_RULES = ("votes_by_college", "empty_college", "seats_per_organisation", "seats_per_group")
 _CHAPTERS = {group: rank for rank, group in enumerate(StatuteRuleGroup)}
 
 
@@ -164,7 +165,10 @@ class StatutesSection(SettingsSection):
             return
         kind: MeetingKind = self.kind.value()
         statutes = resolve_statutes(self._data.rows, kind, self._data.today)
-        hidden = () if "evoting" in self.context.features else _ADVANCE_VOTE_RULES
+        hidden = (
+            *(() if "evoting" in self.context.features else _ADVANCE_VOTE_RULES),
+            *(() if self.context.member_kind.has_organisations else _ORGANISATION_RULES),
+        )
         rarer = (
             parameter
             for parameter in PARAMETERS

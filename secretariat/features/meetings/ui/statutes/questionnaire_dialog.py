@@ -23,7 +23,7 @@ from secretariat.features.association.rules.statutes_in_force import format_arti
 from secretariat.features.meetings.routes import StatuteSettingsRoute
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules import StatuteAnswer
-from secretariat.features.meetings.statutes.rules.questions import QUESTIONS, QUESTIONS_BY_KEY
+from secretariat.features.meetings.statutes.rules.questions import list_questions
 from secretariat.features.meetings.statutes.text import format_answer, format_unanswered_count
 from secretariat.features.meetings.ui.statutes.question_card import (
     SILENCE_KEY,
@@ -82,7 +82,9 @@ class StatutesDialogBase(ModalDialog):
         self.file = button("", icon="file", on=self.attach_pdf)
         self.since = with_accessible_name(DateEdit(DateTense.ENTRY, today=self.today), _("In force since"), width=132)
         self._interview_tools = wrap_layout(row(self.file, label(_("In force since"), "small"), self.since, spacing=10))
-        self.list, self.effects = QuestionList(), StatuteEffectsPanel()
+        self._questions = list_questions(context.member_kind)
+        self._keys = tuple(self._questions)
+        self.list, self.effects = QuestionList(self._questions.values()), StatuteEffectsPanel()
         self.search = SearchField(_("Quorum, proxies…"), key="Ctrl+F", scope=self, widths=(220, 220))
         self.search.setAccessibleName(_("Find a rule"))
         self.search.searched.connect(self.list.filter_questions)
@@ -280,7 +282,7 @@ def open_statutes_page(context: UiContext, owner: QWidget, file_name: str, page:
 def print_rules(context: UiContext, owner: QWidget, interview: StatutesInterview) -> None:
     """Print each question with the rule in force and its source, the statutes or the law."""
     rows = []
-    for question in QUESTIONS:
+    for question in list_questions(context.member_kind).values():
         answer = interview.answers[question.key]
         articles = ", ".join(dict.fromkeys(filter(None, answer.articles.values())))
         source = (articles or _("the statutes")) if answer.lines else _("the law")
@@ -295,7 +297,6 @@ def print_rules(context: UiContext, owner: QWidget, interview: StatutesInterview
     preview_list_print(context, owner, ExportableList(title=_("Rules of the statutes"), columns=columns, rows=rows))
 
 
-_KEYS = tuple(QUESTIONS_BY_KEY)
 _DOUBLE_PRESS_MS = 300  # A double press of Enter must not confirm a question that was not seen.
 
 
@@ -386,12 +387,12 @@ class StatutesDialog(StatutesDialogBase):
             self.card.focus_first()
             QTimer.singleShot(0, self.card, self._scroll_to_current_card)
         else:
-            self.list.lines[previous_card.question.key if previous_card else _KEYS[0]].setFocus()
+            self.list.lines[previous_card.question.key if previous_card else self._keys[0]].setFocus()
         self._adapt_to_width()
         self._request_outcome()
 
     def _make_card(self, interview: StatutesInterview, key: str) -> QuestionCard:
-        question, answer = QUESTIONS_BY_KEY[key], interview.answers[key]
+        question, answer = self._questions[key], interview.answers[key]
         passage = self._text.passages.get(key) if self._text and self.is_asking else None
         initial_answer = self._unsaved_answers.get(key, answer)
         is_former = (answer.since or date.min) < self._asked_since
@@ -404,7 +405,7 @@ class StatutesDialog(StatutesDialogBase):
         card.page_requested.connect(self.open_pdf_page)
         card.other_rules_requested.connect(self._open_other_rules)
         if self.is_asking:
-            card.position_label.setText(_("{at} of {count}", at=_KEYS.index(key) + 1, count=len(_KEYS)))
+            card.position_label.setText(_("{at} of {count}", at=self._keys.index(key) + 1, count=len(self._keys)))
             self._next = wrap_layout(
                 row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.save_and_continue))
             )
@@ -445,7 +446,11 @@ class StatutesDialog(StatutesDialogBase):
 
     def _open_next_question(self, key: str) -> None:
         assert self.interview is not None
-        later = [later_key for later_key in _KEYS[_KEYS.index(key) + 1 :] if later_key not in self.interview.useless]
+        later = [
+            later_key
+            for later_key in self._keys[self._keys.index(key) + 1 :]
+            if later_key not in self.interview.useless
+        ]
         waiting = self.interview.unanswered_keys(self._asked_since)
         next_key = next(iter(waiting if set(later).isdisjoint(waiting) else later), "")
         self.is_asking = bool(next_key)
@@ -455,7 +460,7 @@ class StatutesDialog(StatutesDialogBase):
     def open_previous_question(self) -> None:
         """Open the previous question that applies, if any."""
         if self.card is not None and self.interview is not None:
-            before = _KEYS[: _KEYS.index(self.card.question.key)]
+            before = self._keys[: self._keys.index(self.card.question.key)]
             if applicable := [key for key in before if key not in self.interview.useless]:
                 self.select_question(applicable[-1])
 
@@ -565,7 +570,7 @@ class StatutesDialog(StatutesDialogBase):
         self.since.set_value(self._since)
         self.search.clear()
         self.is_asking = True
-        self._open_question(next(iter(self.interview.unanswered_keys(self._asked_since)), _KEYS[0]))
+        self._open_question(next(iter(self.interview.unanswered_keys(self._asked_since)), self._keys[0]))
 
     def _request_outcome(self) -> None:
         card = self.card

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from functools import partial
 
@@ -16,7 +16,7 @@ from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.statutes.rows import StatuteEffect, StatuteEffectsPreview, StatutesInterview
 from secretariat.features.meetings.statutes.rules import StatuteAnswer, StatuteQuestion
-from secretariat.features.meetings.statutes.rules.questions import QUESTIONS, QUESTIONS_BY_KEY
+from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 from secretariat.features.meetings.statutes.text import iter_answer_pieces
 from secretariat.features.meetings.ui.statutes.highlighted_text import HighlightedStatutesText
 from secretariat.ui import theme
@@ -102,13 +102,13 @@ class QuestionList(Panel):
 
     chosen = Signal(str)
 
-    def __init__(self) -> None:
+    def __init__(self, questions: Iterable[StatuteQuestion]) -> None:
         super().__init__("surface", margins=(0,), spacing=0)
         self.lines: dict[str, AnswerLine] = {}
         self._chapters: dict[str, Panel] = {}
         self._holder: QWidget | None = None
         self._open_key, self._query = "", ""
-        for number, question in enumerate(QUESTIONS, start=1):
+        for number, question in enumerate(questions, start=1):
             if question.chapter not in self._chapters:
                 chapter = self._chapters[question.chapter] = Panel("sunken", margins=(26, 6, 16, 6))
                 chapter.add(label(_(question.chapter), "group"))

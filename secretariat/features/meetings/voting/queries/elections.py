@@ -19,7 +19,7 @@ from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes, VotingRightsCutoff
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.queries import load_committee_mandates, load_mandates_in_office
-from secretariat.features.committees.rules import do_periods_overlap, get_mandate_end
+from secretariat.features.committees.rules import SINCE_ALWAYS, do_periods_overlap, get_mandate_end
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting
@@ -290,17 +290,22 @@ def _check_seat_limits(
 def is_outgoing(mandate: Mandate, day: date) -> bool:
     """Return whether a running mandate is due to end within six months after a date.
 
-    Assembly dates vary from year to year, so a re-election on that date ends such a mandate.
+    Assembly dates vary from year to year, so a re-election on that date ends such a mandate. It also ends a mandate
+    entered without any date.
     """
     end, is_running = mandate.planned_end_on, mandate.ended_on is None and mandate.starts_on < day
-    return is_running and end is not None and day < end <= add_months(day, _OUTGOING_MONTHS)
+    if end is None:
+        return is_running and mandate.starts_on == SINCE_ALWAYS
+    return is_running and day < end <= add_months(day, _OUTGOING_MONTHS)
 
 
 def find_conflicting_mandates(session: Session, meeting: Meeting, election: Election) -> dict[int | None, Reason]:
     """Map person ids to a warning about an existing mandate that prevents their election (CA-1)."""
     day = meeting.held_on
     return {
-        mandate.person_id: (
+        mandate.person_id: (_STILL_SEATED, {})
+        if mandate.starts_on == SINCE_ALWAYS
+        else (
             _ALREADY_SEATED if mandate.starts_on < day else _HAS_FUTURE_MANDATE,
             {"date": format_short_date(mandate.starts_on)},
         )
@@ -319,6 +324,7 @@ _LATE = N_("candidacy received after {date}")
 _NOT_A_MEMBER = N_("not a member")
 _TOO_RECENT = N_("member since {since}, may stand from {day} on: {months} months are needed{article}")
 _SENIORITY_UNKNOWN = N_("nobody knows since when a member: {months} months are needed to stand{article}")
+_STILL_SEATED = N_("already in office: end that mandate first")
 _TOO_YOUNG = N_("not yet {age} years old")
 _UNPAID = N_("dues not paid")
 _TOO_MANY_MANDATES = N_("{held} mandates in succession, {limit} at most")

@@ -1,0 +1,105 @@
+"""Ask « Qui fait partie du bureau ? » and record the officers already in office."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from PySide6.QtCore import QSize
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import _, pgettext
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rows import CommitteePersonChoice
+from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction, format_mandate_title
+from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.ui.actions import act
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
+_SPARE_ROWS = 8
+
+
+class OfficersForm(FormWidget):
+    """Name the three usual officers, then other people: each filled row reveals an empty one."""
+
+    def __init__(
+        self, people: Sequence[CommitteePersonChoice], proposed: Sequence[tuple[MandateFunction, int]]
+    ) -> None:
+        super().__init__()
+        self._people: dict[str, CommitteePersonField] = {}
+        self.initial_values: dict[str, Any] = {}
+        by_id = {person.person_id: person for person in people}
+        others = [(office, by_id[person_id]) for office, person_id in proposed if person_id in by_id]
+        for office in _MAIN_OFFICES:
+            holder = next((pair for pair in others if pair[0] is office), None)
+            self._add_person(office.value, _(office.label), people, 12)
+            self.initial_values[office.value] = others.pop(others.index(holder))[1] if holder else None
+        offices = [
+            (office, format_mandate_title(office, kind=CommitteeKind.BUREAU))
+            for office in PROTOCOL_ORDER
+            if office is not MandateFunction.LEADER
+        ]
+        self._row_count = len(others) + _SPARE_ROWS
+        for index, (office, person) in enumerate((*others, *((MandateFunction.MEMBER, None),) * _SPARE_ROWS)):
+            self._add_person(f"other_{index}", _("Other officer"), people, 7)
+            self.add(f"office_{index}", pgettext("mandate", "Function"), ComboField(offices), 5)
+            self.initial_values |= {f"other_{index}": person, f"office_{index}": office}
+            self._people[f"other_{index}"].textChanged.connect(self._show_rows)
+        self._show_rows()
+
+    def _add_person(self, key: str, title: str, people: Sequence[CommitteePersonChoice], span: int) -> None:
+        field = self._people[key] = CommitteePersonField()
+        field.set_choices(people)
+        self.add(key, title, field, span)
+
+    def _show_rows(self) -> None:
+        last = max((index for index in range(self._row_count) if self._people[f"other_{index}"].text()), default=-1)
+        for index in range(1, self._row_count):
+            for key in (f"other_{index}", f"office_{index}"):
+                self.fields[key].setVisible(index <= last + 1)
+
+    def build_command(self, values: dict[str, Any]) -> NameOfficers:
+        """Build the command. Raises ``ValidationError`` for a name that matches nobody, or several people."""
+        errors = {
+            key: UserError("{problem}", problem=problem[1])
+            for key, field in self._people.items()
+            if field.text().strip() and (problem := field.check(values[key]))
+        }
+        if errors:
+            raise ValidationError(errors)
+        rows = [(office, values[office.value]) for office in _MAIN_OFFICES]
+        rows += [(values[f"office_{index}"], values[f"other_{index}"]) for index in range(self._row_count)]
+        return NameOfficers(officers=tuple((office, person.person_id) for office, person in rows if person))
+
+
+def ask_officers(page: Page, then: Callable[[], object] | None = None) -> None:
+    """Open the form, filled in from the members' custom fields where they name offices; call ``then`` once saved."""
+    service = page.context.opened.committees
+
+    def show(loaded: tuple[Sequence[CommitteePersonChoice], Sequence[tuple[MandateFunction, int]]]) -> None:
+        form = OfficersForm(*loaded)
+        FormDialog(
+            page,
+            form,
+            title=_("Who are the officers?"),
+            subtitle=_("These names come from your list of members. Check them, then save.")
+            if loaded[1]
+            else _("Type the first letters of each name."),
+            verb=_("Save"),
+            make=form.build_command,
+            send=service.name_officers,
+            then=then,
+            size=QSize(600, 620 if len(loaded[1]) > len(_MAIN_OFFICES) else 520),
+            draft_name="officers",
+        ).begin(form.initial_values)
+
+    act(
+        page.context,
+        lambda _progress: (service.person_choices(), service.proposed_officers()),
+        on_done=show,
+        owner=page,
+    )
