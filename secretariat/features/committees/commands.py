@@ -83,7 +83,7 @@ class SaveMandate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NameOfficers:
-    """Enter the bureau that is already in office, as ``(office, person id)`` pairs. A person may hold several offices."""
+    """Enter the bureau already in office, as ``(office, person id)`` pairs. A person may hold several offices."""
 
     officers: tuple[tuple[MandateFunction, int], ...]
 

@@ -245,7 +245,7 @@ _END_OF_SEASON_MONTHS = 3
 
 
 def compute_agenda_years(kind: MembershipYearKind, start_month: int, held_on: date) -> dict[str, str]:
-    """Return the labels of the years of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
+    """Return the year labels of an assembly's reports (``past_year``), budget (``year``) and dues (``next_year``).
 
     An assembly reports on the last completed year. In the last three months of a season, such as June for a September
     season, it reports on the season that is ending, and votes both the budget and the dues of the next.

@@ -135,7 +135,7 @@ class ChildMember(NamedTuple):
 
 
 def load_children(session: Session, age: int, on: date) -> dict[int, ChildMember]:
-    """Load the members under an age on a date, by party id and sorted by name; none in an association of organisations."""
+    """Load the members under an age on a date, by party id in order of name; none if members are organisations."""
     guardian = alias(Party, "guardian")
     query = (
         select(Party.id, Party.name, Party.civility, Party.born_on, guardian.name)

@@ -105,8 +105,8 @@ class Voter:
     """Hold the data that determines a member's right to vote on the reference date.
 
     ``unpaid`` is the reason (``N_`` message and values) why dues bar the vote, or None. ``is_admission_decided`` is
-    true if the board has admitted the member by then. ``is_under_age`` refers to the statutes' voting age on the date of
-    the meeting; ``representative`` is then the guardian, if one is recorded.
+    true if the board has admitted the member by then. ``is_under_age`` refers to the statutes' voting age on the date
+    of the meeting; ``representative`` is then the guardian, if one is recorded.
     """
 
     membership_id: int
