@@ -31,6 +31,7 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.accounting.ui.export_and_lock_page import PeriodField
 from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
+from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, OtherMemberLine
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
@@ -38,6 +39,7 @@ from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
+from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
@@ -77,6 +79,8 @@ ELSEWHERE = {
     DraftsFolderForm: "test_composer_drafts.py: kept by this computer, in no association",
     ExtractDialog: "below: gives a paper, and records nothing",
     LabelSheetDialog: "below: gives a paper, and records nothing",
+    OfficersForm: "test_first_assembly.py: the demonstration has its officers",
+    ask_missing_sender: "test_first_assembly.py: the demonstration has its address",
     WorkstationSection: "no button: each field holds as soon as it is chosen",
 }
 MONEY_ELSEWHERE = {

@@ -292,6 +292,13 @@ class CommitteesPage(MandatesPage):
         self.board.declared.connect(self._declare)
         self.board.officers_requested.connect(lambda: ask_officers(self))
 
+    def new_mandate(self) -> None:
+        """Open the form for a new mandate or, in a club that has none yet, the one for its whole bureau."""
+        if self._loaded is not None and not self._loaded.mandates and not self.context.member_kind.has_organisations:
+            ask_officers(self)
+        else:
+            super().new_mandate()
+
     def _show_overview(self, overview: CommitteeOverviewData) -> None:
         self.board.show_overview(overview)
         people_count = len({mandate.person_id for detail in overview.details for mandate in detail.seats})

@@ -390,6 +390,10 @@ def compute_proxy_due_date(held_on: date, statutes: Statutes, chosen_on: date | 
     return chosen_on
 
 
+NO_ADDRESS = N_("the address of the association")
+NO_SIGNATORY = N_("the name of the person who signs")
+
+
 def find_convocation_gaps(
     *,
     association: str,
@@ -404,13 +408,13 @@ def find_convocation_gaps(
     if not association.strip():
         gaps.append((N_("the name of the association (Association settings)"), {}))
     if not seat_city.strip():
-        gaps.append((N_("the address of the association"), {}))
+        gaps.append((NO_ADDRESS, {}))
     if not place.strip() and not video_link.strip():
         gaps.append((N_("the place of the meeting, or a video link"), {}))
     if not agenda_count:
         gaps.append((N_("the agenda: add at least one item"), {}))
     if not signatory_count:
-        gaps.append((N_("the name of the person who signs"), {}))
+        gaps.append((NO_SIGNATORY, {}))
     return tuple(gaps)
 
 

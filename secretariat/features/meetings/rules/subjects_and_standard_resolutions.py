@@ -85,7 +85,7 @@ _TEXTS = {
     AgendaSubject.DISCHARGE: N_("{body} discharges the directors for their management of the past year."),
     AgendaSubject.RESULT: N_("{body} decides to allocate the result of the past year as it is proposed to it."),
     AgendaSubject.BUDGET: N_("{body} adopts the provisional budget as it was presented to it."),
-    AgendaSubject.DUES: N_("{body} sets the dues according to the scale that was presented to it."),
+    AgendaSubject.DUES: N_("{body} sets the dues at the amounts that were presented to it."),
     AgendaSubject.ADMISSIONS: N_("{body} admits the candidates whose application was presented to it."),
     AgendaSubject.RATIFICATION: N_("{body} ratifies this co-option."),
     AgendaSubject.BY_LAWS: N_("{body} adopts the internal rules in the wording that was presented to it."),
@@ -94,6 +94,8 @@ _TEXTS = {
         "{body} gives all powers to the bearer of a copy or an extract of the minutes to carry out the formalities."
     ),
 }
+# Agendas created by earlier versions still hold this text.
+_FORMER_TEXT = N_("{body} sets the dues according to the scale that was presented to it.")
 _COMMITTEE_LABELS = {
     **dict.fromkeys(ASSEMBLIES, N_("The general assembly")),
     MeetingKind.BOARD: N_("The board of directors"),
@@ -131,7 +133,9 @@ def omit_standard_text(details: str) -> str:
     A standard text adds nothing to the title in a convocation, and belongs in the minutes only with its vote.
     """
     is_standard = details and any(
-        details == _(text, body=_(body)) for body in set(_COMMITTEE_LABELS.values()) for text in _TEXTS.values()
+        details == _(text, body=_(body))
+        for body in set(_COMMITTEE_LABELS.values())
+        for text in (*_TEXTS.values(), _FORMER_TEXT)
     )
     return "" if is_standard else details
 

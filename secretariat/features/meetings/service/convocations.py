@@ -19,6 +19,7 @@ from secretariat.db.change_journal import load_insertion_times
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import query_method
+from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, load_previous_messages
@@ -26,6 +27,7 @@ from secretariat.features.mail.rows import MailAttachment, build_addressee, find
 from secretariat.features.mail.rules import MessageState, StaleReason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase, build_card_enclosure
 from secretariat.features.meetings import queries
+from secretariat.features.meetings.commands import CompleteSender
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.features.meetings.queries.convocation_recipients import (
@@ -78,6 +80,18 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
     """Prepare and list the convocations of a meeting."""
 
     convocation_log = query_method(load_convocation_log)
+
+    def complete_sender(self, command: CompleteSender) -> None:
+        """Save the association's address and a signatory, who is added unless one already has this name."""
+        with self._store.write(N_("Association settings changed")) as unit:
+            association = association_queries.load_association(unit.session)
+            for name in ("street", "postcode", "city"):
+                setattr(association, name, getattr(command, name) or getattr(association, name))
+            if command.signatory:
+                query = select(AssociationSignatory).where(AssociationSignatory.name == command.signatory)
+                signatory = unit.session.scalar(query) or AssociationSignatory(name=command.signatory)
+                signatory.title, signatory.is_default = command.title, True
+                unit.add(signatory)
 
     def recipient_count(self, meeting_id: int) -> int:
         """Return the number of members who have not yet been sent a convocation for a meeting."""

@@ -339,9 +339,11 @@ class MeetingActions(QObject):
             self._context.go_to(SendConvocationRoute(self._detail.id, is_erratum=True))
 
     def compose_convocations(self) -> None:
-        """Open the composer for the convocations of the meeting shown."""
-        if self._detail is not None:
-            self._context.go_to(SendConvocationRoute(self._detail.id))
+        """Open the composer for the convocations of the meeting shown, after asking for a missing sender."""
+        from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
+
+        if (detail := self._detail) is not None:
+            ask_missing_sender(self._page, detail, partial(self._context.go_to, SendConvocationRoute(detail.id)))
 
     def call_second_meeting(self) -> None:
         """Open the dialog that schedules a second meeting after a failed quorum."""

@@ -107,6 +107,7 @@ class MeetingForm(FormWidget):
         kinds = (CommitteeKind.ASSEMBLY,) if is_assembly else _COMMITTEE_KINDS[kind]
         options = [(body.id, body.name) for body in self._committees if body.kind in kinds]
         self.body.set_options(options or [(None, _("Made on recording"))])
+        self.fields["body_id"].setVisible(len(options) > 1 or kind is MeetingKind.COMMISSION)
         for field in self.assembly_fields:
             field.setVisible(is_assembly)
         self.typical_agenda_checkbox.setVisible(self.typical_agenda_checkbox.property("offered") is not False)

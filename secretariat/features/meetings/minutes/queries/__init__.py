@@ -127,6 +127,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         MeetingFacts,
         meeting,
         association=association.name,
+        has_organisations=association.member_kind.has_organisations,
         seat=format_registered_address(association)
         if association.street or association.locality
         else prefix_with_to(association.city),

@@ -253,7 +253,9 @@ def build_opening_blocks(facts: MeetingFacts) -> list[str]:
 
 def _format_opening_formula(facts: MeetingFacts) -> str:
     name = _("the association {name}", name=facts.association)
-    if facts.seat:
+    if facts.seat and not facts.has_organisations:
+        name = _("{association}, based {address},", association=name, address=facts.seat)
+    elif facts.seat:
         name = _("{association}, whose seat is {address},", association=name, address=facts.seat)
     members = drop_repeated_association(_format_members(facts.kind, facts.body, name))
     values = {

@@ -155,7 +155,7 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     yield _build_check(
         N_("the name of the association"), facts.association, MinutesFixTarget.ASSOCIATION, hint=settings
     )
-    yield _build_check(N_("the address of the seat"), facts.seat, MinutesFixTarget.ASSOCIATION, hint=settings)
+    yield _build_check(N_("the address of the association"), facts.seat, MinutesFixTarget.ASSOCIATION, hint=settings)
     yield _build_check(
         N_("the place of the meeting"), facts.place or facts.is_remote_possible, MinutesFixTarget.OPENING, hint=opening
     )

@@ -307,6 +307,7 @@ class MeetingFacts:
 
     association: str
     seat: str
+    has_organisations: bool = True
     kind: MeetingKind
     body: str
     held_on: date

@@ -1,0 +1,41 @@
+"""Test entering the bureau that is already in office."""
+
+from datetime import date
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rules import MandateFunction as Office
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+
+pytestmark = pytest.mark.usefixtures("french")
+
+
+def test_first_officers_hold_since_always_and_are_no_change_to_declare(app: Application) -> None:
+    create_club(app)
+    francoise, yves = add_person(app, "Françoise Allain", civility="Madame"), add_person(app, "Yves Briand")
+    command = NameOfficers(officers=((Office.PRESIDENT, francoise), (Office.SECRETARY, yves), (Office.TREASURER, yves)))
+    app.committees.name_officers(command)
+    officers = app.committees.officers(date(2020, 1, 1))
+    assert [row.functions for row in officers] == [("Présidente",), ("Trésorier et secrétaire",)]
+    assert app.committees.declarations() == ()
+    assert [detail.warnings for detail in app.committees.overview() if detail.warnings] == []
+    assert [(row.name, row.title) for row in app.association.signatories()] == [("Françoise Allain", "Présidente")]
+    with pytest.raises(UserError, match="déjà enregistré"):
+        app.committees.name_officers(command)
+
+
+def test_bureau_without_anybody_is_refused() -> None:
+    with pytest.raises(UserError):
+        NameOfficers(officers=())
+
+
+def test_officers_are_proposed_from_a_field_on_offices_only(app: Application) -> None:
+    create_club(app)
+    anne = add_person(app, "Anne Roy", extra={"Bureau": "Vice-présidente"})
+    yves = add_person(app, "Yves Briand", extra={"Bureau": "tresorier"})
+    add_person(app, "Paul Vidal", extra={"Bureau": "Président d’honneur", "Profession": "Secrétaire"})
+    assert app.committees.proposed_officers() == ((Office.VICE_PRESIDENT, anne), (Office.TREASURER, yves))

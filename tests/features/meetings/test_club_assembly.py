@@ -1,0 +1,149 @@
+"""Test the general assembly of an association of persons: children's votes, households and the season's years."""
+
+import io
+from datetime import date, time
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.planning.rules import compute_agenda_years
+from secretariat.features.meetings.rules import RollEntry
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.statutes.rules.questions import list_questions
+from secretariat.features.meetings.text import format_reasons
+from tests.helpers.club import create_club
+from tests.helpers.families import Families, add_families, add_person
+from tests.helpers.proofreading import extract_pdf_text
+
+pytestmark = pytest.mark.usefixtures("french")
+REPRESENTED = "représenté par son responsable légal, Sophie Martin"
+
+
+@pytest.fixture
+def families(app: Application) -> Families:
+    create_club(app)
+    app.meetings.complete_sender(CompleteSender(city="Riom", signatory="Françoise Allain", title="Présidente"))
+    return add_families(app)
+
+
+def plan_assembly(app: Application, held_on: date = date(2027, 6, 25)) -> int:
+    return app.meetings.save_meeting(
+        SaveMeeting(
+            kind=MeetingKind.ORDINARY,
+            held_on=held_on,
+            starts=time(20),
+            room="Salle des fêtes",
+            with_typical_agenda=True,
+        )
+    )
+
+
+def set_voting_age(app: Application, age: int, *, guardian_votes: bool) -> None:
+    lines = {"minors": {"age": (age,), "who": (guardian_votes,)}}
+    app.statutes.record_answer(AnswerQuestion(question="voters", effective_on=date(2020, 1, 1), lines=lines))
+
+
+def load_entries(app: Application, meeting_id: int) -> dict[int, RollEntry]:
+    return {entry.party_id: entry for entry in app.meetings.roll(meeting_id).entries}
+
+
+def read_convocation(app: Application, meeting_id: int, party_id: int) -> str:
+    letters, file = app.meetings.convocation_letters(meeting_id), io.BytesIO()
+    letters.write_pages(file, [row for row in letters.addressees if row.party_id == party_id], {"convocation"})
+    return " ".join(extract_pdf_text(file.getvalue()).split())
+
+
+@pytest.mark.both_databases
+def test_guardian_votes_before_sixteen_when_the_statutes_are_silent(app: Application, families: Families) -> None:
+    entries = load_entries(app, plan_assembly(app))
+    assert [entry.votes for entry in entries.values()] == [1, 1, 1, 1]
+    assert format_reasons(entries[families.hugo].reasons) == REPRESENTED
+    assert entries[families.lea].reasons == ()
+
+
+@pytest.mark.parametrize(("held_on", "voters"), [(date(2027, 6, 30), 2), (date(2027, 7, 1), 3)])
+def test_age_is_taken_on_the_day_of_the_meeting(
+    app: Application, families: Families, held_on: date, voters: int
+) -> None:
+    set_voting_age(app, 18, guardian_votes=False)
+    quorum = app.meetings.roll(plan_assembly(app, held_on)).quorum
+    assert (quorum.member_count, quorum.voter_count, quorum.base) == (4, voters, voters)
+
+
+def test_frozen_roll_ignores_a_later_voting_age(app: Application, families: Families) -> None:
+    meeting_id = plan_assembly(app)
+    before = load_entries(app, meeting_id)
+    app.meetings.freeze_roll(meeting_id)
+    set_voting_age(app, 18, guardian_votes=False)
+    assert load_entries(app, meeting_id) == before
+
+
+def test_child_without_a_vote_is_invited_without_a_proxy_form(app: Application, families: Families) -> None:
+    set_voting_age(app, 16, guardian_votes=False)
+    meeting_id = plan_assembly(app)
+    child, adult = (read_convocation(app, meeting_id, party_id) for party_id in (families.hugo, families.monique))
+    assert "moins de 16 ans" in child
+    assert "donne pouvoir" not in child
+    assert "Formulaire joint" not in child
+    assert "donne pouvoir" in adult
+    assert "Organisation" not in adult
+
+
+def test_guardian_signs_the_proxy_form_of_a_child(app: Application, families: Families) -> None:
+    text = read_convocation(app, plan_assembly(app), families.hugo)
+    assert REPRESENTED in text
+    assert "Sophie Martin, responsable légal de Hugo Chevalier" in text
+
+
+def test_guardian_is_named_on_the_papers_and_holds_no_proxy() -> None:
+    meeting_id = plan_assembly(app, date(2027, 6, 1))
+    for party_id in (families.hugo, families.monique):
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=party_id))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting_id, chaired_by="Monique Barbier"))
+    snapshot = app.live_meeting.snapshot(meeting_id)
+    assert (snapshot.votes, dict(snapshot.all_represented)) == (2, {})
+    details = {row.name: row.detail for row in app.minutes.attendance_sheet(meeting_id).rows}
+    assert details["Hugo Chevalier"] == REPRESENTED
+    assert f"Hugo Chevalier ({REPRESENTED})" in app.minutes.rendered_minutes(meeting_id)
+
+
+def test_minor_without_a_guardian_is_pointed_out_and_keeps_the_vote(app: Application, families: Families) -> None:
+    zoe = add_person(app, "Zoé Petit", civility="Madame", born_on=date(2016, 1, 1))
+    meeting_id = plan_assembly(app)
+    assert app.meetings.minors_without_guardian(meeting_id) == {zoe: "Zoé Petit"}
+    entry = load_entries(app, meeting_id)[zoe]
+    assert (entry.votes, format_reasons(entry.reasons)) == (1, "représentée par son responsable légal")
+
+
+def test_usual_agenda_names_the_seasons(app: Application, families: Families) -> None:
+    titles = {item.title for item in app.meetings.detail(plan_assembly(app, date(2028, 1, 22))).agenda}
+    assert titles >= {"Rapport d’activité 2026-2027", "Comptes 2026-2027", "Budget 2027-2028", "Cotisations 2028-2029"}
+
+
+@pytest.mark.parametrize(
+    ("start_month", "held_on", "labels"),
+    [
+        (9, date(2027, 1, 22), ["2025-2026", "2026-2027", "2027-2028"]),
+        (9, date(2027, 6, 18), ["2026-2027", "2027-2028", "2027-2028"]),
+        (9, date(2027, 9, 24), ["2026-2027", "2027-2028", "2028-2029"]),
+        (1, date(2027, 11, 18), ["2026", "2027", "2028"]),
+    ],
+)
+def test_agenda_years_follow_the_season(start_month: int, held_on: date, labels: list[str]) -> None:
+    assert list(compute_agenda_years(MembershipYearKind.FIXED, start_month, held_on).values()) == labels
+
+
+def test_questions_follow_the_kind_of_members() -> None:
+    lines = {kind: {line.key for line in list_questions(kind)["voters"].lines} for kind in MemberKind}
+    assert lines[MemberKind.BOTH] - lines[MemberKind.PERSONS] == {"legal_persons"}
+    assert lines[MemberKind.BOTH] - lines[MemberKind.ORGANISATIONS] == {"minors"}
+
+
+def test_questions_on_the_statutes_wait_for_the_first_assembly(app: Application, families: Families) -> None:
+    assert not app.statutes.is_interview_due()
+    plan_assembly(app)
+    assert app.statutes.is_interview_due()

@@ -1,0 +1,77 @@
+"""Test what a club's secretary is asked before her first general assembly."""
+
+from datetime import date, time, timedelta
+from pathlib import Path
+
+import pytest
+
+from secretariat import bootstrap
+from secretariat.core.routes import CommitteesRoute
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.features.meetings.ui.meeting_overview import MeetingView
+from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.ui.forms import call_on_page
+from tests.helpers.ui.windows import settle
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path) -> MainWindow:
+    file = home / "club.secretariat"
+    app = bootstrap.new_association(file, Settings(actor="Catherine Bertin"))
+    create_club(app)
+    add_person(app, "Françoise Allain", extra={"Bureau": "Présidente"})
+    add_person(app, "Yves Briand")
+    add_person(app, "Zoé Petit", born_on=date(app.today.year - 10, 1, 1))
+    app.close_without_backup()
+    window.open_target(str(file))
+    settle(window)
+    return window
+
+
+def find_dialog(window: MainWindow) -> FormDialog:
+    settle(window)
+    return next(dialog for dialog in window.findChildren(FormDialog) if dialog.isVisible())
+
+
+def test_first_convocation_offers_the_statutes_and_asks_for_the_sender(club: MainWindow) -> None:
+    app = club.context.opened
+    held_on = app.today + timedelta(days=30)
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(
+            kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(20), room="Mairie", with_typical_agenda=True
+        )
+    )
+    club.go_to(MeetingRoute(meeting_id))
+    settle(club)
+    (view,) = club.findChildren(MeetingView)
+    assert view.statutes_offer.isVisible()
+    assert view.guardian_warning.isVisible()
+    view.main.click()
+    dialog = find_dialog(club)
+    dialog.form.set_values({"city": "Riom", "signatory": "Françoise Allain", "title": "Présidente"})
+    dialog.record.click()
+    dialog.record.click()
+    settle(club)
+    assert app.meetings.detail(meeting_id).gaps == ()
+    assert len(app.association.signatories()) == 1
+    assert not view.isVisible()
+
+
+def test_officers_form_refuses_an_unknown_name_then_saves(club: MainWindow) -> None:
+    call_on_page(club, CommitteesRoute(), lambda page: page.new_mandate())
+    dialog = find_dialog(club)
+    treasurer = dialog.form.fields["treasurer"].control
+    treasurer.setText("Inconnu")
+    dialog.record.click()
+    assert dialog.form.invalid_keys() == ["treasurer"]
+    treasurer.setText("bria")
+    dialog.record.click()
+    dialog.record.click()
+    settle(club)
+    assert [row.person for row in club.context.opened.committees.mandates()] == ["Françoise Allain", "Yves Briand"]
