@@ -1,17 +1,25 @@
 """Test entering the bureau that is already in office."""
 
+from collections.abc import Iterator
 from datetime import date
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
+from secretariat.core.i18n import get_language, set_language
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction as Office
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 
-pytestmark = pytest.mark.usefixtures("french")
+
+@pytest.fixture(autouse=True)
+def french() -> Iterator[None]:
+    before = get_language()
+    set_language("fr")
+    yield
+    set_language(before)
 
 
 def test_first_officers_hold_since_always_and_are_no_change_to_declare(app: Application) -> None:

@@ -1,11 +1,13 @@
 """Test the general assembly of an association of persons: children's votes, households and the season's years."""
 
 import io
+from collections.abc import Iterator
 from datetime import date, time
 
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.i18n import get_language, set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
@@ -19,8 +21,15 @@ from tests.helpers.club import create_club
 from tests.helpers.families import Families, add_families, add_person
 from tests.helpers.proofreading import extract_pdf_text
 
-pytestmark = pytest.mark.usefixtures("french")
 REPRESENTED = "représenté par son responsable légal, Sophie Martin"
+
+
+@pytest.fixture(autouse=True)
+def french() -> Iterator[None]:
+    before = get_language()
+    set_language("fr")
+    yield
+    set_language(before)
 
 
 @pytest.fixture
@@ -99,7 +108,7 @@ def test_guardian_signs_the_proxy_form_of_a_child(app: Application, families: Fa
     assert "Sophie Martin, responsable légal de Hugo Chevalier" in text
 
 
-def test_guardian_is_named_on_the_papers_and_holds_no_proxy() -> None:
+def test_guardian_is_named_on_the_papers_and_holds_no_proxy(app: Application, families: Families) -> None:
     meeting_id = plan_assembly(app, date(2027, 6, 1))
     for party_id in (families.hugo, families.monique):
         app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=party_id))

@@ -461,5 +461,5 @@ def test_a_convocation_announces_as_there_only_the_documents_that_are(app: Appli
     for joins_files, expected in ((True, "Documents joints ou consultables"), (False, "Documents consultables")):
         letter = ConvocationBuilder(draft, ConvocationOptions(joins_files=joins_files)).build_letter(row)
         closing = letter.closing[0].replace("\u00a0", " ")
-        assert closing == f"{expected} au siège : Comptes. Documents à venir : Rapport moral."
+        assert closing == f"{expected} sur demande : Comptes. Documents à venir : Rapport moral."
     assert draft.meeting.attached_titles == ("Comptes",)

@@ -173,7 +173,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("organisations_vote", N_("Legal persons vote"), True, kinds=ASSEMBLIES),
         # The law sets no age: a minor member has a vote like any other (law of 1901, art. 2 bis), which the guardian
         # casts (Code civil, art. 388-1-1). 16 is the age from which art. 2 bis lets a minor act without consent.
-        _count("voting_age", N_("Age from which a member votes"), 16, kinds=ASSEMBLIES, most=18),
+        _count("voting_age", N_("Age from which a member votes"), 16, kinds=ASSEMBLIES, most=99),
         _yes_no("guardian_votes", N_("Before that age, the legal guardian votes"), True, kinds=ASSEMBLIES),
         _yes_no("requires_attendance", N_("Only who came within the year votes"), False, kinds=ASSEMBLIES),
         _yes_no("one_vote_each", N_("One vote each, whatever the category"), False, kinds=ASSEMBLIES),

@@ -69,7 +69,7 @@ def test_officers_form_refuses_an_unknown_name_then_saves(club: MainWindow) -> N
     treasurer = dialog.form.fields["treasurer"].control
     treasurer.setText("Inconnu")
     dialog.record.click()
-    assert dialog.form.invalid_keys() == ["treasurer"]
+    assert dialog.form.invalid_keys() == ("treasurer",)
     treasurer.setText("bria")
     dialog.record.click()
     dialog.record.click()

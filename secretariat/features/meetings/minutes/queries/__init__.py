@@ -52,7 +52,7 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import Format
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.features.meetings.models import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, QuorumFigures
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, QuorumFigures, find_guardian_note
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
@@ -288,6 +288,7 @@ def _build_attendance(
     attending = {*room, *remote, *represented}
     advance = (in_advance & members) - attending
     excused = [party_id for party_id in excused if party_id not in attending | advance]
+    children = {elector.party_id for elector in detail.electors if find_guardian_note(elector.reasons)}
     absent = members - attending - advance - set(excused)
     return AttendanceFact(
         room=names.format_parties(room),
@@ -298,6 +299,7 @@ def _build_attendance(
         absent=names.format_parties(absent),
         guests=guests,
         pouvoirs=proxies,
+        by_guardian=names.format_parties(children.intersection((*room, *remote))),
         lists_names=lists_names,
         without_vote=0
         if detail.figures.counts_votes or detail.non_voter_ids

@@ -343,6 +343,10 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
         return [*facts.online, *_describe_imported_proxies(attendance)]
     blocks = [format_markdown_heading(_("Attendance and quorum"))]
     blocks += _format_attendance_names(attendance) if attendance.lists_names else _format_attendance_counts(attendance)
+    if attendance.by_guardian:
+        blocks.append(
+            _("The members counted as present include {names}.", names=join_formatted_names(attendance.by_guardian))
+        )
     if attendance.non_voter_count:
         blocks.append(
             ngettext(

@@ -64,6 +64,7 @@ class AttendanceFact:
     absent: tuple[FormattedName, ...] = ()
     guests: tuple[FormattedName, ...] = ()
     pouvoirs: tuple[HeldProxiesFact, ...] = ()
+    by_guardian: tuple[FormattedName, ...] = ()  # Children counted as present because their guardian votes.
     lists_names: bool = False
     without_vote: int = 0
     non_voter_count: int = 0
