@@ -116,6 +116,8 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
     for field in fields(EditMember):
         if field.name in ("party_id", "version", "membership_version", "territory"):
             continue
+        if field.name in ("housemate_id", "guardian"):  # links between persons, and this member is an organisation
+            continue
         detail = app.members.member(member)
         value = values.get(field.name, f"Nouveau {field.name}")
         app.members.edit_member(EditMember(party_id=member, version=detail.version, **{field.name: value}))  # type: ignore[arg-type]

@@ -95,7 +95,7 @@ def test_what_lists_brought_is_read_by_a_new_field_of_that_name(app: Application
     assert held(app, members["Caillou"]) == {"effectif_site": "12", "Taille": "1 250"}
 
 
-def test_the_records_follow_a_field_that_is_renamed_and_keep_what_a_removed_one_held(
+def test_the_records_follow_a_field_that_is_renamed_or_removed(
     app: Application, members: dict[str, int]
 ) -> None:
     put(app, members["Caillou"], Filière="Bois")
@@ -108,7 +108,7 @@ def test_the_records_follow_a_field_that_is_renamed_and_keep_what_a_removed_one_
     app.members.remove_custom_field(field.id)
     assert "Métier" not in [field.name for field in app.members.custom_fields()]
     assert held(app, members["Caillou"]) == {}
-    app.store.undo()
+    app.undo()
     assert held(app, members["Caillou"]) == {"Métier": "Bois"}
 
 

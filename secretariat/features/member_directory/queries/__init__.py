@@ -15,7 +15,7 @@ from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
 from secretariat.features.association.models import Association
-from secretariat.features.association.rules import compute_membership_period
+from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, compute_member_status
@@ -67,7 +67,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     tags = load_party_domains(session)
     dues_statuses = load_dues_statuses(session, on)
     households, guardians = load_household_names(session), load_guardian_names(session, on)
-    year_kind, start_month = session.execute(select(Association.year_kind, Association.year_start_month)).one()
+    year_rule = session.execute(select(Association.year_kind, Association.year_start_month)).first()
+    year_kind, start_month = year_rule or (MembershipYearKind.FIXED, 1)
     year_start = compute_membership_period(year_kind, start_month, on).starts_on
     folded = cache(normalize)
     town = cache(lambda city: town_key(normalize(city)))

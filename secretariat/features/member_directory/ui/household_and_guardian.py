@@ -69,7 +69,7 @@ class HouseholdAndGuardianFields(QObject):
         names = _build_unique_names(self._persons)
         housemate = MemberPickerField(names, hint=_("Name of a member"))
         guardians = {row.guardian_id: row.guardian for row in members if row.guardian_id not in (None, own_id)}
-        guardian = GuardianPickerField(guardians | names, hint=_("First name and family name"))  # type: ignore[arg-type]
+        guardian = GuardianPickerField(guardians | names, hint=_("First name and family name"))
         if detail is not None and detail.household:
             housemate.set_stored_member(
                 detail.household[0].party_id, names.get(detail.household[0].party_id, detail.household[0].name)

@@ -202,9 +202,7 @@ class MemberInspector(Inspector):
         contacts.add(self._people, self._no_contact)
         self.contacts_section = self._add_section(contacts)
         self.relatives, family = EntryList(), SidePanelSection(_("Family"))
-        self.no_guardian = button(
-            _("Name the legal guardian…"), "link", compact=True, on=self.edit_requested.emit
-        )
+        self.no_guardian = button(_("Name the legal guardian…"), "link", compact=True, on=self.edit_requested.emit)
         family.add(self.relatives, row(self.no_guardian, None))
         self._family_section = self._add_section(family)
         self.fields = CustomFieldValuesPanel()

@@ -123,7 +123,7 @@ def test_a_child_with_household_and_new_guardian_fits_the_screen_and_is_one_undo
         "paul@example.org",
         False,
     )
-    club.app.store.undo()
+    club.app.undo()
     wait(club)
     assert len(club.model.rows) == 4
     assert club.app.members.member(find_row(club, "Annie").id).household == ()
@@ -186,7 +186,7 @@ def test_those_who_did_not_renew_leave_in_one_step_without_debt(club: MembersPag
     find_dialog(club, FormDialog).submit()
     wait(club)
     assert [(row.first_name, row.balance) for row in club.model.rows if row.has_left] == [("Hugo", 0), ("Michel", 0)]
-    club.app.store.undo()
+    club.app.undo()
     wait(club)
     assert list_first_names(club) == ["Hugo", "Michel"]
 
