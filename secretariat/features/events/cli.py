@@ -256,7 +256,16 @@ def list_events(context: CommandContext, arguments: Any) -> None:
         ],
     )
     counts = context.app.events.counts(year)
-    echo(_("{held} held of {total} in {year}.", held=counts.held, total=counts.total, year=counts.label))
+    echo(
+        ngettext(
+            "{count} held of {total} in {year}",
+            "{count} held of {total} in {year}",
+            counts.held,
+            total=counts.total,
+            year=counts.label,
+        )
+        + "."
+    )
 
 
 def write_calendar(context: CommandContext, arguments: Any) -> None:

@@ -26,11 +26,16 @@ FIRST_PAGE_LINES = 11
 
 
 def build_event_attendance_sheet(
-    association: AssociationDetail, logo: bytes | None, detail: EventDetail, half_days: Sequence[HalfDayHours] = ()
+    association: AssociationDetail,
+    logo: bytes | None,
+    detail: EventDetail,
+    half_days: Sequence[HalfDayHours] = (),
+    members: Sequence[str] = (),
 ) -> AttendanceSheetContent:
     """Build an event's sign-in sheet: participants by family name, then blank lines (domain 10.3).
 
-    Arrival times are included. With ``half_days``, the trainer also signs for each one.
+    Arrival times are included. With ``half_days``, the trainer also signs for each one. The names of
+    ``members`` are listed if nobody is registered.
     """
     event, signing = detail.row, _build_signature_headings(detail.row, half_days)
     hours = f"{format_time(event.starts_at.time())} – {format_time(event.ends_at.time())}"
@@ -48,10 +53,13 @@ def build_event_attendance_sheet(
                 number, row, format_money(row.price, detail.currency) if row.price else "", shows_arrival=not signing
             )
             for number, row in enumerate(people, start=1)
-        ),
-        spare_line_count=max(SPARE_LINES, FIRST_PAGE_LINES - len(people)),
+        )
+        or tuple(AttendanceSheetRow(number=str(number), name=name) for number, name in enumerate(members, start=1)),
+        spare_line_count=max(SPARE_LINES, FIRST_PAGE_LINES - len(people or members)),
         totals=(
-            (pgettext("events", "Registered"), str(len(people))),
+            (_("Members"), str(len(members)))
+            if members and not people
+            else (pgettext("events", "Registered"), str(len(people))),
             (pgettext("events", "Present"), str(event.counts.present or "")),
         ),
         headings=(

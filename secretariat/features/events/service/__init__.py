@@ -40,6 +40,7 @@ from secretariat.features.events.models import (
     Registration,
     RegistrationPayment,
 )
+from secretariat.features.events.queries.attendance_list import load_attendance_list
 from secretariat.features.events.queries.check_in_card_lookup import find_card_holder
 from secretariat.features.events.queries.half_days import load_half_days_to_sign
 from secretariat.features.events.rows import (
@@ -371,7 +372,10 @@ class EventsService(EventKindActions, RegistrationActions):
             logo = association_queries.load_logo(unit.session)
             detail = queries.load_event_detail(unit.session, event_id, now=self._store.clock.now())
             half_days = load_half_days_to_sign(unit.session, detail.row)
-        document = documents.build_event_attendance_sheet(association, logo, detail, half_days)
+            is_club = not association.member_kind.has_organisations
+            people = load_attendance_list(unit.session, unit.get(Event, event_id)) if is_club else ()
+        members = [person.name for person in people if person.registration_id is None]
+        document = documents.build_event_attendance_sheet(association, logo, detail, half_days, members)
         return write_attendance_sheet(target, document, progress=progress)
 
     def _set_field_on_events(self, event_ids: Sequence[int], name: str, value: object, labels: tuple[str, str]) -> None:

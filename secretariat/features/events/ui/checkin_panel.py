@@ -179,7 +179,7 @@ class EventCheckInPanel(QWidget):
         since = detail.check_in_since
         if self.is_check_in and since is not None and detail.row.status is EventStatus.RUNNING:
             return _("running since {time}", time=locale_formatting.format_time(since.time()))
-        if self._is_over() and detail.registrations:
+        if self._is_over() and detail.registrations and self._context.member_kind.has_organisations:
             return _("↓ passes, Space: has signed")
         free = detail.row.free_count
         if free is None or self.is_check_in:

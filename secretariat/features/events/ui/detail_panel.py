@@ -138,7 +138,7 @@ class EventPanel(SidePanel):
         when = row(ThemedIcon("clock", "text2", 16), 2, (self._when, 1), spacing=6)
         facts = wrap_layout(column(self._where_row, self._price_row, spacing=2))
         identity.add(row((self._title, 1), self.details), when, self._summary, facts)
-        figures = row(spacing=0)
+        figures = self._figures_row = row(spacing=0)
         self._figures: dict[str, tuple[QLabel, QLabel]] = {}
         tones = {"registered": "", "present": "ok", "expected": "", "excused": "", "waiting": "warn"}
         for name, tone in tones.items():
@@ -231,15 +231,17 @@ class EventPanel(SidePanel):
             ("waiting", counts.waiting, pgettext("people", "waiting")),
         )
         descriptions = []
-        for name, count, caption in figures:
+        for position, (name, count, caption) in enumerate(figures):
             figure, caption_label = self._figures[name]
             figure.setText(str(count))
             caption_label.setText(caption)
             # A club mostly takes no registrations: it sees only the counts that say something.
             is_telling = count > counts.present if name == "registered" else bool(count)
             is_main = name == ("present" if is_over or counts.present else "registered")
+            is_shown = not self._is_club or is_telling or is_main
+            self._figures_row.setStretch(position, is_shown)
             for widget in (figure, caption_label):
-                widget.setVisible(not self._is_club or is_telling or is_main)
+                widget.setVisible(is_shown)
             descriptions.append(f"{count} {caption}")
         self._summary.setText(
             " · ".join(f"{count} {caption}" for _name, count, caption in figures if count) or descriptions[0]

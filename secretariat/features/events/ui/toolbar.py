@@ -10,7 +10,7 @@ from PySide6.QtGui import QFontMetrics, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.events.rows import YearCounts
 from secretariat.features.events.ui.shared import event_text
@@ -109,7 +109,13 @@ class EventsBar(Toolbar):
     def set_year(self, counts: YearCounts) -> None:
         """Show the year's event count, such as « 47 tenus sur 110 en 2027 »."""
         self.year.setText(
-            _("{held} held of {total} in {year}", held=counts.held, total=counts.total, year=counts.label)
+            ngettext(
+                "{count} held of {total} in {year}",
+                "{count} held of {total} in {year}",
+                counts.held,
+                total=counts.total,
+                year=counts.label,
+            )
         )
         self._fit_to_width()
 

@@ -14,6 +14,7 @@ from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.dues.queries import load_dues_statuses, load_member_dues
 from secretariat.features.events.models import Event, Registration
+from secretariat.features.events.rules import RegistrationState
 from secretariat.features.mail.queries import load_party_messages
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.rules import MinutesState
@@ -71,6 +72,7 @@ def load_party_attendance(session: Session, party_id: int) -> tuple[AttendedRow,
         )
         .join(Event, Event.id == Registration.event_id)
         .where((Registration.organisation_id == party_id) | (Registration.person_id == party_id))
+        .where(~Registration.is_walk_in | (Registration.state != RegistrationState.CANCELLED))  # ticked by mistake
         .order_by(Event.starts_at.desc(), Registration.id)
     )
     rows = [

@@ -9,6 +9,7 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
+import pypdfium2 as pdfium
 import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QLineEdit
@@ -131,6 +132,13 @@ def test_unticking_keeps_a_registration_and_ticking_again_adds_no_line(app: Appl
     assert [(row.name, row.state) for row in kept] == [("Yves Briand", RegistrationState.REGISTERED)]
     tick_everybody(app, concert)
     assert [row.state for row in app.events.registrations(concert)] == [RegistrationState.PRESENT] * 4
+
+
+def test_the_sheet_lists_the_members_if_nobody_is_registered(app: Application, tmp_path: Path) -> None:
+    app.events.write_attendance_sheet(add_concert(app), tmp_path / "sheet.pdf")
+    text = pdfium.PdfDocument((tmp_path / "sheet.pdf").read_bytes())[0].get_textpage().get_text_range()
+    assert "Catherine Bertin" in text
+    assert "organisation" not in text.lower()
 
 
 def test_attendance_at_a_coming_event_is_refused(app: Application) -> None:
