@@ -283,6 +283,11 @@ class WriteUnit(ReadUnit):
             },
         )
         entry_id = int(result.inserted_primary_key[0])  # type: ignore[attr-defined]
+        self.append_to_journal(entry_id, self.row_changes)
+        return entry_id
+
+    def append_to_journal(self, entry_id: int, changes: Sequence[RowChange]) -> None:
+        """Add row changes to a journal entry; the entry of an undo or redo is written before the commit hooks run."""
         rows = [
             {
                 "entry_id": entry_id,
@@ -293,11 +298,10 @@ class WriteUnit(ReadUnit):
                 "before": pack_row_values(change.before),
                 "after": pack_row_values(change.after),
             }
-            for change in self.row_changes
+            for change in changes
         ]
         if rows:
             self.session.execute(_INSERT_CHANGE, rows)
-        return entry_id
 
     @property
     def touched(self) -> dict[str, frozenset[int]]:

@@ -89,6 +89,11 @@ def load_year_starting_in(session: Session, year: int) -> MembershipPeriod:
     return compute_membership_period(kind, month, date(year, 12, 31))
 
 
+def has_automatic_dues(session: Session) -> bool:
+    """Return whether members owe their rate without a call."""
+    return session.scalar(select(Association.automatic_dues_from)) is not None
+
+
 def load_territory(session: Session) -> Territory:
     """Load the association's territory; mainland France if there is no association yet."""
     return session.scalar(select(Association.territory)) or Territory.METROPOLE

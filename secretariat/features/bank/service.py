@@ -47,7 +47,7 @@ from secretariat.features.dues.models import DepositSlip, Due, Payment, Refund
 from secretariat.features.dues.queries import load_open_charges
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rules import OverAllocationError, PaymentMethod, PaymentReversal, split_payment
-from secretariat.features.dues.service.campaigns import insert_planned_dues
+from secretariat.features.dues.service.due_creation import insert_planned_dues
 from secretariat.features.dues.service.payments import insert_payments, reverse_payment
 from secretariat.features.dues.service.refunds import create_credit_refund
 from secretariat.features.members.models import Party

@@ -13,6 +13,7 @@ from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.features.members.commands import SetHeadcount
@@ -58,6 +59,14 @@ class SaveScale:
                 check.add_error(f"reductions.{index}", N_("This rule is there already: remove one of the two."))
             seen.add((rule.kind, rule.parameter))
         check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StartSeason:
+    """Set all the rates of the season that starts in ``year``, before or after it began."""
+
+    year: int
+    rates: tuple[Rate, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,8 +1,8 @@
-"""Provide the commit hooks of dues: notices after an action, and a check against duplicate dues."""
+"""Provide the commit hooks of dues: automatic dues, notices after an action, and a check against duplicate dues."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
 from zoneinfo import ZoneInfo
 
@@ -11,14 +11,86 @@ from sqlalchemy import and_, select
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money
+from secretariat.db.change_journal import RowChange
 from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.dues.models import Allocation, Campaign, Due, DueCover, Invoice, Payment, Scale, ScaleLine
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState
-from secretariat.features.members.models import Headcount, Party
+from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party
+
+_PRICING_TABLES = frozenset(kind.__tablename__ for kind in (Association, Category, Scale, ScaleLine, Campaign))
+_PARTY_LINKS: dict[str, type[Membership | HouseholdMember]] = {
+    kind.__tablename__: kind for kind in (Membership, HouseholdMember)
+}
+_MAX_CHANGED_MEMBERS = 300
+
+
+def update_dues_before_commit(unit: WriteUnit) -> None:
+    """Correct the dues after an action, an undo or a redo that changed members, rates, households or payments."""
+    first = len(unit.row_changes)
+    party_ids = _find_changed_members(unit)
+    has_lost_payment = any(
+        change.table in (Payment.__tablename__, Allocation.__tablename__) and change.before
+        for change in unit.row_changes
+    )
+    if party_ids == set() and not has_lost_payment:
+        return
+    from secretariat.features.dues.service import automatic_dues  # every action comes here, and few need it
+
+    if has_lost_payment:
+        automatic_dues.withdraw_unpaid_uncalled_dues(unit)
+    if party_ids != set():
+        automatic_dues.sync_automatic_dues(unit, party_ids)
+    if unit.journal_entry_id is not None:
+        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first:])
+
+
+def _find_changed_members(unit: WriteUnit) -> set[int] | None:
+    """Return the ids of the parties whose dues an action may have changed; None if that may be anybody."""
+    party_ids: set[int] = set()
+    links: dict[str, set[int]] = {}
+    for change in unit.row_changes:
+        if change.table in _PRICING_TABLES or (change.table in _PARTY_LINKS and change.operation == "block"):
+            return None
+        if change.table in _PARTY_LINKS:
+            links.setdefault(change.table, set()).add(change.first_id)
+            party_ids.update(row["party_id"] for row in (change.before, change.after) if row and "party_id" in row)
+        elif (
+            change.table == Party.__tablename__
+            and change.operation == "update"
+            and (not change.after or "is_archived" in change.after)
+        ):
+            party_ids.add(change.first_id)  # an erasure journals no values
+    for table, ids in links.items():
+        if len(ids) > _MAX_CHANGED_MEMBERS:
+            return None
+        kind = _PARTY_LINKS[table]
+        party_ids.update(unit.session.scalars(select(kind.party_id).where(kind.id.in_(ids))))
+    return party_ids
+
+
+def release_dues_before_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    """Let an undo remove members who have since come to owe automatic dues, for example because the year turned."""
+    added = [
+        change
+        for change in changes
+        if change.table == Membership.__tablename__ and change.operation in ("insert", "block")
+    ]
+    if unit.kind != "undo" or not added or unit.session.scalar(select(Association.automatic_dues_from)) is None:
+        return
+    from secretariat.features.dues.service.automatic_dues import remove_later_dues
+
+    def list_ids(table: str) -> set[int]:
+        created = (change for change in changes if change.table == table and change.operation in ("insert", "block"))
+        return {id_ for change in created for id_ in range(change.first_id, change.last_id + 1)}
+
+    remove_later_dues(
+        unit, list_ids(Membership.__tablename__), list_ids(Due.__tablename__), list_ids(DueCover.__tablename__)
+    )
 
 
 def build_dues_notices(unit: WriteUnit) -> Iterator[str]:

@@ -28,10 +28,16 @@ from secretariat.features.dues.routes import (
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
 from secretariat.features.mail.routes import ComposerRoute
-from secretariat.features.members.hookspecs import LISTED_PAYMENTS, WRITE_OFF_DEBTS, ListedPayments
+from secretariat.features.members.hookspecs import (
+    BEFORE_DELETION,
+    CATCH_UP,
+    LISTED_PAYMENTS,
+    WRITE_OFF_DEBTS,
+    ListedPayments,
+)
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
-from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -46,6 +52,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
+    from secretariat.db.store import Store
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -67,6 +74,32 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     from secretariat.features.dues.models import PERSONAL_DATA_SPECS
 
     return PERSONAL_DATA_SPECS
+
+
+@BEFORE_COMMIT.implement(FEATURE, order=20)
+def _before_commit(unit: WriteUnit) -> None:
+    from secretariat.features.dues.commit_hooks import update_dues_before_commit
+
+    update_dues_before_commit(unit)
+
+
+@CATCH_UP.implement(FEATURE)
+def _open_current_year(store: Store) -> None:
+    from secretariat.features.association.queries import has_automatic_dues
+
+    with store.read() as unit:
+        if not has_automatic_dues(unit.session):
+            return
+    from secretariat.features.dues.service.automatic_dues import open_current_year
+
+    open_current_year(store)
+
+
+@BEFORE_DELETION.implement(FEATURE)
+def _release_dues(unit: WriteUnit, party_ids: Sequence[int]) -> None:
+    from secretariat.features.dues.service.automatic_dues import release_automatic_dues
+
+    release_automatic_dues(unit, party_ids)
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)
@@ -94,9 +127,11 @@ def _get_undo_handlers() -> dict[str, UndoHandler]:
 
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    from secretariat.features.dues.commit_hooks import release_dues_before_replay
     from secretariat.features.dues.service.invoiced_dues import check_invoices_preserved
 
     check_invoices_preserved(unit, changes)
+    release_dues_before_replay(unit, changes)
 
 
 @HAS_AMOUNTS.implement(FEATURE)
@@ -184,6 +219,7 @@ PAGES.add(
 def _load_debt_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.dues.dashboard import iter_debt_todos
 
+    app.dues.open_current_year()  # the window may have been open since last year
     return iter_debt_todos(app.dues.debts_detail(now.date()))
 
 

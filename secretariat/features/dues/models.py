@@ -18,10 +18,10 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
-from secretariat.features.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
+from secretariat.features.dues.rules import DueLineKind, DuesOrigin, PaymentMethod, PaymentReversal, Prorata
 from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.rules.reductions import ReductionKind
-from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE
+from secretariat.features.members.models import DELETE_WITH_PARTY, FOLLOWS_MERGE, MERGED_BY_OWN_RULE
 
 
 class Scale(Record):
@@ -79,6 +79,7 @@ class Campaign(Record):
     prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
     closed_on: Mapped[date | None] = mapped_column(default=None)
     sent_on: Mapped[date | None] = mapped_column(default=None)
+    origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL)
 
 
 class Due(Record):
@@ -86,7 +87,8 @@ class Due(Record):
 
     ``amount`` is the amount called; later changes are ``DueLine`` rows, the first of which may be the scale's reduction
     of ``reduction_percent``. ``debited_on`` is the date of a planned direct debit. ``booked_to`` is the party recorded
-    in locked accounts, if a merge has since moved the due to another.
+    in locked accounts, if a merge has since moved the due to another. ``is_withdrawn`` marks a cancellation made by the
+    program, which unlike a user's does not keep the member from owing that year again.
     """
 
     __tablename__ = "due"
@@ -113,6 +115,17 @@ class Due(Record):
     promised_on: Mapped[date | None] = mapped_column(default=None)
     debited_on: Mapped[date | None] = mapped_column(default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
+    origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL)
+    is_withdrawn: Mapped[bool] = mapped_column(default=False)
+
+
+class DueCover(Record):
+    """Name another member for whom a household's due counts. Stored, so that past years ignore later moves."""
+
+    __tablename__ = "due_cover"
+
+    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
 
 
 class DueLine(Record):
@@ -126,6 +139,7 @@ class DueLine(Record):
     reason: Mapped[str] = mapped_column(default="")
     noted_on: Mapped[date]
     former_headcount: Mapped[int | None] = mapped_column(default=None)
+    is_automatic: Mapped[bool] = mapped_column(default=False)  # it follows from the scale; no user entered it
 
 
 class Instalment(Record):
@@ -254,6 +268,9 @@ PERSONAL_DATA_SPECS = (
             kept_column(Due.cancelled_on, N_("Cancelled on")),
         ),
         whose=(Due.party_id,),
+    ),
+    PersonalDataSpec(
+        DueCover, N_("Household dues"), (kept_column(Due.reference, N_("Reference")),), whose=(DueCover.party_id,)
     ),
     PersonalDataSpec(
         DueLine,

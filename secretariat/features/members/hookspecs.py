@@ -12,6 +12,7 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.db.store import Store
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.members.importing.rows import Difference
     from secretariat.formats.table_reader import ParsedTable
@@ -19,6 +20,12 @@ if TYPE_CHECKING:
 
 WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
 """Cancel what the party with this id still owes, on a date and for a reason, when the user asks for it on leaving."""
+
+BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
+"""Remove the rows that the program created by itself for the parties with these ids, which are about to be deleted."""
+
+CATCH_UP: Hook[Callable[[Store], None]] = Hook()
+"""Apply what has come due since the file was last used, after the scheduled states. Write only if there is a need."""
 
 ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
 """Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""

@@ -27,7 +27,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import get_mandate_end
-from secretariat.features.dues.models import Allocation, Due, Payment
+from secretariat.features.dues.models import Due, Payment
+from secretariat.features.dues.service.due_adjustment_and_collection import reassign_due_or_payment
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.mail.models import Message
@@ -220,19 +221,6 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     if not absorbed.is_archived:
         kept.is_archived, absorbed.is_archived = False, True
     unit.session.flush()
-
-
-def reassign_due_or_payment(unit: WriteUnit, row: Due | Payment, party_id: int, open_on: date) -> None:
-    """Move a due or payment to another party.
-
-    If it falls in the locked period, before ``open_on``, it stays booked to the original party.
-    """
-    is_locked = (row.called_on if isinstance(row, Due) else row.paid_on) < open_on
-    if isinstance(row, Due) and not is_locked and open_on > date.min:  # it may have been paid before it was called
-        early = select(Allocation.id).where(Allocation.due_id == row.id, Allocation.begins_on < open_on)
-        is_locked = unit.session.scalar(early.limit(1)) is not None
-    booked_to = row.booked_to or (row.party_id if is_locked else None)
-    row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to
 
 
 def _take_values(unit: WriteUnit, kept: Party, absorbed: Party, taken_keys: Collection[str]) -> None:

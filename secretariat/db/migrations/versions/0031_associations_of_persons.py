@@ -17,6 +17,7 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 def upgrade() -> None:
     _add_member_kind()
     _add_households_and_guardians()
+    _add_dues_without_a_call()
 
 
 def _add_member_kind() -> None:
@@ -47,6 +48,20 @@ def _add_households_and_guardians() -> None:
         sa.UniqueConstraint("minor_id", name="uq_guardianship_minor_id"),
     )
     op.create_index("ix_guardianship_guardian_id", "guardianship", ["guardian_id"])
+
+
+def _add_dues_without_a_call() -> None:
+    for table in ("campaign", "due"):
+        op.add_column(table, sa.Column("origin", sa.String(32), nullable=False, server_default="call"))
+    op.add_column("due", sa.Column("is_withdrawn", sa.Boolean(), nullable=False, server_default=sa.false()))
+    op.add_column("due_line", sa.Column("is_automatic", sa.Boolean(), nullable=False, server_default=sa.false()))
+    _create_table(
+        "due_cover",
+        sa.Column("due_id", _ID, sa.ForeignKey("due.id", name="fk_due_cover_due_id"), nullable=False),
+        sa.Column("party_id", _ID, sa.ForeignKey("party.id", name="fk_due_cover_party_id"), nullable=False),
+    )
+    op.create_index("ix_due_cover_due_id", "due_cover", ["due_id"])
+    op.create_index("ix_due_cover_party_id", "due_cover", ["party_id"])
 
 
 def _create_table(name: str, *items: sa.schema.SchemaItem) -> None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -16,12 +16,13 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.column_types import Cents
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
-from secretariat.features.dues.models import Allocation, Payment
+from secretariat.features.dues.models import Allocation, Campaign, Payment
 from secretariat.features.dues.queries.balance_sql import is_allocation_active
 from secretariat.features.dues.queries.dues_status import is_uncalled
+from secretariat.features.dues.queries.rates import find_year_scale, load_period
 from secretariat.features.dues.queries.scales import load_currency, load_scale_lines, load_scale_reductions
 from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
-from secretariat.features.dues.rules import ZERO, Prorata, prorate_dues
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO, Charge, DuesOrigin, Prorata, prorate_dues
 from secretariat.features.dues.rules.reductions import (
     ReductionCriteria,
     apply_discount,
@@ -34,8 +35,9 @@ from secretariat.features.dues.rules.scale_brackets import (
     find_scale_line,
     group_lines_by_category,
 )
-from secretariat.features.members.models import Category, Headcount, Membership, Party
+from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import PartyKind, State
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 
 
 def load_reduction_criteria(session: Session) -> dict[int, ReductionCriteria]:
@@ -111,6 +113,7 @@ class PlannedDue:
     reduction: str = ""
     reduction_percent: int | None = None
     taken_off: Decimal = ZERO
+    covered_ids: tuple[int, ...] = ()  # the other members of the household who share the rate
 
     @property
     def owed(self) -> Decimal:
@@ -127,7 +130,7 @@ class CallPlan:
 
     dues: tuple[PlannedDue, ...]
     left_out: tuple[UncallableMember, ...]
-    exempt_count: int
+    exempt_ids: frozenset[int]
     currency: str
     by_price: Mapping[tuple[int, Decimal], PlannedDue] = field(default_factory=dict)
 
@@ -142,6 +145,7 @@ class CallPlan:
             CampaignPreview,
             self,
             count=len(self.dues),
+            exempt_count=len(self.exempt_ids),
             total=sum((due.owed for due in self.dues), ZERO),
             reductions=DuesTotal(amount=sum(taken_off, ZERO), count=len(taken_off)),
             reduced_count=sum(due.amount < due.full_amount for due in self.dues),
@@ -149,8 +153,84 @@ class CallPlan:
         )
 
 
-def plan_calls(session: Session, terms: CallTerms) -> CallPlan:
-    """Compute the dues to call from the active members, without writing anything.
+def plan_calls(session: Session, terms: CallTerms, party_ids: Collection[int] | None = None) -> CallPlan:
+    """Compute the dues to call from the active members, or from some and their households, without writing.
+
+    A rate per household gives one due, held by an adult if there is one.
+    """
+    plan = price_members(session, terms, party_ids)
+    return replace(plan, dues=_join_household_dues(session, plan.dues, terms.called_on))
+
+
+def _join_household_dues(session: Session, dues: Iterable[PlannedDue], on: date) -> tuple[PlannedDue, ...]:
+    query = (
+        select(Membership.id, HouseholdMember.household_id, Party.born_on)
+        .join(Party, Party.id == Membership.party_id)
+        .join(HouseholdMember, HouseholdMember.party_id == Party.id)
+        .join(Category, Category.id == Membership.category_id)
+        .where(Category.is_per_household)
+    )
+    sharing = {
+        id_: (household_id, is_younger_than(AGE_OF_MAJORITY, born_on, on))
+        for id_, household_id, born_on in session.execute(query)
+    }
+    groups: dict[object, list[PlannedDue]] = {}
+    for due in dues:
+        key = (sharing[due.membership_id][0], due.category_id) if due.membership_id in sharing else due.membership_id
+        groups.setdefault(key, []).append(due)
+
+    def join(group: list[PlannedDue]) -> PlannedDue:
+        holder, *others = sorted(group, key=lambda due: (sharing[due.membership_id][1], due.membership_id))
+        return replace(
+            max(group, key=lambda due: due.owed),  # prorated from the first to join
+            party_id=holder.party_id,
+            membership_id=holder.membership_id,
+            covered_ids=tuple(due.party_id for due in others),
+        )
+
+    return tuple(group[0] if len(group) == 1 else join(group) for group in groups.values())
+
+
+def plan_uncalled_dues(
+    session: Session, today: date, party_ids: Collection[int] | None = None
+) -> tuple[CallTerms, CallPlan] | None:
+    """Compute this year's dues that do not exist yet and that a payment would create.
+
+    Returns None if the year is closed or has no scale.
+    """
+    period = load_period(session, today)
+    if (campaign := session.scalar(select(Campaign).where(Campaign.year == period.year))) is not None:
+        if campaign.closed_on is not None:
+            return None
+        due_on = max(campaign.due_on, today + MIN_PAYMENT_TERM)
+        terms = copy_fields(CallTerms, campaign, called_on=today, due_on=due_on, campaign_id=campaign.id)
+        if campaign.origin is DuesOrigin.PAYMENT and (scale := find_year_scale(session, period)) is not None:
+            terms = replace(terms, scale_id=scale.id, prorata=scale.prorata)
+    elif (scale := find_year_scale(session, period)) is not None:
+        due_on = today + MIN_PAYMENT_TERM
+        terms = copy_fields(CallTerms, period, called_on=today, due_on=due_on, scale_id=scale.id, prorata=scale.prorata)
+    else:
+        return None
+    return terms, plan_calls(session, terms, party_ids)
+
+
+def load_uncalled_charges(session: Session, today: date, party_ids: Collection[int] | None = None) -> dict[int, Charge]:
+    """Load by party id the due that a payment would create. Its id is minus its holder's party id."""
+    if (planned := plan_uncalled_dues(session, today, party_ids)) is None or not planned[1].dues:
+        return {}
+    period = load_period(session, today)
+    return {
+        party_id: copy_fields(
+            Charge, due, id=-due.party_id, year=period.year, label=period.label, amount=due.owed, called_on=today
+        )
+        for due in planned[1].dues
+        for party_id in (due.party_id, *due.covered_ids)
+        if due.owed and (party_ids is None or party_id in party_ids)
+    }
+
+
+def price_members(session: Session, terms: CallTerms, party_ids: Collection[int] | None = None) -> CallPlan:
+    """Compute the due of each active member as if nobody shared one, for all or for some and their households.
 
     Runs six SQL statements, more with reductions.
     """
@@ -191,8 +271,8 @@ def plan_calls(session: Session, terms: CallTerms) -> CallPlan:
     dues: list[PlannedDue] = []
     left_out: list[UncallableMember] = []
     by_price: dict[tuple[int, Decimal], PlannedDue] = {}
-    exempt_count = 0
-    for member in _load_members_to_call(session, terms):
+    exempt_ids: set[int] = set()
+    for member in _load_members_to_call(session, terms, party_ids):
         membership_id, party_id, number, _joined_on, category_id, name, category, is_honorary, headcount = member
         try:
             line = None if is_honorary else find_scale_line(lines.get(category_id, ()), headcount, category)
@@ -209,11 +289,15 @@ def plan_calls(session: Session, terms: CallTerms) -> CallPlan:
                 by_price |= {(party_id, due.full_amount): due for due in candidates}
             continue
         if line is None or line.amount == 0:
-            exempt_count += 1
+            exempt_ids.add(party_id)
         else:
             dues.append(plan_due(member, line))
     return CallPlan(
-        dues=tuple(dues), left_out=tuple(left_out), exempt_count=exempt_count, currency=currency.code, by_price=by_price
+        dues=tuple(dues),
+        left_out=tuple(left_out),
+        exempt_ids=frozenset(exempt_ids),
+        currency=currency.code,
+        by_price=by_price,
     )
 
 
@@ -234,7 +318,9 @@ def select_headcount_on(day: date) -> ColumnElement[int]:
     )
 
 
-def _load_members_to_call(session: Session, terms: CallTerms) -> list[tuple[Any, ...]]:
+def _load_members_to_call(
+    session: Session, terms: CallTerms, party_ids: Collection[int] | None
+) -> list[tuple[Any, ...]]:
     query = (
         select(
             Membership.id,
@@ -259,4 +345,8 @@ def _load_members_to_call(session: Session, terms: CallTerms) -> list[tuple[Any,
     )
     if terms.campaign_id is not None:
         query = query.where(is_uncalled(terms.campaign_id))
+    if party_ids is not None:
+        households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids)).correlate(None)
+        housemates = select(HouseholdMember.party_id).where(HouseholdMember.household_id.in_(households))
+        query = query.where(Membership.party_id.in_(party_ids) | Membership.party_id.in_(housemates))
     return [tuple(row) for row in session.execute(query)]

@@ -15,7 +15,7 @@ from secretariat.features.dues.queries.due_balances import load_due_rows, load_u
 from secretariat.features.dues.queries.dues_status import is_uncalled, load_exempt_category_ids
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal, OverdueYear
-from secretariat.features.dues.rules import ZERO, DuesStatus
+from secretariat.features.dues.rules import ZERO, DuesOrigin, DuesStatus
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State
 
@@ -25,8 +25,9 @@ def build_campaign_row(campaign: Campaign) -> CampaignRow:
 
 
 def load_campaign_rows(session: Session) -> tuple[CampaignRow, ...]:
-    """Load all dues campaigns, latest first."""
-    return tuple(build_campaign_row(row) for row in session.scalars(select(Campaign).order_by(Campaign.year.desc())))
+    """Load all dues campaigns, latest first, apart from a year that only holds dues paid before its call."""
+    query = select(Campaign).where(Campaign.origin != DuesOrigin.PAYMENT).order_by(Campaign.year.desc())
+    return tuple(build_campaign_row(row) for row in session.scalars(query))
 
 
 def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
@@ -64,13 +65,15 @@ def load_campaign_detail(session: Session, year: int | None, on: date) -> Campai
     campaigns = load_campaign_rows(session)
     campaign = next((row for row in campaigns if year is None or row.year == year), None)
     rows = load_year_dues(session, campaign.year, on) if campaign else ()
-    overdue = tuple(row for row in load_unpaid_dues(session, on, Due.due_on < on) if row.overdue)
+    overdue = tuple(row for row in load_unpaid_dues(session, on, Due.due_on <= on) if row.overdue)
     return CampaignDetail(
         campaign=campaign,
         campaigns=campaigns,
         figures=compute_campaign_figures(rows),
         rows=rows,
-        uncalled_count=count_uncalled_members(session, campaign, on) if campaign and campaign.is_open else 0,
+        uncalled_count=count_uncalled_members(session, campaign, on)
+        if campaign and campaign.is_open and not campaign.is_automatic
+        else 0,
         has_scale=session.scalar(select(Scale.id).limit(1)) is not None,
         has_members=session.scalar(select(Membership.id).where(Membership.state == State.ACTIVE).limit(1)) is not None,
         currency=load_currency(session).code,

@@ -21,10 +21,15 @@ from secretariat.features.dues.queries.balance_sql import (
     is_due_active,
     load_instalment_plans,
 )
+from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
 from secretariat.features.dues.queries.invoices import is_credited
 from secretariat.features.dues.rows import DueChange, DueRow
-from secretariat.features.dues.rules import ZERO, DuesStatus, compute_single_due_status
-from secretariat.features.dues.rules.expected_payments import compute_overdue_amount, find_next_due_date
+from secretariat.features.dues.rules import ZERO, DuesOrigin, DuesStatus, compute_single_due_status
+from secretariat.features.dues.rules.expected_payments import (
+    compute_overdue_amount,
+    find_next_due_date,
+    get_last_day_to_pay,
+)
 from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.mail.models import Mailing, Message
@@ -68,8 +73,8 @@ def load_year_dues(session: Session, year: int, on: date) -> tuple[DueRow, ...]:
 
 
 def load_member_dues(session: Session, party_id: int, on: date) -> tuple[DueRow, ...]:
-    """Load the dues of one member as of a date, latest first."""
-    return load_due_rows(session, on, Due.party_id == party_id, order_by=(Due.due_on.desc(), Due.id.desc()))
+    """Load the dues of one member, their household's included, as of a date, latest first."""
+    return load_due_rows(session, on, is_due_of([party_id]), order_by=(Due.due_on.desc(), Due.id.desc()))
 
 
 def load_due_rows(
@@ -119,6 +124,8 @@ def load_due_rows(
             held_until,
             has_membership,
             invoiced,
+            Due.origin,
+            has_household_dues(),
             exists().where(Instalment.due_id == Due.id),
             ledger.is_changed,
         )
@@ -132,6 +139,7 @@ def load_due_rows(
     records = session.execute(query).all()
     changes = _load_adjustments(session, on, conditions) if any(row[-1] for row in records) else {}
     instalments = load_instalment_plans(session, on, *conditions) if any(row[-2] for row in records) else {}
+    covered = load_covered_members(session, *conditions) if records and records[0][-3] else {}
     cached_normalize = cache(normalize)
     rows: list[DueRow] = []
     for (
@@ -167,6 +175,8 @@ def load_due_rows(
         kept_until,
         is_member,
         invoice,
+        origin,
+        _has_households,
         _has_instalments,
         _is_changed,
     ) in records:
@@ -174,6 +184,8 @@ def load_due_rows(
         lines, parts = changes.get(id_, ()), instalments.get(id_, ())
         balance = ZERO if is_cancelled else amount - received
         term = find_next_due_date(parts, balance, due_on)
+        last_day = get_last_day_to_pay(due_on, origin)
+        others = covered.get(id_, ())
         rows.append(
             DueRow(
                 id=id_,
@@ -193,13 +205,15 @@ def load_due_rows(
                 called=amount,
                 paid=received,
                 balance=balance,
-                overdue=compute_overdue_amount(parts, balance, due_on, on),
+                overdue=compute_overdue_amount(parts, balance, last_day, on),
                 starts_on=starts_on,
                 ends_on=ends_on,
                 called_on=called_on,
                 due_on=term,
                 instalments=parts,
-                standing=DuesStatus.EXEMPT if is_cancelled else compute_single_due_status(amount, received, term, on),
+                standing=DuesStatus.EXEMPT
+                if is_cancelled
+                else compute_single_due_status(amount, received, term if parts else last_day, on),
                 last_paid_on=last_paid_on,
                 last_sent_on=sent_on if sent_on is not None and called_on <= sent_on else None,
                 reminded_on=reminded_on if reminded_on is not None and reminded_on > due_on else None,
@@ -211,10 +225,13 @@ def load_due_rows(
                 is_cancelled=is_cancelled,
                 invoice=invoice or "",
                 lines=lines,
+                is_automatic=origin is DuesOrigin.AUTOMATIC,
+                covered=others,
                 reason=lines[-1].reason if lines and not is_cancelled else reason,
                 search_key=name_key_from_normalized(
                     f"{folded_name}\n{number}\n{reference.lower()}\n{cached_normalize(category)}\n{normalize(format_bracket(bracket))}"
                     + (f"\n{invoice.lower()}" if invoice else "")
+                    + "".join(f"\n{normalize(member.name)}" for member in others)
                 ),
             )
         )

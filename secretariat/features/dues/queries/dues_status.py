@@ -11,10 +11,11 @@ from sqlalchemy import ColumnElement, Select, and_, case, exists, func, or_, sel
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import Query, cache_statement
-from secretariat.features.dues.models import Campaign, Due, Instalment, Scale, ScaleLine
+from secretariat.features.dues.models import Campaign, Due, DueCover, Instalment, Scale, ScaleLine
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
+from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
 from secretariat.features.dues.rules import Charge, DuesStatusResult, compute_dues_status
-from secretariat.features.dues.rules.expected_payments import find_next_due_date
+from secretariat.features.dues.rules.expected_payments import find_next_due_date, get_last_day_to_pay
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules import ENDED
 
@@ -26,7 +27,8 @@ def load_dues_statuses(
 ) -> dict[int, DuesStatusResult]:
     """Load the dues status on a date, by party id, of the given parties or of all with a membership.
 
-    Runs four SQL statements whatever the number of members; identical situations share one result object.
+    A household's due counts in full for each member whom it covers. The number of SQL statements does not depend on the
+    number of members; identical situations share one result object.
     """
     parties = _load_party_exemptions(session, party_ids, load_exempt_category_ids(session, on))
     dues = _load_relevant_dues(session, on, party_ids)
@@ -56,40 +58,44 @@ def load_exempt_category_ids(session: Session, on: date) -> frozenset[int]:
 def is_uncalled(campaign_id: int) -> ColumnElement[bool]:
     """Build the SQL condition that a campaign has not yet called a membership's dues.
 
-    A member who left and rejoined in the same year is called only once.
+    A member who left and rejoined in the same year is called only once, and so is a household.
     """
     called = select(Due.party_id).where(Due.campaign_id == campaign_id, is_due_active())
-    handled = select(Due.membership_id).where(Due.campaign_id == campaign_id)
-    return Membership.party_id.not_in(called) & Membership.id.not_in(handled)
+    handled = select(Due.membership_id).where(Due.campaign_id == campaign_id, ~Due.is_withdrawn)
+    covered = select(DueCover.party_id).join(Due).where(Due.campaign_id == campaign_id, ~Due.is_withdrawn)
+    return Membership.party_id.not_in(called) & Membership.party_id.not_in(covered) & Membership.id.not_in(handled)
 
 
 def _load_relevant_dues(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, tuple[Any, ...]]:
     """Load by party id the value tuples of the called dues that are unpaid on the date or cover it."""
-    query = (
-        _select_all_relevant_dues(on) if party_ids is None else _select_relevant_dues(on, Due.party_id.in_(party_ids))
-    )
+    query = _select_all_relevant_dues(on) if party_ids is None else _select_relevant_dues(on, is_due_of(party_ids))
     rows = session.execute(query).all()
     instalments = load_instalment_plans(session, on) if rows and rows[0][-1] else {}
+    of_parties = () if party_ids is None else (is_due_of(party_ids),)
+    covered = load_covered_members(session, *of_parties) if rows and rows[0][-2] else {}
     dues: dict[int, tuple[Any, ...]] = {}
-    for party_id, due_id, *values, _has_plans in rows:
+    for party_id, due_id, *values, origin, _has_households, _has_plans in rows:
+        values[3] = get_last_day_to_pay(values[3], origin)
         if due_id in instalments:
-            _year, amount, _called_on, due_on, _starts_on, _ends_on, paid = values
+            _year, amount, _called_on, due_on, _starts_on, _ends_on, paid, _label = values
             values[3] = find_next_due_date(instalments[due_id], amount - paid, due_on)
         dues[party_id] = (*dues.get(party_id, ()), tuple(values))
+        for member in covered.get(due_id, ()):
+            dues[member.party_id] = (*dues.get(member.party_id, ()), tuple(values))
     return dues
 
 
-def _load_last_called_years(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, int]:
-    """Load the latest campaign year called up to a date, by party id."""
+def _load_last_called_years(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, str]:
+    """Load the label of the latest year called up to a date, by party id."""
     query = (
-        select(Due.party_id, func.max(Campaign.year))
+        select(Due.party_id, func.max(Campaign.label), func.max(Campaign.year))
         .join(Campaign, Campaign.id == Due.campaign_id)
         .where(is_due_active(on), Due.called_on <= on)
         .group_by(Due.party_id)
     )
     if party_ids is not None:
         query = query.where(Due.party_id.in_(party_ids))
-    return dict(session.execute(query).all())
+    return {party_id: label or str(year) for party_id, label, year in session.execute(query)}
 
 
 def _load_party_exemptions(
@@ -140,6 +146,9 @@ def _select_relevant_dues(on: date, *conditions: ColumnElement[bool]) -> Select[
             Due.starts_on,
             Due.ends_on,
             ledger.paid,
+            Campaign.label,
+            Due.origin,
+            has_household_dues(),
             exists(select(Instalment.id)),
         )
         .where(

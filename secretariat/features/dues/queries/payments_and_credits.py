@@ -18,7 +18,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.column_types import Cents
-from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, Payment, Refund
+from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, DueCover, Payment, Refund
 from secretariat.features.dues.queries.balance_sql import (
     LATEST,
     DuesBalanceSql,
@@ -27,6 +27,8 @@ from secretariat.features.dues.queries.balance_sql import (
     is_due_active,
     load_instalment_plans,
 )
+from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
+from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentRow, RefundRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount
@@ -62,6 +64,7 @@ def load_open_charges(
     due_ids: Collection[int] = (),
     *,
     settled: Collection[int] = (),
+    with_covered: bool = False,
 ) -> dict[int, tuple[Charge, ...]]:
     """Load the dues with an outstanding balance, by party id, oldest first.
 
@@ -69,8 +72,11 @@ def load_open_charges(
         party_ids: Parties to load; all by default.
         due_ids: Dues to load besides those of ``party_ids``.
         settled: Ids of dues to include even if fully paid.
+        with_covered: Also list a household's due under each member whom it covers, not only under its holder.
     """
-    conditions = () if party_ids is None else (Due.party_id.in_(party_ids) | Due.id.in_(due_ids),)
+    conditions: tuple[ColumnElement[bool], ...] = ()
+    if party_ids is not None:
+        conditions = ((is_due_of(party_ids) if with_covered else Due.party_id.in_(party_ids)) | Due.id.in_(due_ids),)
     ledger = DuesBalanceSql(LATEST, *conditions)
     query = (
         ledger.select_dues(
@@ -83,24 +89,27 @@ def load_open_charges(
             Due.starts_on,
             Due.ends_on,
             ledger.paid,
+            has_household_dues(),
         )
         .where(is_due_active(), or_(ledger.amount > ledger.paid, *(Due.id == due_id for due_id in settled)))
         .order_by(Due.due_on, Due.id)
     )
     charges: dict[int, list[Charge]] = {}
-    for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid in session.execute(query):
-        charges.setdefault(party_id, []).append(
-            Charge(
-                id=id_,
-                year=year,
-                amount=amount,
-                called_on=called_on,
-                due_on=due_on,
-                starts_on=starts_on,
-                ends_on=ends_on,
-                paid=paid,
-            )
+    rows = session.execute(query).all()
+    covered = load_covered_members(session, *conditions) if with_covered and rows and rows[0][-1] else {}
+    for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid, _has_households in rows:
+        charge = Charge(
+            id=id_,
+            year=year,
+            amount=amount,
+            called_on=called_on,
+            due_on=due_on,
+            starts_on=starts_on,
+            ends_on=ends_on,
+            paid=paid,
         )
+        for debtor_id in (party_id, *(member.party_id for member in covered.get(id_, ()))):
+            charges.setdefault(debtor_id, []).append(charge)
     return {party_id: tuple(party_charges) for party_id, party_charges in charges.items()}
 
 
@@ -267,10 +276,12 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
     party = session.get(Party, party_id)
     if party is None:
         raise NotFoundError(N_("This member no longer exists: it was deleted elsewhere."))
-    charges = load_open_charges(session, [party_id]).get(party_id, ())
+    charges = load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
     ids = [charge.id for charge in charges]
     name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
     names = {id_: (reference, label) for id_, reference, label in name_rows}
+    for uncalled in load_uncalled_charges(session, on, [party_id]).values():
+        charges, names[uncalled.id] = (*charges, uncalled), ("", uncalled.label)
     remaining = apply_allocations(charges, load_held_amounts(session, Allocation.due_id.in_(ids)))
     return PaymentDraft(
         party_id=party_id,
@@ -284,7 +295,7 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
         owed=sum((charge.balance for charge in charges), ZERO),
         expected=sum(
             compute_expected_amounts(
-                remaining, load_instalment_plans(session, LATEST, Due.party_id == party_id), on
+                remaining, load_instalment_plans(session, LATEST, is_due_of([party_id])), on
             ).values(),
             ZERO,
         ),
@@ -327,7 +338,9 @@ def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int
 def load_payer_and_debtor_ids(session: Session, payment_ids: Collection[int], due_ids: Collection[int]) -> set[int]:
     """Load the ids of the parties who made the given payments or owe the given dues."""
     payers = session.scalars(select(Payment.party_id).where(Payment.id.in_(payment_ids)))
-    return {*filter(None, payers), *session.scalars(select(Due.party_id).where(Due.id.in_(due_ids)))}
+    debtors = select(Due.party_id).where(Due.id.in_(due_ids))
+    covered = select(DueCover.party_id).where(DueCover.due_id.in_(due_ids))
+    return {*filter(None, payers), *session.scalars(debtors.union(covered))}
 
 
 def load_payer_accounts(
@@ -339,30 +352,32 @@ def load_payer_accounts(
         party_ids: Parties to load; by default all that have any such data.
         without: Id of a payment being corrected, whose allocations are ignored.
     """
-    conditions = () if party_ids is None else (Due.party_id.in_(party_ids),)
+    conditions = () if party_ids is None else (is_due_of(party_ids),)
     reversals: defaultdict[int, Decimal] = defaultdict(Decimal)
     allocations = select(Allocation.due_id, Allocation.amount).where(
         Allocation.payment_id == without, is_allocation_active()
     )
     for due_id, part in session.execute(allocations) if without else ():
         reversals[due_id or 0] -= part
-    charges = load_open_charges(session, party_ids, settled=reversals)
+    charges = load_open_charges(session, party_ids, settled=reversals, with_covered=True)
+    for party_id, uncalled in load_uncalled_charges(session, on, party_ids).items():
+        charges[party_id] = (*charges.get(party_id, ()), uncalled)
     held_amounts = load_held_amounts(session, Payment.id != (without or 0))
     instalments = load_instalment_plans(session, LATEST, *conditions)
     labels = dict(session.execute(select(Campaign.year, Campaign.label)).all())
     references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
     banks, paid_by = _load_last_banks(session, party_ids), _load_other_payers(session, party_ids)
     accounts = dict.fromkeys(party_ids or (), PayerAccount())
-    for party_id in {*charges, *banks, *paid_by}:
+    for party_id in {*charges, *banks, *paid_by} if party_ids is None else party_ids:
         owed = apply_allocations(charges.get(party_id, ()), reversals)
         dues = tuple(due for due in apply_allocations(owed, held_amounts) if due.balance > 0)
         accounts[party_id] = PayerAccount(
             dues=dues,
             owed=sum((due.balance for due in owed), ZERO),
             expected=compute_expected_amounts(dues, instalments, on),
-            labels={due.id: labels[due.year] or str(due.year) for due in dues},
+            labels={due.id: labels.get(due.year) or due.year_label for due in dues},
             paid_by=paid_by.get(party_id, {}),
-            search_key=search_key(*(references[due.id] for due in dues), *paid_by.get(party_id, ())),
+            search_key=search_key(*(references.get(due.id, "") for due in dues), *paid_by.get(party_id, ())),
         )
         if party_id in banks:
             accounts[party_id] = replace(accounts[party_id], bank=banks[party_id][0], bank_year=banks[party_id][1])

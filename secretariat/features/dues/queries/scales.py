@@ -12,6 +12,7 @@ from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.dues.models import Campaign, Due, Payment, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.rows import ScaleRow
 from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ScaleDetail
+from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.models import Category, Membership
@@ -57,7 +58,8 @@ def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
     """Load all dues scales, newest first, in four SQL statements."""
     lines, rules = load_scale_lines(session), load_scale_reductions(session)
     years: dict[int, list[int]] = {}
-    for scale_id, year in session.execute(select(Campaign.scale_id, Campaign.year).order_by(Campaign.year)):
+    uses = select(Campaign.scale_id, Campaign.year).where(Campaign.origin != DuesOrigin.PAYMENT)
+    for scale_id, year in session.execute(uses.order_by(Campaign.year)):
         years.setdefault(scale_id, []).append(year)
     return tuple(
         copy_fields(

@@ -10,16 +10,20 @@ from fractions import Fraction
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import pgettext
+from secretariat.core.locale_formatting import format_list
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rules import (
     ZERO,
     Charge,
     DueLineKind,
+    DuesOrigin,
     DuesStatus,
     PaymentMethod,
     PaymentReversal,
     Prorata,
 )
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.rows import MemberAddressee
@@ -34,6 +38,15 @@ class DueChange:
     reason: str
     noted_on: date
     former_headcount: int | None = None  # set for a headcount correction
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CoveredMember:
+    """Hold a member for whom another member's household due counts."""
+
+    party_id: int
+    name: str
+    has_left: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -77,6 +90,19 @@ class DueRow:
     search_key: str
     invoice: str = ""  # number of the uncancelled invoice
     reduction_percent: int | None = None
+    is_automatic: bool = False  # owed without a call
+    covered: tuple[CoveredMember, ...] = ()  # the other members of a household that shares this due
+
+    @property
+    def party_ids(self) -> tuple[int, ...]:
+        """Return the ids of all the members for whom the due counts, its holder first."""
+        return self.party_id, *(member.party_id for member in self.covered)
+
+    @property
+    def names(self) -> str:
+        """Return the names of the holder and of the covered members who have not left, as one phrase."""
+        others = [member.name for member in self.covered if not member.has_left]
+        return format_list([self.name, *others]) if others else self.name
 
     @property
     def reduction(self) -> str:
@@ -123,6 +149,12 @@ class CampaignRow:
     prorata: Prorata
     sent_on: date | None
     closed_on: date | None
+    origin: DuesOrigin = DuesOrigin.CALL
+
+    @property
+    def is_automatic(self) -> bool:
+        """Return whether the members owe this year's dues without a call."""
+        return self.origin is DuesOrigin.AUTOMATIC
 
     @property
     def is_open(self) -> bool:
@@ -265,7 +297,10 @@ class Payer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenDue:
-    """Hold an unpaid due to which a payment can be allocated."""
+    """Hold an unpaid due to which a payment can be allocated.
+
+    A due that paying would create has no reference yet, and minus the party id as its id.
+    """
 
     charge: Charge
     reference: str
@@ -343,4 +378,16 @@ class CampaignDraft:
     scale_id: int | None
     prorata: Prorata
     scales: tuple[ScaleRow, ...]
+    currency: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeasonDraft:
+    """Hold the season to prepare, with the rates that apply to it so far and the number of members who stay."""
+
+    period: MembershipPeriod
+    previous: MembershipPeriod
+    has_begun: bool
+    rates: tuple[Rate, ...]
+    member_count: int
     currency: str

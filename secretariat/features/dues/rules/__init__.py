@@ -44,6 +44,14 @@ class PaymentReversal(enum.StrEnum):
     REFUNDED = "refunded"
 
 
+class DuesOrigin(enum.StrEnum):
+    """List the ways in which a due, or the campaign that holds it, comes to exist (decision 067)."""
+
+    CALL = "call"
+    AUTOMATIC = "automatic"  # owed without a call, in an association of persons
+    PAYMENT = "payment"  # paid before any call; such a campaign is not listed
+
+
 class DueLineKind(enum.StrEnum):
     """Kind of amount added to or deducted from a called due."""
 
@@ -89,6 +97,11 @@ class Charge:
     starts_on: date
     ends_on: date
     paid: Decimal = ZERO
+    label: str = ""  # of the year, « 2026-2027 »
+
+    @property
+    def year_label(self) -> str:
+        return self.label or str(self.year)
 
     @property
     def balance(self) -> Decimal:
@@ -189,11 +202,11 @@ def apply_allocations(dues: Iterable[Charge], parts: Mapping[int, Decimal]) -> t
 
 
 def compute_dues_status(
-    dues: Iterable[Charge], on: date, *, is_exempt: bool = False, settled_year: int | None = None
+    dues: Iterable[Charge], on: date, *, is_exempt: bool = False, settled_year: int | str | None = None
 ) -> DuesStatusResult:
     """Compute a member's dues status on a date, from dues whose ``paid`` runs through that date.
 
-    Settled dues of earlier years may be omitted; ``settled_year`` is then the last of those years.
+    Settled dues of earlier years may be omitted; ``settled_year`` then names the last of those years.
     """
     all_called = sorted((due for due in dues if due.called_on <= on), key=lambda due: (due.due_on, due.id))
     # A call for a future year decides the status only if it is the member's first.
@@ -224,10 +237,10 @@ def compute_dues_status(
         due = running[-1]
         if due.amount == 0:
             return build_result(DuesStatus.EXEMPT, (N_("exempt from dues"), {}), due.year)
-        return build_result(DuesStatus.UP_TO_DATE, (N_("{year} dues paid"), {"year": str(due.year)}), due.year)
+        return build_result(DuesStatus.UP_TO_DATE, (N_("{year} dues paid"), {"year": due.year_label}), due.year)
     if is_exempt:
         return build_result(DuesStatus.EXEMPT, (N_("exempt from dues"), {}))
-    last = called[-1].year if called else settled_year
+    last = called[-1].year_label if called else settled_year
     if last is not None:
         return build_result(DuesStatus.NOT_CALLED, (N_("dues paid for {year}, none called since"), {"year": str(last)}))
     return build_result(DuesStatus.NOT_CALLED, (N_("no dues called"), {}))
@@ -245,8 +258,8 @@ def compute_single_due_status(amount: Decimal, paid: Decimal, due_on: date, on: 
 def _build_late_reason(late: Sequence[Charge]) -> Reason:
     first = late[0]
     if len({due.year for due in late}) > 1:
-        return N_("dues unpaid since {year}"), {"year": str(first.year)}
+        return N_("dues unpaid since {year}"), {"year": first.year_label}
     balance = sum((due.balance for due in late), ZERO)
     if first.paid > 0:
-        return N_("{year} dues partly paid: {balance} left"), {"year": str(first.year), "balance": balance}
-    return N_("{year} dues unpaid"), {"year": str(first.year)}
+        return N_("{year} dues partly paid: {balance} left"), {"year": first.year_label, "balance": balance}
+    return N_("{year} dues unpaid"), {"year": first.year_label}

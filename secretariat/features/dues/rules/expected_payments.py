@@ -10,7 +10,7 @@ from decimal import ROUND_DOWN, Decimal
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.money import Currency
-from secretariat.features.dues.rules import ZERO, Charge
+from secretariat.features.dues.rules import ZERO, Charge, DuesOrigin
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,3 +92,8 @@ def compare_control_total(
     if -remaining in entered:
         return ControlTotalStatus.TWICE
     return ControlTotalStatus.GAP if remaining * 100 % 9 else ControlTotalStatus.SWAPPED
+
+
+def get_last_day_to_pay(due_on: date, origin: DuesOrigin) -> date:
+    """Return the last date on which an unpaid due is not late. Automatic dues are late as soon as they are owed."""
+    return due_on - timedelta(days=1) if origin is DuesOrigin.AUTOMATIC else due_on

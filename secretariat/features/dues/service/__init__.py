@@ -4,9 +4,12 @@ from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.declared_headcounts import HeadcountActions
 from secretariat.features.dues.service.due_adjustment_and_collection import DueActions
 from secretariat.features.dues.service.payments import PaymentAssignmentActions
+from secretariat.features.dues.service.rates import RateActions
 from secretariat.features.dues.service.refunds import RefundActions
 from secretariat.features.dues.service.scales import ScaleActions
 
 
-class DuesService(CampaignActions, DueActions, HeadcountActions, RefundActions, PaymentAssignmentActions, ScaleActions):
+class DuesService(
+    CampaignActions, DueActions, HeadcountActions, RefundActions, PaymentAssignmentActions, RateActions, ScaleActions
+):
     """Call dues, record payments and manage scales; each public method is one action or one query."""

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
@@ -15,23 +15,20 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
-from secretariat.features.dues.models import Campaign, Due, DueLine, Scale
+from secretariat.features.dues.models import Campaign, Due, Scale
 from secretariat.features.dues.queries.balance_sql import LATEST, DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, CallTerms
+from secretariat.features.dues.queries.campaign_billing_plan import CallTerms
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
-from secretariat.features.dues.queries.payments_and_credits import load_credits
 from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DueLineKind, Prorata
+from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
-from secretariat.features.dues.service.payments import apply_credit
+from secretariat.features.dues.service.due_creation import insert_planned_dues, lock_due_creation
 from secretariat.features.mail.models import Mailing, Message
-
-_CHUNK_SIZE = 5_000
 
 
 class YearAlreadyCalledError(UserError):
@@ -40,10 +37,6 @@ class YearAlreadyCalledError(UserError):
 
 class YearClosedError(UserError):
     """Raised when changing the calls of a closed campaign."""
-
-
-class NobodyToCallError(UserError):
-    """No member is left to call."""
 
 
 class ConcurrentRemindersError(UserError):
@@ -75,7 +68,7 @@ class CampaignActions(BaseService):
             )
             now = self._today(unit)
             if year is None and campaigns and campaigns[0].starts_on > now:
-                raise _build_already_called_error(campaigns[0].label)
+                raise _build_already_called_error(campaigns[0])
             if year is not None:
                 day = date(year, 12, 31)
             else:
@@ -98,7 +91,7 @@ class CampaignActions(BaseService):
     def preview_campaign(self, command: CallDues) -> CampaignPreview:
         """Compute the totals that a campaign would call and the members left out, without saving."""
         with self._store.read() as unit:
-            return queries.plan_calls(unit.session, _build_terms(command)).build_preview()
+            return queries.plan_calls(unit.session, _build_terms(unit.session, command)).build_preview()
 
     def preview_missing_dues(self, command: CallMissingDues) -> CampaignPreview:
         """Compute the dues of the members that an existing campaign has not called yet, without saving."""
@@ -113,11 +106,18 @@ class CampaignActions(BaseService):
         be called. Raises ``YearAlreadyCalledError`` or ``NobodyToCallError``.
         """
         with self._store.write(N_("Dues {year} called"), year=command.label or str(command.year)) as unit:
-            if unit.session.scalar(select(Campaign.id).where(Campaign.year == command.year)) is not None:
-                raise _build_already_called_error(str(command.year))
+            lock_due_creation(unit)
+            campaign = unit.session.scalar(select(Campaign).where(Campaign.year == command.year))
+            if campaign is not None and campaign.origin is not DuesOrigin.PAYMENT:
+                raise _build_already_called_error(queries.build_campaign_row(campaign))
             unit.get(Scale, command.scale_id)
-            plan = queries.plan_calls(unit.session, _build_terms(command))
-            campaign = unit.save(Campaign, None, command)
+            plan = queries.plan_calls(unit.session, _build_terms(unit.session, command))
+            if campaign is None:
+                campaign = unit.save(Campaign, None, command)
+            else:
+                _mark_called(unit, campaign, command)
+                if not plan.dues:
+                    return campaign.id
             insert_planned_dues(unit, campaign, plan, command.called_on, progress)
             return campaign.id
 
@@ -155,45 +155,6 @@ class CampaignActions(BaseService):
             campaign.closed_on = self._today(unit)
 
 
-def insert_planned_dues(
-    unit: WriteUnit, campaign: Campaign, plan: CallPlan, called_on: date, progress: Progress | None = None
-) -> list[int]:
-    """Insert the planned dues with new references, apply existing credit to them, and return their ids."""
-    if not plan.dues:
-        raise NobodyToCallError(N_("There is no member to call: check the scale and the headcounts."))
-    series = f"COT-{campaign.year}"
-    first = unit.take_number(series)
-    unit.reserve_numbers(series, first + len(plan.dues) - 1)
-    shared = {"campaign_id": campaign.id, "called_on": called_on}
-    ids: list[int] = []
-    for start in range(0, len(plan.dues), _CHUNK_SIZE):
-        if progress is not None:
-            progress.update(start, len(plan.dues))
-        block = enumerate(plan.dues[start : start + _CHUNK_SIZE], start=first + start)
-        ids += unit.insert_rows(
-            Due, [Due.column_values(due) | shared | {"reference": f"{series}-{number:04d}"} for number, due in block]
-        )
-    on = min(called_on, unit.now.astimezone(ZoneInfo(load_time_zone(unit.session))).date())  # a call may be dated ahead
-    unit.insert_rows(
-        DueLine,
-        [
-            {
-                "due_id": id_,
-                "kind": DueLineKind.REDUCTION,
-                "amount": -due.taken_off,
-                "reason": due.reduction,
-                "noted_on": on,
-            }
-            for due, id_ in zip(plan.dues, ids, strict=True)
-            if due.reduction
-        ],
-    )
-    _apply_existing_credit(unit, dict(zip((due.party_id for due in plan.dues), ids, strict=True)), plan, on)
-    if progress is not None:
-        progress.update(len(ids), len(ids))
-    return ids
-
-
 def check_no_concurrent_reminders(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
     """Raise ``ConcurrentRemindersError`` if other reminders were queued since ``stamp`` was read."""
     if mailing.kind in (REMINDER, NOTICE) and load_reminders_stamp(unit.session, mailing.id) != stamp:
@@ -224,21 +185,27 @@ def on_calls_sent(unit: WriteUnit, mailing: Mailing) -> None:
         campaign.sent_on = max(sent_dates.values())
 
 
-def _build_already_called_error(year: str) -> YearAlreadyCalledError:
+def _mark_called(unit: WriteUnit, campaign: Campaign, command: CallDues) -> None:
+    """Turn the campaign that held the dues paid before the call into the year's call."""
+    values = Campaign.column_values(command) | {"origin": DuesOrigin.CALL}
+    if campaign.called_on < load_first_unlocked_date(unit.session):
+        del values["called_on"], values["starts_on"]
+    for name, value in values.items():
+        setattr(campaign, name, value)
+
+
+def _build_already_called_error(campaign: CampaignRow) -> YearAlreadyCalledError:
+    year = campaign.label
+    if campaign.is_automatic:
+        return YearAlreadyCalledError(N_("The members already owe the {year} dues."), year=year)
     message = N_("The dues of {year} were called already: call the members who are missing instead.")
     return YearAlreadyCalledError(message, year=year)
 
 
-def _apply_existing_credit(unit: WriteUnit, due_ids: dict[int, int], plan: CallPlan, on: date) -> None:
-    """Allocate members' advance payments to their newly called dues."""
-    owed = {due.party_id: due.owed for due in plan.dues}
-    for party_id, credits in load_credits(unit.session).items():
-        if party_id in owed:
-            apply_credit(unit, credits, due_ids[party_id], owed[party_id], on)
-
-
-def _build_terms(command: CallDues) -> CallTerms:
-    return copy_fields(CallTerms, command)
+def _build_terms(session: Session, command: CallDues) -> CallTerms:
+    """Build the terms of a year's call, which skips the members who paid before it."""
+    prepaid = select(Campaign.id).where(Campaign.year == command.year, Campaign.origin == DuesOrigin.PAYMENT)
+    return copy_fields(CallTerms, command, campaign_id=session.scalar(prepaid))
 
 
 def build_late_call_terms(campaign: Campaign, command: CallMissingDues) -> CallTerms:

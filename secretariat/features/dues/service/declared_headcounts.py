@@ -30,8 +30,8 @@ from secretariat.features.dues.rows.scales_and_headcounts import (
 )
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO, DueLineKind
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
+from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
-from secretariat.features.dues.service.payments import cover_increase_with_credit, keep_as_credit
 from secretariat.features.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
 from secretariat.features.members.models import Headcount, Party
 from secretariat.features.members.mutations.edit_member import set_headcount

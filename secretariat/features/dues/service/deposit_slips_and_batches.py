@@ -32,12 +32,12 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     UnpaidTicket,
 )
 from secretariat.features.dues.rules import ZERO, PaymentReversal
+from secretariat.features.dues.service.allocations import reallocate
 from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentActions,
     check_payment_editable,
     get_payer_name,
-    reallocate,
     reverse_payment,
 )
 from secretariat.pdf.atomic_file_output import Target

@@ -22,7 +22,7 @@ from secretariat.features.dues.commands import (
     RecordDebtorNote,
     SetDueFollowUp,
 )
-from secretariat.features.dues.models import Allocation, Due, DueLine, Instalment, Invoice
+from secretariat.features.dues.models import Allocation, Due, DueLine, Instalment, Invoice, Payment
 from secretariat.features.dues.queries.balance_sql import (
     LATEST,
     DuesBalanceSql,
@@ -34,12 +34,13 @@ from secretariat.features.dues.queries.debts_by_member import (
     load_debts_detail,
     load_member_payments,
 )
+from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtsDetail
 from secretariat.features.dues.rules import ZERO, DueLineKind, DuesStatusResult, compute_vat
+from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit, reallocate
 from secretariat.features.dues.service.invoiced_dues import check_not_invoiced, issue_credit_note
-from secretariat.features.dues.service.payments import cover_increase_with_credit, keep_as_credit, reallocate
 from secretariat.features.tasks.models import Note
 
 
@@ -206,7 +207,7 @@ class DueActions(BaseService):
                 raise ValidationError(
                     {"promised_on": UserError(N_("This day has passed: type the one that was promised."))}
                 )
-            if not (owed := queries.load_unpaid_dues(unit.session, today, Due.party_id == command.party_id)):
+            if not (owed := queries.load_unpaid_dues(unit.session, today, is_due_of([command.party_id]))):
                 raise DuePaidError(N_("This member owes nothing any more."))
             unit.label(N_("Exchange with {name} noted"), name=owed[0].name)
             unit.save(Note, None, command, at=unit.now, author=unit.actor)
@@ -273,4 +274,18 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
         part = max(ZERO, min(balance, allocation.amount))
         reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
         balance -= part
-    other.cancelled_on, other.reason = on, reason
+    unit.session.flush()
+    other.cancelled_on, other.reason, other.is_withdrawn = on, reason, True
+
+
+def reassign_due_or_payment(unit: WriteUnit, row: Due | Payment, party_id: int, open_on: date) -> None:
+    """Move a due or payment to another party.
+
+    If it falls in the locked period, before ``open_on``, it stays booked to the original party.
+    """
+    is_locked = (row.called_on if isinstance(row, Due) else row.paid_on) < open_on
+    if isinstance(row, Due) and not is_locked and open_on > date.min:  # it may have been paid before it was called
+        early = select(Allocation.id).where(Allocation.due_id == row.id, Allocation.begins_on < open_on)
+        is_locked = unit.session.scalar(early.limit(1)) is not None
+    booked_to = row.booked_to or (row.party_id if is_locked else None)
+    row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to

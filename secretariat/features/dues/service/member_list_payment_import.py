@@ -25,7 +25,8 @@ from secretariat.features.dues.queries.payments_and_credits import load_called_d
 from secretariat.features.dues.queries.scales import load_currency, load_scale_lines
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
-from secretariat.features.dues.service.campaigns import build_late_call_terms, insert_planned_dues
+from secretariat.features.dues.service.campaigns import build_late_call_terms
+from secretariat.features.dues.service.due_creation import insert_planned_dues
 from secretariat.features.dues.service.payments import insert_payments
 from secretariat.features.dues.text import format_payment_method
 from secretariat.features.members.hookspecs import LinePaymentsPreview

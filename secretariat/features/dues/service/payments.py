@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from itertools import chain
@@ -24,7 +25,9 @@ from secretariat.features.association.queries import load_first_unlocked_date, l
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import AllocatePaymentCredit, AssignPayment, CancelPayment, RecordPayment
 from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment, Refund
-from secretariat.features.dues.queries.balance_sql import is_allocation_active, is_allocation_held
+from secretariat.features.dues.queries.balance_sql import is_allocation_held
+from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
+from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.payments_and_credits import load_credits, load_held_amounts
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import PaymentDraft
@@ -38,6 +41,8 @@ from secretariat.features.dues.rules import (
     apply_allocations,
     split_payment,
 )
+from secretariat.features.dues.service.allocations import add_allocations, reallocate
+from secretariat.features.dues.service.automatic_dues import create_dues_to_pay
 from secretariat.features.members.models import Party
 
 _TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalments are further apart
@@ -133,6 +138,7 @@ def get_payer_name(unit: WriteUnit, payment: Payment) -> str:
 PAYMENT_TABLES = frozenset(
     kind.__tablename__ for kind in (Payment, Allocation, Due)
 )  # the tables that a payment changes
+_EARLY_PAYMENT = timedelta(days=92)  # an older payment was not meant for this year
 _MAX_IDS_IN_QUERY = 5_000
 _RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
 PAYMENTS_COUNTER = "dues.cancel_payments"
@@ -140,6 +146,10 @@ PAYMENTS_COUNTER = "dues.cancel_payments"
 
 class OverpaidError(UserError):
     """More was received than the member owes."""
+
+
+class NothingOwedError(UserError):
+    """Raised when members who owe nothing are marked as having paid."""
 
 
 class BalanceChangedError(UserError):
@@ -187,23 +197,26 @@ class PaymentActions(BaseService):
         )
         day = self._today(unit)
         _validate_payment(command, currency, day)
-        chosen = command.allocation or {}
-        # On a server another workstation may be paying the same dues: lock them before reading balances.
-        affected = (Due.party_id == party_id) | Due.id.in_(chosen)
-        unit.session.execute(select(Due.id).where(affected).with_for_update())
         same = select(Payment.id).where(Payment.operation == command.operation)
         if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
             return existing_id
+        command = _create_due_paid_before_call(unit, command, day)
+        chosen = command.allocation or {}
+        # On a server another workstation may be paying the same dues: lock them before reading balances.
+        affected = is_due_of([party_id]) | Due.id.in_(chosen)
+        unit.session.execute(select(Due.id).where(affected).with_for_update())
+        if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
+            return existing_id  # recorded while this action waited for the lock
         # Taking a number blocks while another workstation records the same cheque under another name.
         payment = corrected or Payment(
             number=f"PAI-{day.year}-{unit.take_number(f'PAI-{day.year}'):04d}", operation=command.operation
         )
         check_not_duplicate_payment(unit, command, currency, excluded_id=corrected.id if corrected else 0)
-        by_party = queries.load_open_charges(unit.session, [party_id], chosen)
+        by_party = queries.load_open_charges(unit.session, [party_id], chosen, with_covered=True)
         owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
         if not command.is_another and command.owed not in (None, owed):
             raise build_balance_changed_error(name, owed, currency)
-        charges = tuple(chain(*by_party.values()))
+        charges = tuple(dict.fromkeys(chain(*by_party.values())))
         split = split_around_held_cheques(
             unit, command, charges, _split_checked(command, charges, name, currency), currency
         )
@@ -225,12 +238,41 @@ class PaymentActions(BaseService):
                 unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1])
             return len(ids)
 
+    def mark_paid(self, party_ids: Collection[int], method: PaymentMethod, paid_on: date) -> int:
+        """Record that members paid all that they owe, a household once, and return the number of payments.
+
+        Those who owe nothing are skipped. Raises ``NothingOwedError`` if that is everybody, or ``ValidationError``.
+        """
+        with self._store.write(N_("Payment recorded")) as unit:
+            session, ids = unit.session, []
+            create_dues_to_pay(unit, party_ids, paid_on)
+            for party_id in party_ids:
+                session.execute(select(Due.id).where(is_due_of([party_id])).with_for_update())
+                charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
+                held = load_held_amounts(session, Allocation.due_id.in_([charge.id for charge in charges]))
+                if parts := {due.id: due.balance for due in apply_allocations(charges, held) if due.balance > 0}:
+                    command = RecordPayment(
+                        party_id=party_id,
+                        paid_on=paid_on,
+                        amount=sum(parts.values(), ZERO),
+                        method=method,
+                        allocation=parts,
+                        is_another=True,
+                    )
+                    ids.append(self._save_payment(unit, command))
+            if not ids:
+                raise NothingOwedError(N_("There is nothing left to pay."))
+            if len(ids) > 1:
+                unit.label(N_("{count} payments recorded"), count=len(ids))
+            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=ids[0], last_id=ids[-1])
+            return len(ids)
+
     def use_credit(self, party_id: int) -> Decimal:
         """Allocate a member's credit to its open dues and return the amount used, possibly zero."""
         with self._store.write(N_("Credit used")) as unit:
             unit.label(N_("Credit of {name} used"), name=unit.get(Party, party_id).name)
-            unit.session.execute(select(Due.id).where(Due.party_id == party_id).with_for_update())
-            charges = queries.load_open_charges(unit.session, [party_id]).get(party_id, ())
+            unit.session.execute(select(Due.id).where(is_due_of([party_id])).with_for_update())
+            charges = queries.load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())
             used = ZERO
             for credit in load_credits(unit.session, [party_id]).get(party_id, ()):
                 parts = split_payment(credit.amount, charges).parts
@@ -245,6 +287,7 @@ class PaymentActions(BaseService):
         with self._store.write(N_("Credit used")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             unit.label(N_("Payment {number} given to dues"), number=payment.number)
+            command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, self._today(unit)))
             unit.session.execute(select(Due.id).where(Due.id.in_(command.allocation)).with_for_update())
             charges = chain(*queries.load_open_charges(unit.session, (), command.allocation).values())
             unallocated = unit.session.scalars(
@@ -284,6 +327,35 @@ class PaymentActions(BaseService):
                 )
                 raise ValidationError({"ended_on": error})
             reverse_payment(unit, payment, command.reason, today, ended_on, command.ending)
+
+
+def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today: date) -> RecordPayment:
+    """Create this year's due if a payment goes to it and it does not exist yet; return the command to record."""
+    party_id, session = command.party_id, unit.session
+    uncalled = None
+    if party_id is not None and (command.allocation is None or command.owed is not None):
+        uncalled = load_uncalled_charges(session, today, [party_id]).get(party_id)
+    if command.allocation is not None:
+        command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, command.paid_on))
+    if party_id is None or uncalled is None:
+        return command
+    charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
+    is_for_this_year = command.allocation is None and command.paid_on >= uncalled.starts_on - _EARLY_PAYMENT
+    if is_for_this_year and command.amount > sum(charge.balance for charge in charges):
+        create_dues_to_pay(unit, [party_id], command.paid_on)
+    if command.owed is not None and load_uncalled_charges(session, today, [party_id]):
+        return replace(command, owed=command.owed - uncalled.amount)  # the form counted a due that stays uncalled
+    return command
+
+
+def _create_chosen_dues(unit: WriteUnit, parts: Mapping[int, Decimal], paid_on: date) -> Mapping[int, Decimal]:
+    """Create the dues that have a negative id in ``parts`` (see ``OpenDue``), and return the parts by real id."""
+    if not (party_ids := [-due_id for due_id, part in parts.items() if due_id < 0 and part > 0]):
+        return parts
+    create_dues_to_pay(unit, party_ids, paid_on)
+    charges = queries.load_open_charges(unit.session, party_ids, with_covered=True)
+    latest = {-party_id: max(due.id for due in dues) for party_id, dues in charges.items()}
+    return {latest.get(due_id, due_id): part for due_id, part in parts.items() if part > 0}
 
 
 def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
@@ -346,51 +418,6 @@ def check_payment_editable(unit: WriteUnit, payment: Payment, *, is_matched: boo
         )
 
 
-def add_allocations(unit: WriteUnit, payment_id: int, split: PaymentSplit, on: date | None) -> None:
-    """Create a payment's allocations to dues and credit, starting ``on`` a date (None for a held cheque)."""
-    for due_id, part in split.shares:
-        unit.add(Allocation(payment_id=payment_id, due_id=due_id, amount=part, begins_on=on))
-        if due_id is not None:
-            unit.touch(unit.get(Due, due_id))
-
-
-def reallocate(
-    unit: WriteUnit, allocation: Allocation, parts: Mapping[int, Decimal], on: date, rest: Decimal | None = None
-) -> None:
-    """End a payment allocation on a date and move its amount to ``parts`` (by due id) and credit.
-
-    Earlier dates are unaffected, and a held cheque stays held.
-    """
-    is_held = allocation.begins_on is None
-    allocation.ends_on = max(on, allocation.begins_on or on)
-    split = PaymentSplit(parts=parts, rest=allocation.amount - sum(parts.values(), ZERO) if rest is None else rest)
-    add_allocations(unit, allocation.payment_id, split, None if is_held else allocation.ends_on)
-
-
-def apply_credit(unit: WriteUnit, credits: Sequence[Allocation], due_id: int, limit: Decimal, on: date) -> None:
-    """Allocate credit to a due, oldest first, up to ``limit``."""
-    for credit in credits:
-        if (part := min(credit.amount, limit)) > 0:
-            reallocate(unit, credit, {due_id: part}, on)
-            limit -= part
-
-
-def cover_increase_with_credit(unit: WriteUnit, due: Due, increase: Decimal, on: date) -> None:
-    """Pay an increase of a due from the member's credit first, as is done for a new call."""
-    apply_credit(unit, load_credits(unit.session, [due.party_id]).get(due.party_id, ()), due.id, increase, on)
-
-
-def keep_as_credit(unit: WriteUnit, due: Due, excess: Decimal, on: date) -> None:
-    """Turn a due's overpayment into credit for its payers from a date on, latest allocation first."""
-    received = (
-        select(Allocation).where(Allocation.due_id == due.id, is_allocation_active()).order_by(Allocation.id.desc())
-    )
-    for allocation in unit.session.scalars(received).all():
-        if (part := min(allocation.amount, excess)) > 0:
-            reallocate(unit, allocation, {due.id: allocation.amount - part}, on)
-            excess -= part
-
-
 def insert_payments(
     unit: WriteUnit, commands: Sequence[RecordPayment], day: date, progress: Progress | None = None
 ) -> list[int]:
@@ -402,8 +429,11 @@ def insert_payments(
     party_ids = {command.party_id for command in commands}
     due_ids = {due_id for command in commands for due_id in command.allocation or ()}
     party_filter = party_ids if len(party_ids) + len(due_ids) < _MAX_IDS_IN_QUERY else None
-    charges = dict(queries.load_open_charges(unit.session, party_filter, due_ids))
-    party_by_due = {charge.id: party_id for party_id, party_charges in charges.items() for charge in party_charges}
+    charges = dict(queries.load_open_charges(unit.session, party_filter, due_ids, with_covered=True))
+    parties_by_due: dict[int, list[int]] = {}
+    for party_id, party_charges in charges.items():
+        for charge in party_charges:
+            parties_by_due.setdefault(charge.id, []).append(party_id)
     series = f"PAI-{day.year}"
     first = unit.take_number(series)
     unit.reserve_undoable_numbers(series, first, first + len(commands) - 1)
@@ -414,9 +444,10 @@ def insert_payments(
         if progress is not None and index % 1_000 == 0:
             progress.update(index, len(commands))
         _validate_payment(command, currency, day)
-        debtor_ids = {command.party_id or 0, *(party_by_due.get(due_id, 0) for due_id in command.allocation or ())}
-        open_dues = [charge for party_id in debtor_ids for charge in charges.get(party_id, ())]
+        debtor_ids = {command.party_id or 0, *(parties_by_due.get(id_, [0])[0] for id_ in command.allocation or ())}
+        open_dues = list({charge.id: charge for id_ in debtor_ids for charge in charges.get(id_, ())}.values())
         split = _split_checked(command, open_dues, command.reference or str(command.party_id), currency)
+        debtor_ids = {party_id for due_id in split.parts for party_id in parties_by_due[due_id]}
         charges |= {party_id: apply_allocations(charges.get(party_id, ()), split.parts) for party_id in debtor_ids}
         number = f"{series}-{first + index:04d}"
         payments.append({"id": id_, "number": number, **Payment.column_values(command)})
@@ -488,10 +519,11 @@ class PaymentAssignmentActions(PaymentActions):
             if payment.cancelled_on is not None:
                 raise PaymentCancelledError(N_("The payment {number} was cancelled already."), number=payment.number)
             queries.check_not_refunded(session, [payment.id])
-            session.execute(select(Due.id).where(Due.party_id == party.id).with_for_update())
+            session.execute(select(Due.id).where(is_due_of([party.id])).with_for_update())
             others = _load_third_party_amounts(unit, payment, party.id)
             on, available = _end_allocations(unit, payment, open_on), payment.amount - sum(others.values(), ZERO)
-            split = split_payment(available, queries.load_open_charges(session, [party.id]).get(party.id, ()))
+            charges = queries.load_open_charges(session, [party.id], with_covered=True).get(party.id, ())
+            split = split_payment(available, charges)
             label = _WITH_CREDIT if split.rest else _ASSIGNED
             if payment.paid_on >= open_on:
                 payment.party_id = party.id

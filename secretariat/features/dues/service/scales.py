@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, check_amount
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.queries import load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, SaveScale, SimulateScale
 from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES
@@ -16,6 +17,7 @@ from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleRe
 from secretariat.features.dues.queries.income_forecast import load_forecast_detail
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes, ForecastDetail
+from secretariat.features.dues.rules import DuesOrigin
 
 
 class ScaleInUseError(UserError):
@@ -46,7 +48,9 @@ class ScaleActions(BaseService):
         with self._store.write(label, name=command.name) as unit:
             _check_amounts(command, load_currency(unit.session))
             if command.id is not None:
-                _check_unused(unit, unit.get(Scale, command.id))
+                # The running automatic dues follow their scale, and dues paid before a call keep their own amounts.
+                is_past = (Campaign.origin == DuesOrigin.AUTOMATIC) & (Campaign.ends_on < load_today(unit))
+                _check_unused(unit, unit.get(Scale, command.id), (Campaign.origin == DuesOrigin.CALL) | is_past)
             scale = unit.save(Scale, command.id, command)
             if command.id is not None:
                 _remove_lines(unit, scale.id)
@@ -78,13 +82,13 @@ def _remove_lines(unit: WriteUnit, scale_id: int) -> None:
             unit.delete(line)
 
 
-def _check_unused(unit: WriteUnit, scale: Scale) -> None:
-    year = unit.session.scalar(select(Campaign.year).where(Campaign.scale_id == scale.id).limit(1))
-    if year is not None:
+def _check_unused(unit: WriteUnit, scale: Scale, *conditions: ColumnElement[bool]) -> None:
+    campaign = unit.session.scalar(select(Campaign).where(Campaign.scale_id == scale.id, *conditions).limit(1))
+    if campaign is not None:
         raise ScaleInUseError(
             N_("The scale “{name}” was used to call the dues of {year}: duplicate it to change its amounts."),
             name=scale.name,
-            year=str(year),
+            year=campaign.label or str(campaign.year),
         )
 
 

@@ -13,6 +13,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone
+from secretariat.features.members.hookspecs import CATCH_UP
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind
 from secretariat.features.members.rules.errors import WrongStateError
@@ -70,7 +71,14 @@ def change_membership_state(
 
 
 def apply_scheduled_states(store: Store) -> int:
-    """Apply the scheduled state changes whose date has come, and return their number. Not undoable."""
+    """Apply the state changes whose date has come, then the ``CATCH_UP`` hooks; return the number of changes."""
+    count = _apply_due_states(store)
+    for catch_up in CATCH_UP.all():
+        catch_up(store)
+    return count
+
+
+def _apply_due_states(store: Store) -> int:
     with store.read() as unit:
         today = store.clock.today(load_time_zone(unit.session))
         if not _load_due_state_ids(unit.session, today):

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from secretariat.core.i18n import N_
 from secretariat.db.model_base import Base, Record
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.members.hookspecs import BEFORE_DELETION
 from secretariat.features.members.models import (
     DELETE_WITH_PARTY,
     Consent,
@@ -57,6 +58,8 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
     ids = [party.id for party in parties]
     memberships = unit.session.query(Membership).filter(Membership.party_id.in_(ids)).all()
     owner = {membership.id: membership.party_id for membership in memberships}
+    for release in BEFORE_DELETION.all():
+        release(unit, ids)
     _delete_dependent_rows(unit, ids)
     used = find_referenced_ids(unit, Party, ids, ignored_tables=_MEMBER_TABLES)
     used |= {owner[id_] for id_ in find_referenced_ids(unit, Membership, list(owner), ignored_tables=_MEMBER_TABLES)}

@@ -1,0 +1,171 @@
+"""Save the rates of this year or of the next season."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+from sqlalchemy import func, select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.money import check_amount
+from secretariat.core.text_normalization import normalize
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_today
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.dues.commands import StartSeason
+from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
+from secretariat.features.dues.rows import SeasonDraft
+from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.service.automatic_dues import open_current_year
+from secretariat.features.members.models import Category, Membership
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.rules import ENDED
+from secretariat.features.members.service.deletion import find_referenced_ids
+
+
+class RateActions(BaseService):
+    """Read and change rates, the simple form of a scale, and prepare the next season."""
+
+    def rates(self, on: date | None = None) -> tuple[Rate, ...]:
+        """Load the rates of the year that contains a date (default: today)."""
+        with self._store.read() as unit:
+            return load_rates(unit.session, on or self._today(unit))
+
+    def save_rates(self, rates: Sequence[Rate]) -> None:
+        """Replace this year's rates; automatic dues follow. Raises like :func:`write_rates`."""
+        with self._store.write(N_("Rates saved")) as unit:
+            write_rates(unit, rates, load_period(unit.session, self._today(unit)))
+
+    def season_draft(self, year: int | None = None) -> SeasonDraft:
+        """Load the season to prepare: the next one, or the one that began recently with the former rates."""
+        with self._store.read() as unit:
+            return load_season_draft(unit.session, self._today(unit), year)
+
+    def start_season(self, command: StartSeason) -> None:
+        """Set the rates of a season; the members stay. Raises like :func:`write_rates`."""
+        with self._store.write("") as unit:
+            period = load_period(unit.session, date(command.year, 12, 31))
+            if period.ends_on < self._today(unit):
+                raise UserError(N_("The {year} season is over. Its rates can no longer be changed."), year=period.label)
+            unit.label(N_("Rates of {year} saved"), year=period.label)
+            write_rates(unit, command.rates, period)
+
+    def unrenewed_ids(self, on: date | None = None) -> frozenset[int]:
+        """Load the party ids of the members who were paid up last season and have paid nothing for this one."""
+        with self._store.read() as unit:
+            return load_unrenewed_ids(unit.session, on or self._today(unit))
+
+    def open_current_year(self) -> None:
+        """Create the automatic dues if the year has turned while the file was open."""
+        open_current_year(self._store)
+
+
+def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod) -> None:
+    """Make ``rates`` the whole list of a year's rates; earlier years keep their amounts.
+
+    A rate without ``category_id`` takes the category of its name, or a new one. Raises ``ValidationError`` with keys
+    such as ``rates.2`` (third rate), or ``UserError`` if members have a rate that is left out.
+    """
+    session = unit.session
+    categories = {category.id: category for category in session.scalars(select(Category))}
+    named_ids = {rate.category_id for rate in rates}
+    by_name = {normalize(category.name): id_ for id_, category in categories.items() if id_ not in named_ids}
+    rates = [replace(rate, name=" ".join(rate.name.split())) for rate in rates]
+    rates = [replace(rate, category_id=rate.category_id or by_name.get(normalize(rate.name))) for rate in rates]
+    members = select_current_memberships(Membership.category_id).where(Membership.state.not_in(ENDED))
+    used_ids = set(session.scalars(members.distinct()))
+    removed_ids = {rate.category_id for rate in load_rates(session, period.starts_on) if rate.category_id}
+    removed_ids -= {rate.category_id for rate in rates}
+    if still_used := removed_ids & used_ids:
+        raise UserError(
+            N_("Some members have the rate “{name}”. Give them another rate before removing it."),
+            name=categories[min(still_used)].name,
+        )
+    is_future = period.starts_on > load_today(unit)
+    _check_rates(unit, rates, categories, used_ids if is_future else set())
+    scale = _open_year_scale(unit, period)
+    later_ids = session.scalars(select(Scale.id).where(Scale.effective_on > period.ends_on)).all()
+    editable = select(ScaleLine).where(ScaleLine.scale_id.in_([scale.id, *later_ids]))
+    lines = {(line.scale_id, line.category_id): line for line in session.scalars(editable)}
+    for line in [line for line in lines.values() if line.category_id in removed_ids]:
+        unit.delete(line)
+    for category_id in removed_ids - find_referenced_ids(unit, Category, sorted(removed_ids)):
+        unit.delete(categories[category_id])
+    renamed = [(unit.get(Category, rate.category_id), rate.name) for rate in rates if rate.category_id]
+    if any(category.name != name and name in (other.name for other, _name in renamed) for category, name in renamed):
+        for category, _name in renamed:  # names are unique, so two of them cannot be swapped directly
+            category.name = f"#{category.id}"
+        session.flush()
+    for category, name in renamed:
+        category.name = name
+    position = session.scalar(select(func.max(Category.position))) or 0
+    for rate in rates:
+        if rate.category_id is None:
+            position += 1
+            category = unit.add(Category(name=rate.name, position=position))
+        else:
+            category = categories[rate.category_id]
+        category.is_per_household = rate.is_per_household
+        category.is_honorary = category.is_honorary and (is_future or not rate.amount)
+        if (existing := lines.get((scale.id, category.id))) is not None:
+            existing.amount = rate.amount
+            continue
+        for scale_id in (id_ for id_ in (scale.id, *later_ids) if (id_, category.id) not in lines):
+            unit.add(ScaleLine(scale_id=scale_id, category_id=category.id, amount=rate.amount))
+    session.flush()
+
+
+def _check_rates(
+    unit: WriteUnit, rates: Sequence[Rate], categories: dict[int, Category], running_ids: set[int]
+) -> None:
+    """Validate rates; those in ``running_ids`` price the running year and must stay per person or per household."""
+    if not rates:
+        raise UserError(N_("Add at least one rate."))
+    listed_ids = {rate.category_id for rate in rates}
+    names = {normalize(category.name) for id_, category in categories.items() if id_ not in listed_ids}
+    currency, errors = load_currency(unit.session), {}
+    for index, rate in enumerate(rates):
+        try:
+            if not rate.name:
+                raise UserError(N_("Give this rate a name."))
+            if normalize(rate.name) in names:
+                raise UserError(N_("The rate “{name}” already exists. Choose another name."), name=rate.name)
+            names.add(normalize(rate.name))
+            if check_amount(rate.amount, currency) < 0:
+                raise UserError(N_("An amount of dues cannot be negative: type 0 for no dues."))
+            if (
+                rate.category_id in running_ids
+                and categories[rate.category_id].is_per_household != rate.is_per_household
+            ):
+                raise UserError(
+                    N_("“{name}” is in use this season. Add a new rate to change who pays it."), name=rate.name
+                )
+        except UserError as error:
+            errors[f"rates.{index}"] = error
+    if errors:
+        raise ValidationError(errors)
+
+
+def _open_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:
+    """Return the scale to edit for a year: its own, or a copy of one that an earlier year or a call has used."""
+    session, source = unit.session, find_year_scale(unit.session, period)
+    name = _("Rates {year}", year=period.label)
+    if source is None:
+        return unit.add(Scale(name=name, effective_on=period.starts_on))
+    is_frozen = (Campaign.origin == DuesOrigin.CALL) | (Campaign.year < period.year)
+    frozen_by = session.scalar(select(Campaign.id).where(Campaign.scale_id == source.id, is_frozen).limit(1))
+    if source.effective_on >= period.starts_on and frozen_by is None:
+        return source
+    scale = unit.add(Scale(name=name, effective_on=max(period.starts_on, source.effective_on), prorata=source.prorata))
+    for kind in (ScaleLine, ScaleReduction):
+        for row in session.scalars(select(kind).where(kind.scale_id == source.id).order_by(kind.id)).all():
+            unit.add(kind(**kind.column_values(row) | {"scale_id": scale.id}))
+    return scale

@@ -1,0 +1,288 @@
+"""Test dues owed without a call, dues shared by a household, paying before a call, and rates."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.commands import AdjustDue, CallDues, CancelDue, RecordPayment, StartSeason
+from secretariat.features.dues.rules import DuesStatus, PaymentMethod
+from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.service.automatic_dues import sync_automatic_dues
+from secretariat.features.dues.service.payments import NothingOwedError
+from secretariat.features.members.commands import BulkChange, ChangeState
+from secretariat.features.members.rules import State
+from secretariat.features.merge.commands import MergeRecords
+from tests.helpers.club import CHOIR_RATES, create_club
+from tests.helpers.families import add_person
+
+PAID, LATE = DuesStatus.UP_TO_DATE, DuesStatus.LATE
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def rates(app: Application) -> dict[str, int]:
+    return create_club(app)
+
+
+@pytest.fixture
+def mixed_rates(app: Application) -> dict[str, int]:
+    """Create an association of persons and organisations, in which dues are called."""
+    association = CreateAssociation(name="Amicale", member_kind=MemberKind.BOTH)
+    InitialSetup(association=association, due_amount=None, colleges=(), rates=CHOIR_RATES).perform(app)
+    return {category.name: category.id for category in app.members.categories()}
+
+
+def add_couple(app: Application, rates: dict[str, int]) -> tuple[int, int]:
+    michel, annie = (add_person(app, name, category_id=rates["Couple"]) for name in ("Michel Duval", "Annie Duval"))
+    app.members.group_into_household([michel, annie])
+    return michel, annie
+
+
+def debts(app: Application) -> dict[str, Decimal]:
+    return {due.names: due.balance for due in app.dues.debts()}
+
+
+def statuses(app: Application, *party_ids: int, on: date | None = None) -> list[DuesStatus]:
+    return [app.dues.dues_status(party_id, on).standing for party_id in party_ids]
+
+
+def mark_paid(app: Application, *party_ids: int) -> int:
+    return app.dues.mark_paid(party_ids, PaymentMethod.CHEQUE, app.today)
+
+
+def change_rate(app: Application, party_id: int, category_id: int) -> None:
+    app.members.bulk_change(BulkChange(party_ids=(party_id,), category_id=category_id))
+
+
+def change_amount(app: Application, name: str, amount: int) -> None:
+    app.dues.save_rates([replace(r, amount=Decimal(amount)) if r.name == name else r for r in app.dues.rates()])
+
+
+def leave(app: Application, party_id: int, state: State = State.RESIGNED) -> None:
+    app.members.change_state(ChangeState(party_id=party_id, state=state, since=app.today))
+
+
+def turn_year(app: Application, clock: FixedClock) -> None:
+    clock.instant = datetime(2027, 9, 2, 10, tzinfo=UTC)
+    app.members.apply_scheduled_states()
+
+
+def test_a_member_is_late_from_joining_and_a_free_rate_owes_nothing(app: Application, rates: dict[str, int]) -> None:
+    anne = add_person(app, "Anne Roy", joined_on=app.today)
+    guest = add_person(app, "Paul Fabre", category_id=rates["Gratuit"])
+    assert debts(app) == {"Anne Roy": 40}
+    assert statuses(app, anne, guest) == [LATE, DuesStatus.EXEMPT]
+    assert app.dues.dues_status(anne).reason[1] == {"year": "2026-2027"}
+    assert app.dues.debts(date(2027, 5, 31)) == ()
+
+
+def test_a_second_sync_changes_nothing(app: Application, rates: dict[str, int]) -> None:
+    michel, _annie = add_couple(app, rates)
+    add_person(app, "Anne Roy", joined_on=date(2015, 1, 1))
+    mark_paid(app, michel)
+    leave(app, michel)
+    with app.store.write("") as unit:
+        sync_automatic_dues(unit)
+        assert unit.row_changes == []
+    assert [due.called_on for due in app.dues.debts()] == [date(2026, 9, 1)]
+
+
+def test_a_lower_rate_turns_the_excess_into_credit_and_a_higher_one_uses_it(
+    app: Application, rates: dict[str, int]
+) -> None:
+    anne = add_person(app, "Anne Roy")
+    mark_paid(app, anne)
+    change_rate(app, anne, rates["Réduit"])
+    assert (debts(app), app.dues.payment_draft(anne).credit) == ({}, 15)
+    change_amount(app, "Réduit", 45)
+    assert (debts(app), app.dues.payment_draft(anne).credit) == ({"Anne Roy": 5}, 0)
+    change_rate(app, anne, rates["Gratuit"])
+    assert (debts(app), app.dues.payment_draft(anne).credit) == ({}, 40)
+    change_rate(app, anne, rates["Normal"])
+    assert (statuses(app, anne), app.dues.payment_draft(anne).credit) == ([PAID], 0)
+    app.undo()
+    assert app.dues.payment_draft(anne).credit == 40
+
+
+def test_changes_made_by_hand_survive_a_change_of_rates(app: Application, rates: dict[str, int]) -> None:
+    reduced, cancelled = (app.dues.member_dues(add_person(app, name))[0] for name in ("Anne Roy", "Paul Fabre"))
+    app.dues.adjust_due(AdjustDue(id=reduced.id, version=reduced.version, amount=Decimal(10), reason="Bureau"))
+    app.dues.cancel_due(CancelDue(id=cancelled.id, version=cancelled.version, reason="Malade"))
+    change_amount(app, "Normal", 45)
+    assert debts(app) == {"Anne Roy": 10}
+
+
+def test_a_member_added_by_mistake_is_deleted_or_merged_without_owing_twice(
+    app: Application, rates: dict[str, int]
+) -> None:
+    anne, duplicate, mistake = (add_person(app, name) for name in ("Anne Roy", "Anne Roi", "Paul Fabre"))
+    app.members.delete_members([mistake])
+    merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=duplicate))
+    assert debts(app) == {"Anne Roy": 40}
+    app.merge.unmerge(merge_id)
+    assert debts(app) == {"Anne Roy": 40, "Anne Roi": 40}
+
+
+def test_who_leaves_without_paying_owes_nothing_but_who_paid_a_part_owes_the_rest(
+    app: Application, rates: dict[str, int]
+) -> None:
+    anne, paul = add_person(app, "Anne Roy"), add_person(app, "Paul Fabre")
+    app.dues.record_payment(RecordPayment(party_id=paul, paid_on=app.today, amount=Decimal(30)))
+    leave(app, paul)
+    leave(app, anne)
+    assert debts(app) == {"Paul Fabre": 10}
+    app.undo()
+    assert debts(app) == {"Anne Roy": 40, "Paul Fabre": 10}
+
+
+def test_a_household_owes_its_rate_once_and_either_spouse_settles_it(app: Application, rates: dict[str, int]) -> None:
+    michel, annie = add_couple(app, rates)
+    son = add_person(app, "Luc Duval", category_id=rates["Étudiant"])
+    app.members.group_into_household([michel, son])
+    assert debts(app) == {"Michel Duval et Annie Duval": 65, "Luc Duval": 25}
+    assert statuses(app, michel, annie) == [LATE, LATE]
+    app.dues.record_payment(RecordPayment(party_id=annie, paid_on=app.today, amount=Decimal(65)))
+    assert statuses(app, michel, annie, son) == [PAID, PAID, LATE]
+    app.members.remove_from_household(michel)
+    assert debts(app) == {"Michel Duval": 65, "Luc Duval": 25}
+
+
+def test_marking_a_selection_paid_counts_a_household_once_and_is_one_undo_step(
+    app: Application, rates: dict[str, int]
+) -> None:
+    everybody = (*add_couple(app, rates), add_person(app, "Anne Roy"))
+    assert mark_paid(app, *everybody) == 2
+    assert debts(app) == {}
+    with pytest.raises(NothingOwedError):
+        mark_paid(app, *everybody)
+    app.undo()
+    assert sum(debts(app).values()) == 105
+
+
+def test_two_who_paid_alone_get_credit_when_they_share_a_rate(app: Application, rates: dict[str, int]) -> None:
+    michel, annie = add_person(app, "Michel Duval"), add_person(app, "Annie Duval")
+    mark_paid(app, michel, annie)
+    app.members.group_into_household([michel, annie])
+    change_rate(app, michel, rates["Couple"])
+    change_rate(app, annie, rates["Couple"])
+    assert statuses(app, michel, annie) == [PAID, PAID]
+    assert sum(payment.credit for payment in app.dues.payments()) == 15
+
+
+@pytest.mark.parametrize("has_paid", [True, False])
+def test_the_survivor_keeps_the_household_due(app: Application, rates: dict[str, int], has_paid: bool) -> None:
+    michel, annie = add_couple(app, rates)
+    if has_paid:
+        mark_paid(app, michel)
+    leave(app, michel, State.DECEASED)
+    assert debts(app) == ({} if has_paid else {"Annie Duval": 65})
+    assert statuses(app, annie) == [PAID if has_paid else LATE]
+
+
+def test_deleting_or_merging_a_spouse_leaves_one_due(app: Application, rates: dict[str, int]) -> None:
+    michel, annie = add_couple(app, rates)
+    duplicate = add_person(app, "Anie Duval", category_id=rates["Couple"])
+    mark_paid(app, duplicate)
+    app.merge.merge(MergeRecords(kept_id=annie, absorbed_id=duplicate))
+    assert statuses(app, michel, annie) == [PAID, PAID]
+    app.members.delete_members([michel])
+    assert (debts(app), statuses(app, annie)) == ({}, [PAID])
+
+
+def test_a_new_year_carries_the_rates_over_and_leaves_undo_and_the_past_alone(
+    app: Application, rates: dict[str, int], clock: FixedClock
+) -> None:
+    michel, annie = add_couple(app, rates)
+    mark_paid(app, annie)
+    add_person(app, "Anne Roy")
+    turn_year(app, clock)
+    assert [due.label for due in app.dues.debts()] == ["2026-2027", "2027-2028", "2027-2028"]
+    app.undo()
+    assert debts(app) == {"Michel Duval et Annie Duval": 65}
+    app.redo()
+    assert len(app.dues.debts()) == 3
+    app.members.remove_from_household(annie)
+    change_amount(app, "Couple", 70)
+    assert statuses(app, michel, annie, on=date(2027, 8, 31)) == [PAID, PAID]
+    assert [rate.amount for rate in app.dues.rates(date(2027, 8, 31)) if rate.name == "Couple"] == [65]
+    assert (debts(app)["Michel Duval"], app.dues.unrenewed_ids()) == (70, {michel, annie})
+
+
+def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dict[str, int]) -> None:
+    anne, paul = (add_person(app, name, joined_on=date(2020, 1, 1)) for name in ("Anne Roy", "Paul Fabre"))
+    app.accounting.lock(date(2026, 12, 31))
+    change_rate(app, anne, rates["Réduit"])
+    change_amount(app, "Réduit", 30)
+    leave(app, paul)
+    add_person(app, "Léa Petit", joined_on=date(2020, 1, 1))
+    assert debts(app) == {"Anne Roy": 30, "Léa Petit": 40}
+    assert [due.balance for due in app.dues.debts(date(2026, 12, 31))] == [40, 40]
+
+
+def test_paying_before_the_call_settles_one_member_and_the_call_takes_the_others(
+    app: Application, mixed_rates: dict[str, int]
+) -> None:
+    anne, paul = add_person(app, "Anne Roy"), add_person(app, "Paul Fabre")
+    michel, annie = add_couple(app, mixed_rates)
+    app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(40)))
+    assert (statuses(app, anne, paul), debts(app)) == ([PAID, DuesStatus.NOT_CALLED], {})
+    assert app.dues.campaign_detail().campaign is None
+    call = copy_fields(CallDues, app.dues.campaign_draft())
+    assert app.dues.preview_campaign(call).total == 105
+    app.dues.call_dues(call)
+    assert debts(app) == {"Paul Fabre": 40, "Michel Duval et Annie Duval": 65}
+    assert app.dues.campaign_detail().uncalled_count == 0
+    mark_paid(app, annie)
+    assert statuses(app, michel, annie) == [PAID, PAID]
+    app.members.remove_from_household(michel)
+    assert statuses(app, michel, annie) == [DuesStatus.NOT_CALLED, PAID]
+
+
+def test_undoing_a_payment_made_before_the_call_leaves_no_debt(app: Application, mixed_rates: dict[str, int]) -> None:
+    michel, annie = add_couple(app, mixed_rates)
+    draft = app.dues.payment_draft(annie)
+    parts = {due.charge.id: due.charge.balance for due in draft.dues}
+    app.dues.record_payment(
+        RecordPayment(party_id=annie, paid_on=app.today, amount=draft.expected, allocation=parts, owed=draft.owed)
+    )
+    assert statuses(app, michel, annie) == [PAID, PAID]
+    app.undo()
+    assert (statuses(app, annie), debts(app)) == ([DuesStatus.NOT_CALLED], {})
+    app.redo()
+    assert statuses(app, michel, annie) == [PAID, PAID]
+
+
+def test_rates_are_added_renamed_and_removed_unless_a_member_has_them(app: Application, rates: dict[str, int]) -> None:
+    add_person(app, "Anne Roy")
+    normal, reduced, *_others = app.dues.rates()
+    with pytest.raises(UserError, match="Normal"):
+        app.dues.save_rates([reduced])
+    with pytest.raises(ValidationError) as error:
+        app.dues.save_rates([normal, Rate(name="normal", amount=Decimal(1)), Rate(name=" ", amount=Decimal(1))])
+    assert set(error.value.fields) == {"rates.1", "rates.2"}
+    app.dues.save_rates(
+        [replace(normal, name="Réduit"), replace(reduced, name="Normal"), Rate(name="Enfant", amount=Decimal(10))]
+    )
+    assert [(rate.name, rate.amount) for rate in app.dues.rates()] == [("Réduit", 40), ("Normal", 25), ("Enfant", 10)]
+    assert len(app.members.categories()) == 3
+
+
+def test_a_season_that_began_with_the_former_rates_can_still_be_changed(
+    app: Application, rates: dict[str, int], clock: FixedClock
+) -> None:
+    mark_paid(app, add_person(app, "Anne Roy"))
+    turn_year(app, clock)
+    draft = app.dues.season_draft()
+    assert (draft.period.label, draft.has_begun) == ("2027-2028", True)
+    app.dues.start_season(StartSeason(year=2027, rates=tuple(replace(r, amount=r.amount + 2) for r in draft.rates)))
+    assert debts(app) == {"Anne Roy": 42}
+    assert app.dues.season_draft().period.label == "2028-2029"
