@@ -20,9 +20,11 @@ from secretariat.features.dues.models import Allocation, Campaign, Due, DueCover
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState
-from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party
+from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party, PartyMerge
 
-_PRICING_TABLES = frozenset(kind.__tablename__ for kind in (Association, Category, Scale, ScaleLine, Campaign))
+_PRICING_TABLES = frozenset(
+    kind.__tablename__ for kind in (Association, Category, Scale, ScaleLine, Campaign, PartyMerge)
+)
 _PARTY_LINKS: dict[str, type[Membership | HouseholdMember]] = {
     kind.__tablename__: kind for kind in (Membership, HouseholdMember)
 }

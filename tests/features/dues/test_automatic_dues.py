@@ -37,7 +37,7 @@ def rates(app: Application) -> dict[str, int]:
 def mixed_rates(app: Application) -> dict[str, int]:
     """Create an association of persons and organisations, in which dues are called."""
     association = CreateAssociation(name="Amicale", member_kind=MemberKind.BOTH)
-    InitialSetup(association=association, due_amount=None, colleges=(), rates=CHOIR_RATES).perform(app)
+    InitialSetup(association=association, rates=CHOIR_RATES).perform(app)
     return {category.name: category.id for category in app.members.categories()}
 
 
@@ -127,7 +127,7 @@ def test_a_member_added_by_mistake_is_deleted_or_merged_without_owing_twice(
     anne, duplicate, mistake = (add_person(app, name) for name in ("Anne Roy", "Anne Roi", "Paul Fabre"))
     app.members.delete_members([mistake])
     merge_id = app.merge.merge(MergeRecords(kept_id=anne, absorbed_id=duplicate))
-    assert debts(app) == {"Anne Roy": 40}
+    assert [(due.party_id, due.balance) for due in app.dues.debts()] == [(anne, 40)]
     app.merge.unmerge(merge_id)
     assert debts(app) == {"Anne Roy": 40, "Anne Roi": 40}
 
@@ -268,7 +268,7 @@ def test_rates_are_added_renamed_and_removed_unless_a_member_has_them(app: Appli
         app.dues.save_rates([reduced])
     with pytest.raises(ValidationError) as error:
         app.dues.save_rates([normal, Rate(name="normal", amount=Decimal(1)), Rate(name=" ", amount=Decimal(1))])
-    assert set(error.value.fields) == {"rates.1", "rates.2"}
+    assert set(error.value.errors) == {"rates.1", "rates.2"}
     app.dues.save_rates(
         [replace(normal, name="Réduit"), replace(reduced, name="Normal"), Rate(name="Enfant", amount=Decimal(10))]
     )
