@@ -51,6 +51,7 @@ class PageSpec:
         load: Specs with the same function are sub-tabs of one page; see ``Page.show_subtab``.
         count: Reads the number shown after the label, in a worker thread. Zero is not shown.
         help: Help page that F1 opens, by default the one named after the key or else the tab.
+        needs_organisations: Hides the sub-tab when all members are persons; its page still gets its routes.
     """
 
     key: str
@@ -60,6 +61,7 @@ class PageSpec:
     load: Callable[[], Callable[[UiContext], Page]]
     count: Callable[[Application], int] | None = None
     help: str = ""
+    needs_organisations: bool = False
 
 
 PAGES: Hook[PageSpec] = Hook()

@@ -14,6 +14,8 @@ from secretariat.core.routes import MembersImportRoute, StatutesRoute
 from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
+from secretariat.features.dues.ui.rates_view import NewRateDialog, NewSeasonDialog, open_new_season_dialog
+from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
 from secretariat.features.events.ui.detail_panel import open_attendance, open_badges, open_half_days
@@ -234,6 +236,11 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     UnmergeDialog: on_members(separation),
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
     ScaleComparisonDialog: who_pays_what,
+    MarkPaidDialog: lambda window: ask_and_mark_paid(
+        window, window.context, [window.context.opened.dues.debts()[0].party_id]
+    ),
+    NewSeasonDialog: lambda window: open_new_season_dialog(window, window.context),
+    NewRateDialog: opened_by(lambda window: NewRateDialog(window, window.context, "EUR", None)),
     RequestMissingDuesDialog: lambda window: window.go_to(CallMissingDuesRoute()),
     ExtractDialog: on_meeting(lambda page, detail: page.record_actions.print_actions.open_extract_dialog(detail)),
     ElectionSetupDialog: on_meeting(lambda page, detail: page.record_actions.edit_election(detail.agenda[-1])),

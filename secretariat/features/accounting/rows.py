@@ -240,8 +240,13 @@ class PeriodAccounts:
 
     @property
     def wants_fec(self) -> bool:
-        """Return whether a FEC export applies: a full year, in euros, outside New Caledonia."""
+        """Return whether a FEC export applies: a full year, in euros, outside New Caledonia.
+
+        An association of persons is not asked for the SIRET that a FEC needs.
+        """
         association = self.association
+        if not (association.siret or association.member_kind.has_organisations):
+            return False
         return bool(self.year) and association.territory is Territory.METROPOLE and association.currency == "EUR"
 
     @property

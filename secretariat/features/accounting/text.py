@@ -49,9 +49,9 @@ def format_balance_term(accounts: PeriodAccounts, total: DuesBalanceTotal) -> tu
         case DuesBalanceTerm.OWED_BEFORE:
             return "", _("Still owed on {date}", date=format_date(span.first_on)), members
         case DuesBalanceTerm.CALLED:
-            name = _("Called in {year}", year=year) if year else _("Called in the period")
+            name = _("Dues charged in {year}", year=year) if year else _("Dues charged in the period")
             name = name if total.amount >= 0 else _("Cancelled or reduced, beyond what was called")
-            calls = ngettext("{count} call for dues", "{count} calls for dues", count) if count else ""
+            calls = ngettext("{count} due", "{count} dues", count) if count else ""
             return plus, name, _append_future_dues(accounts, calls, lambda due: due.called)
         case DuesBalanceTerm.RECEIVED:
             name = _("Received in {year}", year=year) if year else _("Received in the period")
@@ -69,7 +69,7 @@ def format_balance_term(accounts: PeriodAccounts, total: DuesBalanceTotal) -> tu
 def _append_future_dues(accounts: PeriodAccounts, count: str, part: Callable[[PeriodDueRow], Decimal]) -> str:
     """Append to a count the amount called for later years, which is owed but not yet income.
 
-    For example, « 351 appels, dont 121 240,00 € pour 2027 ».
+    For example, « 351 cotisations, dont 121 240,00 € pour 2027 ».
     """
     later = [due for due in accounts.dues if due.starts_on > accounts.span.last_on and part(due) > 0]
     if not (count and later):

@@ -201,6 +201,7 @@ PAGES.add(
         routes=(LateDuesRoute,),
         load=_load_page,
         count=_count_debtors,
+        needs_organisations=True,
     ),
     order=10,
 )

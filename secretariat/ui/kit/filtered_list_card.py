@@ -33,7 +33,7 @@ class FilteredListCard(CardPanel):
     """Show a searchable table in a card.
 
     ``filters`` are (key, label, predicate); the first one shows everything. With ``is_ticked``, rows have checkboxes
-    whose state the owner keeps.
+    whose state the owner keeps. With ``several``, menus and keys act on all selected rows.
     """
 
     shown_changed = Signal()
@@ -48,6 +48,7 @@ class FilteredListCard(CardPanel):
         nothing: str,
         many_chips: bool = False,
         is_ticked: Filter | None = None,
+        several: bool = False,
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(margins=(1,), spacing=0, parent=parent)
@@ -64,7 +65,7 @@ class FilteredListCard(CardPanel):
         self.columns = icon_button("columns", _("Choose the columns"), on=self._choose_columns)
         self.model = RowTableModel(columns)
         self.table = (
-            RowTableView(self.model, row_height=32, name=name)
+            RowTableView(self.model, row_height=32, name=name, several=several)
             if is_ticked is None
             else CheckableTableView(self.model, is_ticked, row_height=32, name=name)
         )

@@ -46,10 +46,14 @@ class WindowPagesMixin:
 
     def show_tab(self, tab: str) -> None:
         """Show the page last visited in a tab, or else its first page."""
-        keys = [spec.key for spec in self._specs.values() if spec.tab == tab]
+        keys = [spec.key for spec in self._list_subtabs(tab)]
         if keys:
             last = self._last_page_keys.get(tab)
             self._show_page(last if last in keys else keys[0])
+
+    def _list_subtabs(self, tab: str) -> list[PageSpec]:
+        is_club = not self.context.member_kind.has_organisations
+        return [spec for spec in self._specs.values() if spec.tab == tab and not (is_club and spec.needs_organisations)]
 
     def show_page(self, key: str) -> None:
         """Show the page with this key and focus it."""
@@ -101,7 +105,7 @@ class WindowPagesMixin:
         """Return a tab's row of sub-tabs, building it if needed, or None if the tab has a single page."""
         from secretariat.ui.shell.tabs import build_subtabs
 
-        specs = [spec for spec in self._specs.values() if spec.tab == tab]
+        specs = self._list_subtabs(tab)
         if len(specs) > 1 and tab not in self._subtab_rows:
             subtabs = self._subtab_rows[tab] = build_subtabs(self.context, specs)
             subtabs.chosen.connect(self._choose_subtab)

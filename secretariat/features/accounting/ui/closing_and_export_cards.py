@@ -192,10 +192,11 @@ class DuesBalanceCard(CardPanel):
         """Show a period's totals, each linked to the screen or list with the same figure."""
         year = accounts.year
         self.title.setText(_("The accounts of dues {year}", year=year).strip())
+        has_calls = accounts.association.member_kind.has_organisations
         screens = {
             DuesBalanceTerm.OWED_BEFORE: _("Period before"),
-            DuesBalanceTerm.OWED_AFTER: pgettext("dues", "To collect"),
-            DuesBalanceTerm.CALLED: _("Campaign {year}", year=year),
+            DuesBalanceTerm.OWED_AFTER: pgettext("dues", "To collect") if has_calls else _("Not paid"),
+            DuesBalanceTerm.CALLED: _("Campaign {year}", year=year) if has_calls else _("Dues"),
         }
         for total in accounts.totals:
             term, texts, difference = (

@@ -280,7 +280,7 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         form.add_widget(self.vote)
         form.add(
             "prorata",
-            _("Who joins during the year pays"),
+            _("Rate for those who join during the year"),
             ComboField([(method, _(text)) for method, text in PRORATA_LABELS.items()]),
         )
         form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})

@@ -35,6 +35,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 )
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController, TreasurerTask
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
+from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
@@ -385,6 +386,9 @@ class CampaignView(QWidget):
         self._empty = EmptyState("euro", "")
         self._split = ListWithSidePanel(self.card, self.list, empty=self._empty, record=self.payment)
         self.setLayout(column(self._split, spacing=0))
+        self.has_paid = button(_("Has paid"), icon="check", on=self.mark_selection_paid)
+        self.has_paid.setEnabled(not self._context.opened.store.is_read_only)
+        self.list.bar.insertWidget(self.list.bar.indexOf(self.list.columns), self.has_paid)
         self.list.select_filter("all")
 
     def _connect(self) -> None:
@@ -530,6 +534,13 @@ class CampaignView(QWidget):
             self.list.clear_filters()
             self.list.table.select_id(row.id)
         self._begin_payment(party_id)
+
+    def mark_selection_paid(self) -> None:
+        """Ask how and when the selected members paid what they owe."""
+        if rows := self.list.table.selected_rows():
+            ask_and_mark_paid(self, self._context, dict.fromkeys(due.party_id for due in rows))
+        else:
+            self._context.notify(_("Select the members who have paid first."), kind="refused")
 
     def edit_record(self) -> None:
         """Open the form that changes the amount of the selected due."""

@@ -41,6 +41,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 )
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
+from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.ui.shared.delivery_status_text import format_delivery_status
@@ -98,7 +99,8 @@ def format_reminder_level(level: ReminderLevel) -> str:
 def build_next_step_pill(row: DebtRow, today: date) -> PillSpec:
     """Build the badge showing a debtor's next reminder, or the reason why none is sent."""
     if row.collection_status is CollectionStatus.TO_COME:
-        return PillSpec(text=pgettext("dues", "To come"), tone="info", sign="wait")
+        text = _("To pay before {day}", day=format_short_day_month(row.since, today))
+        return PillSpec(text=text, tone="info", sign="wait")
     if row.held is None:
         return PillSpec(text=format_reminder_level(row.level), tone="bad", sign="act")
     tone, sign = _HOLD_STYLES.get(row.held.hold, ("neutral", "none"))
@@ -714,6 +716,8 @@ class DebtsView(QWidget):
         if not self._split.is_panel_shown:
             keys = QKeySequence(_DETAIL_SHORTCUT).toString(QKeySequence.SequenceFormat.NativeText)
             menu.addAction(_("See the detail") + f"\t{keys}", self._show_debtor)
+        mark_paid = menu.addAction(_("Has paid…"), lambda: ask_and_mark_paid(self, self._context, [row.id]))
+        mark_paid.setEnabled(self.inspector.pay.isEnabled())
         menu.addAction(_("Record a payment"), self.enter_payment).setEnabled(self.inspector.pay.isEnabled())
         menu.addAction(_("Note an exchange"), self._open_note_form).setEnabled(self.inspector.pay.isEnabled())
         if row.late:

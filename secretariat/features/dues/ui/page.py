@@ -1,4 +1,7 @@
-"""Show the dues sub-tabs of « Cotisations »: debts, campaign, payments and scales."""
+"""Show the dues sub-tabs of « Cotisations »: debts, campaign, payments and scales.
+
+An association of persons has the season's list instead of the first two, and plain rates instead of the scales.
+"""
 
 from __future__ import annotations
 
@@ -25,14 +28,17 @@ from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.headcounts_view import HeadcountsView
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.dues.ui.payments_view import PaymentsView
+from secretariat.features.dues.ui.rates_view import RatesView
 from secretariat.features.dues.ui.scale_editor import ScaleView
+from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import add_page, column
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
-_SubView = DebtsView | CampaignView | PaymentsView | ScaleView | PaymentBatchView | HeadcountsView
-V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
+_ListView = DebtsView | CampaignView | SeasonView | PaymentsView | HeadcountsView
+_SubView = _ListView | ScaleView | RatesView | PaymentBatchView
+V = TypeVar("V", DebtsView, CampaignView, SeasonView, PaymentsView, ScaleView)
 
 
 class DuesPage(Page):
@@ -41,7 +47,8 @@ class DuesPage(Page):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context = context
-        self.subtab = "debts"
+        self._is_club = not context.member_kind.has_organisations
+        self.subtab = "dues" if self._is_club else "debts"
         self._stack = QStackedWidget()
         self.setLayout(column(self._stack))
         self._nested_view = ""  # batch entry or headcounts, shown instead of the sub-tab's view
@@ -54,7 +61,7 @@ class DuesPage(Page):
 
     def show_subtab(self, key: str, nested_view: str = "") -> None:
         """Show a sub-tab's own view, or the batch entry (``pile``) or headcounts in its place."""
-        super().show_subtab(key)
+        super().show_subtab("dues" if self._is_club and key == "debts" else key)
         self._nested_view = nested_view
         self._stack.setCurrentWidget(self._get_current_view())
 
@@ -66,6 +73,21 @@ class DuesPage(Page):
         view.card.export_requested.connect(self.export_rows)
         view.card.print_requested.connect(self.print_rows)
         return self._add_view("campaign", view)
+
+    @cached_property
+    def season(self) -> SeasonView:
+        """Return the list of members and what they paid, for an association of persons."""
+        view = SeasonView(self.context)
+        view.export_requested.connect(self.export_rows)
+        view.print_requested.connect(self.print_rows)
+        return self._add_view("season", view)
+
+    @cached_property
+    def rates(self) -> RatesView:
+        """Return the editor of the season's rates, for an association of persons."""
+        view = RatesView(self.context)
+        add_page(self._stack, view)
+        return view
 
     @cached_property
     def headcounts(self) -> HeadcountsView:
@@ -126,12 +148,12 @@ class DuesPage(Page):
         if self._nested_view:
             self.new_record()
         else:
-            (view if isinstance(view, (ScaleView, PaymentBatchView)) else view.list.table).setFocus()
+            (view.list.table if isinstance(view, _ListView) else view).setFocus()
 
     def search_field(self) -> SearchField | None:
         """Return the search field of the current view, or None if it has none."""
         view = self._get_current_view()
-        return None if isinstance(view, (ScaleView, PaymentBatchView)) else view.list.search
+        return view.list.search if isinstance(view, _ListView) else None
 
     def new_record(self) -> None:
         """Start a new record in the current view: a scale, headcount or payment."""
@@ -143,7 +165,7 @@ class DuesPage(Page):
 
     def edit_record(self) -> None:
         """Edit the selected record of the current view; for a payment, change its member."""
-        if isinstance(view := self._get_current_view(), (DebtsView, CampaignView, PaymentBatchView)):
+        if isinstance(view := self._get_current_view(), (DebtsView, CampaignView, SeasonView, PaymentBatchView)):
             view.edit_record()
         elif isinstance(view, PaymentsView):
             view.assign_current()
@@ -164,6 +186,10 @@ class DuesPage(Page):
         """Open the route's sub-tab, then show the record or start the action that it names."""
         if route in (NewPaymentRoute(), NewDepositSlipRoute()):
             self._open_batch_entry(with_waiting_cheques=route == NewDepositSlipRoute())
+            return
+        if self._is_club and not isinstance(route, (PaymentsRoute, DuesScalesRoute)):
+            self.show_subtab("dues")
+            self.season.go_to(route)
             return
         self.show_subtab(self._get_tab_key(route), "headcounts" if route == HeadcountsRoute() else "")
         match route:
@@ -208,7 +234,8 @@ class DuesPage(Page):
         """Save the column layout of the lists in the settings."""
         settings = self.context.settings
         if settings is not None:
-            built = {key: getattr(self, key) for key in ("debts", "campaign", "payments") if key in self.__dict__}
+            keys = ("debts", "campaign", "season", "payments")
+            built = {key: getattr(self, key) for key in keys if key in self.__dict__}
             columns = {key: view.list.table.columns_state() for key, view in built.items()}
             settings.ui["dues"] = {**settings.ui.get("dues", {}), **columns}
 
@@ -229,5 +256,5 @@ class DuesPage(Page):
             case "payments":
                 return self.payments
             case "scale":
-                return self.scale
-        return self.campaign
+                return self.rates if self._is_club else self.scale
+        return self.season if self._is_club else self.campaign

@@ -27,7 +27,7 @@ from secretariat.features.dues.ui.payment_batch_payer_field import (
     PayerChoice,
     format_no_dues_reason,
 )
-from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
+from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector, is_likely_typo
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.autocomplete import make_completer
@@ -132,6 +132,19 @@ class BatchEntry:
             else ZERO
         )
 
+    def is_excess_kept(self, cache: PayerCache) -> bool:
+        """Return whether the excess becomes a credit.
+
+        The user must choose this if the excess may be a typo, the price of a ticket or another member's dues.
+        """
+        excess = self.compute_excess(cache)
+        return self.keeps_credit or (
+            bool(excess)
+            and not is_likely_typo(self.own_amount, excess)
+            and self.find_unpaid_ticket(cache) is None
+            and all(account.remaining != excess for account in (cache.accounts or {}).values())
+        )
+
     def find_unpaid_ticket(self, cache: PayerCache) -> UnpaidTicket | None:
         """Return an unpaid event ticket that this payment may be for; None if the amount fits the dues."""
         tickets, account = cache.unpaid_tickets.get(self.party_id or 0, ()), cache.get_account(self.party_id)
@@ -160,7 +173,7 @@ class BatchEntry:
             reference=self.reference if not is_cheque or self.corrected else "",
             deposit_from=self.kept_until if is_cheque else None,
             allocation=parts,
-            keep_credit=self.keeps_credit,
+            keep_credit=self.is_excess_kept(cache),
             owed=cache.get_account(self.party_id).owed,
             is_another=is_another,
         )
@@ -173,7 +186,8 @@ class BatchEntry:
         if not self.keeps_credit and (ticket := self.find_unpaid_ticket(cache)) and ticket.left == self.own_amount:
             return "warning", _("For a place?")
         if excess := self.compute_excess(cache):
-            hint = ("ok", _("{amount} as credit")) if self.keeps_credit else ("warning", _("{amount} too much"))
+            is_kept = self.is_excess_kept(cache)
+            hint = ("ok", _("{amount} as credit")) if is_kept else ("warning", _("{amount} too much"))
             return hint[0], hint[1].format(amount=format_money(excess, cache.currency))
         if self.own_amount in (account.expected_amount, account.remaining):
             return "ok", _("What is owed")
@@ -182,9 +196,9 @@ class BatchEntry:
         )
 
     def get_bank_hint(self, cache: PayerCache) -> FieldHint:
-        """Return a hint such as « Comme en 2026 » if the bank is that of the payer's last cheque."""
+        """Return a hint if the bank is that of the payer's last cheque."""
         account = cache.get_account(self.party_id)
-        return ("ok", _("As in {year}", year=str(account.bank_year))) if self.bank == account.bank != "" else ("", "")
+        return ("ok", _("Same as last time")) if self.bank == account.bank != "" else ("", "")
 
 
 def get_member_hint(cache: PayerCache, member: PayerChoice | None, amount: Decimal) -> FieldHint:
@@ -395,10 +409,11 @@ class BatchEntryRow(CardPanel):
         if not is_cheque:
             self.later.hide()
         ticket = entry.find_unpaid_ticket(cache)
-        if excess and not (entry.keeps_credit or ticket) and all(other.name.choice for other in self.others):
+        is_undecided = bool(excess) and not entry.is_excess_kept(cache)
+        if is_undecided and not ticket and all(other.name.choice for other in self.others):
             self._add_other_line().setProperty("unasked", True)
         for other in self.others[:]:
-            if not excess and other.is_blank and other.property("unasked") and not other.name.hasFocus():
+            if not is_undecided and other.is_blank and other.property("unasked") and not other.name.hasFocus():
                 self._remove_other_line(other)
                 continue
             other.credit.setText(_("Keep {amount} as credit instead", amount=format_money(excess, cache.currency)))
@@ -513,7 +528,7 @@ class BatchEntryRow(CardPanel):
                 return False
         if problem := _get_field_error(self.paid_on, N_("Type the day on which it was received.")):
             self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))
-        elif entry.compute_excess(cache) and not entry.keeps_credit:
+        elif entry.compute_excess(cache) and not entry.is_excess_kept(cache):
             self.add_other_member()
         else:
             return True

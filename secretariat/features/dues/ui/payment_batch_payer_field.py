@@ -222,7 +222,7 @@ class BatchPayerEdit(QLineEdit):
         detail = detail or format_no_dues_reason(self._cache, payer.party_id)
         if account.paid_by and account.dues:
             name = self._main_payer.name if self._main_payer.name in account.paid_by else [*account.paid_by][-1]
-            detail = _("Paid for by {name} in {year}", name=name, year=str(account.paid_by[name]))
+            detail = _("Previously paid by {name}", name=name)
         amount = format_money(account.expected_amount, self._cache.currency) if account.dues else ""
         return "\n".join((_("{name} (nearby name)", name=title) if is_near else title, detail, amount))
 

@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QVBoxLayout, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import DuplicatePaymentError, UserError
-from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import RecordPayment
@@ -49,6 +49,15 @@ from secretariat.ui.widgets.form_to_command import build_command_from_form, is_s
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+def is_likely_typo(amount: Decimal, excess: Decimal) -> bool:
+    """Return whether a payment is more than twice what is owed, as when 400 is typed for 40."""
+    return excess * 2 > amount
+
+
+def format_credit_sentence(excess: Decimal, currency: str) -> str:
+    return _("The extra {amount} will be kept as a credit.", amount=format_money(excess, currency))
 
 
 class _AllocationLine(QWidget):
@@ -103,10 +112,9 @@ class AllocationCard(Panel):
         self.add(self._box)
         self.hint_label = label("", "small", wrap=True)
         self.add(self.hint_label)
-        self.keep_credit_box = QCheckBox()
-        self.keep_credit_box.toggled.connect(lambda _on: self.changed.emit())
-        self.add(self.keep_credit_box)
-        self.keep_credit_box.hide()
+        self.credit_label = label("", "medium", wrap=True)
+        self.add(self.credit_label)
+        self.credit_label.hide()
 
     def set_draft(self, draft: PaymentDraft | None) -> None:
         """Show a member's open dues, or hide the card for None; unticked dues stay unticked."""
@@ -128,7 +136,6 @@ class AllocationCard(Panel):
         self.hint_label.setText(hint)
         self.hint_label.setVisible(bool(hint))
         self._balance_header.setVisible(bool(draft.dues))
-        self.keep_credit_box.setChecked(False)
         self.set_amount(self._amount)
 
     def set_amount(self, amount: Decimal | None) -> None:
@@ -156,8 +163,8 @@ class AllocationCard(Panel):
         split = self.compute_split()
         for line in self._lines:
             line.show_allocation(split.parts.get(line.due.charge.id, ZERO), self._draft.currency)
-        self.keep_credit_box.setVisible(split.rest > 0)
-        self.keep_credit_box.setText(_("Keep {rest} as credit", rest=format_money(split.rest, self._draft.currency)))
+        self.credit_label.setVisible(split.rest > 0)
+        self.credit_label.setText(format_credit_sentence(split.rest, self._draft.currency))
         self.changed.emit()
 
 
@@ -396,13 +403,23 @@ class PaymentPanel(SidePanel):
         if not self.record.isEnabled():
             return
         command = build_command_from_form(self.form, self._build_command, on_refused=self.show_error)
-        if command is not None:
+        if command is not None and self._confirm_amount(command.amount):
             self.recorded.emit(command)
 
+    def _confirm_amount(self, amount: Decimal) -> bool:
+        excess = self.allocation.excess
+        if self._draft is None or self.form.sending.job is not None or not is_likely_typo(amount, excess):
+            return True
+        currency = self._draft.currency
+        owed = _("The amount due is {amount}.", amount=format_money(amount - excess, currency))
+        return self._context.ask(
+            self,
+            _("Record a payment of {amount}?", amount=format_money(amount, currency)),
+            f"{owed} {format_credit_sentence(excess, currency)}",
+            verb=pgettext("payment", "Record"),
+        )
+
     def _build_command(self, values: dict[str, Any]) -> RecordPayment:
-        if self.allocation.excess > 0 and not self.allocation.keep_credit_box.isChecked():
-            self.allocation.keep_credit_box.setFocus()
-            raise UserError(N_("More than what is owed: lower the amount, or tick “keep as credit”."))
         is_cheque = values["method"] is PaymentMethod.CHEQUE
         return RecordPayment(
             party_id=values["party_id"],
@@ -414,7 +431,7 @@ class PaymentPanel(SidePanel):
             bank=values["bank"] if is_cheque else "",
             reference="" if is_cheque else values["reference"],
             allocation=self.allocation.get_manual_allocation(),
-            keep_credit=self.allocation.keep_credit_box.isChecked(),
+            keep_credit=self.allocation.excess > 0,
             owed=self._draft.owed if self._draft is not None else None,
         )
 

@@ -15,6 +15,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.routes import MemberRoute
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
@@ -174,8 +175,9 @@ class PaymentsView(QWidget):
             nothing=_("No payment in this state"),
             many_chips=True,
         )
-        self.year = with_accessible_name(ComboField(), _("Year of the payments"), width=168)
+        self.year = with_accessible_name(ComboField(), _("Year of the payments"), width=184)
         self._rows: Sequence[PaymentRow] = ()
+        self._years: dict[date, MembershipPeriod] = {}  # the association's year of each payment date
         self.inspector = PaymentInspector()
         self.live = LiveQuery(self, context, self._load, self._show)
         self._build()
@@ -225,8 +227,11 @@ class PaymentsView(QWidget):
     def _show(self, loaded: tuple[tuple[PaymentRow, ...], ScaleDetail, date]) -> None:
         rows, scale, today = loaded
         self.column_context.currency, self.column_context.today = scale.currency, today
-        self._rows, years = rows, sorted({payment.paid_on.year for payment in rows}, reverse=True)
-        self.year.set_options([(0, _("Every year")), *((year, _("Paid in {year}", year=year)) for year in years)])
+        self._rows = rows
+        self._years = {day: scale.get_membership_year(day) for day in {payment.paid_on for payment in rows}}
+        years = sorted({(year.year, year.label) for year in self._years.values()}, reverse=True)
+        choices = ((year, _("Paid in {year}", year=text)) for year, text in years)
+        self.year.set_options([(0, _("Every year")), *choices])
         self.year.set_value(self.year.value() or 0)
         self.year.setVisible(len(years) > 1)
         self._show_rows()
@@ -234,7 +239,8 @@ class PaymentsView(QWidget):
 
     def _show_rows(self) -> None:
         year = self.year.value()
-        self.list.set_rows([payment for payment in self._rows if payment.paid_on.year == year] if year else self._rows)
+        rows = [payment for payment in self._rows if self._years[payment.paid_on].year == year] if year else self._rows
+        self.list.set_rows(rows)
         self.list.hide_unused_filters([*(str(method) for method in PaymentMethod), "held", "credit", "cancelled"])
         self._update_inspector(self.list.table.current_row())
 

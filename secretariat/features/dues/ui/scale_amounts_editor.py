@@ -454,8 +454,9 @@ class ScaleAmountsEditor(QWidget):
     def __init__(self, after: QWidget) -> None:
         """Create the editor, placed ``after`` the given widget in the tab order."""
         super().__init__()
-        self._after, self._box = after, column(spacing=10)
-        self.setLayout(self._box)
+        self._after, self._box, self._reductions_box = after, column(spacing=10), column()
+        self.add_rate = button(_("Add a rate"), "link", icon="plus", compact=True)
+        self.setLayout(column(self._box, row(self.add_rate, None), self._reductions_box, spacing=6))
         self.cards: list[ScaleCategoryCard] = []
         self.reductions: ReductionsCard | None = None
         self._tab_order: list[QWidget] = []
@@ -464,6 +465,7 @@ class ScaleAmountsEditor(QWidget):
         """Rebuild the cards for a scale's lines and reductions; amounts of −1 are shown as empty."""
         lines, rules = amounts
         clear_layout(self._box)
+        clear_layout(self._reductions_box)
         self.cards = []
         for category in detail.categories:
             category_lines = tuple(line for line in lines if line.category_id == category.id)
@@ -482,10 +484,11 @@ class ScaleAmountsEditor(QWidget):
             self.cards.append(card)
         self.reductions = ReductionsCard(rules, is_read_only=is_used) if rules or not is_used else None
         if self.reductions is not None:
-            self._box.addWidget(self.reductions)
+            self._reductions_box.addWidget(self.reductions)
             self.reductions.changed.connect(self._on_edited)
             self.reductions.complete_requested.connect(self.complete_requested)
         show_added_widgets(self._box)
+        show_added_widgets(self._reductions_box)
         self._update_tab_order()
 
     def value(self) -> Amounts:
@@ -545,6 +548,7 @@ class ScaleAmountsEditor(QWidget):
             for bracket in card.rows:
                 controls += [bracket.from_edit, bracket.to_edit, bracket.amount, bracket.remove, bracket.split]
                 bracket.amount.installEventFilter(self)
+        controls.append(self.add_rate)
         if self.reductions is not None:
             controls.append(self.reductions.add_rule)
             for rule in self.reductions.rows:

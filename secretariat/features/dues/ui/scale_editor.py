@@ -28,6 +28,7 @@ from secretariat.features.dues.rows.scales_and_headcounts import ForecastDetail,
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
+from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.scale_adoption_status import ScaleAdoptionStatus
 from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor, ScaleCategoryCard
 from secretariat.features.dues.ui.scale_income_forecast import (
@@ -236,11 +237,12 @@ class ScaleView(QWidget):
     def _build(self) -> None:
         self.form.add("name", _("Name of the scale"), self.name, 3, missing=_("Give the scale a name."))
         self.form.add("effective_on", _("In force from"), self.effective_on, 3, missing=_("Type its first day."))
-        self.form.add("prorata", _("Who joins during the year pays"), self.prorata, 6)
+        self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
         self.prorata.set_options([(method, _(text)) for method, text in PRORATA_LABELS.items()])
         head = CardPanel(margins=(16, 10, 16, 12))
         head.add(self.form)
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
+        self.amounts.add_rate.setEnabled(not self._app.store.is_read_only)
         body.add(self.strip, head, self.amounts, None)
         self.frame = ScaleFrame(body, head, self.vote)
         self.setLayout(column(self.frame, spacing=0))
@@ -252,6 +254,7 @@ class ScaleView(QWidget):
         self.name.textChanged.connect(frame.set_draft_name)
         self.amounts.changed.connect(self._on_edited)
         self.amounts.complete_requested.connect(lambda: go(UndatedMembersRoute()))
+        self.amounts.add_rate.clicked.connect(self.open_new_rate_dialog)
         frame.chosen.connect(self._choose)
         frame.new_requested.connect(self.new_record)
         frame.save_requested.connect(self.save)
@@ -308,9 +311,10 @@ class ScaleView(QWidget):
             return True
         return self._context.ask(
             self,
-            _("Forget what was typed in “{name}”?", name=self.name.text()),
-            _("It is not recorded yet."),
-            verb=_("Forget it"),
+            _("Discard the changes?"),
+            _("Your changes to “{name}” are not saved.", name=self.name.text()),
+            verb=_("Do not save"),
+            safe=_("Keep editing"),
         )
 
     # Editing
@@ -329,6 +333,25 @@ class ScaleView(QWidget):
             if not category.is_honorary
         )
         self._begin_new_scale(self._context.today(), Prorata.NONE, (lines, ()))
+
+    def open_new_rate_dialog(self) -> None:
+        """Ask for a rate and add it to the scale shown. If that has unsaved edits, the amount joins them."""
+        if self._detail is not None:
+            scale = None if self._is_dirty else self._current_scale
+            dialog = NewRateDialog(self, self._context, self._detail.currency, scale.id if scale else None)
+            dialog.added.connect(self._show_added_rate)
+            dialog.open()
+
+    def _show_added_rate(self, line: ScaleLineRow) -> None:
+        def append_line() -> None:
+            assert self._detail is not None
+            lines, rules = self.amounts.value()
+            self.amounts.set_amounts(self._detail, ((*lines, line), rules), is_used=False)
+            self._on_edited()
+
+        if self._is_dirty:
+            self.live.reload()
+            self.live.call_when_loaded(append_line)
 
     def duplicate(self) -> None:
         """Start a new scale from the one shown."""
@@ -358,8 +381,8 @@ class ScaleView(QWidget):
         amounts = (scale.lines, scale.reductions)
         self._fill(scale.name, scale.effective_on, scale.prorata, amounts, is_used=bool(scale.years))
         self._show_list()
-        if scale.years:
-            years = ", ".join(str(year) for year in scale.years)
+        if scale.years and self._detail is not None:
+            years = ", ".join(self._detail.get_membership_year(date(year, 12, 31)).label for year in scale.years)
             self.strip.set_result(
                 "info",
                 _("This scale served to call {years}: its amounts no longer change.", years=years),

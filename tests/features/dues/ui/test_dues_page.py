@@ -131,16 +131,18 @@ def test_after_each_payment_the_next_cheque_finds_an_empty_form_whatever_the_lis
     assert sorted(payment.name for payment in app.dues.payments()) == ["Atelier Brume", "Nacelle"]
 
 
-def test_more_than_is_owed_must_be_kept_as_credit_on_purpose(screen: Screen, app: Application) -> None:
-    view = screen.page.campaign
+def test_an_excess_is_kept_as_credit_and_only_a_likely_typo_is_questioned(screen: Screen, app: Application) -> None:
+    view, questions = screen.page.campaign, []
+    screen.context.ask = lambda _parent, title, *_args, **_options: questions.append(title)
     screen.select("Caillou & Fils")
     view.payment.amount.selectAll()
-    screen.qtbot.keyClicks(view.payment.amount, "350")
+    screen.qtbot.keyClicks(view.payment.amount, "3000")
     view.payment.submit()
     screen.settle()
-    assert app.dues.payments() == ()
-    assert view.payment.strip.isVisible()
-    view.payment.allocation.keep_credit_box.setChecked(True)
+    assert (app.dues.payments(), len(questions)) == ((), 1)
+    view.payment.amount.selectAll()
+    screen.qtbot.keyClicks(view.payment.amount, "350")
+    assert view.payment.allocation.credit_label.text() == "L’excédent de 50,00\xa0€ sera gardé en avoir."
     view.payment.submit()
     screen.settle()
     assert app.dues.payments()[0].credit == Decimal("50.00")

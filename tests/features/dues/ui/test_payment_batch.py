@@ -187,7 +187,7 @@ def test_what_a_fault_of_the_computer_left_unrecorded_is_in_the_row_again(
     assert paid(window) == [("Nacelle", 1200, "11")]
 
 
-def test_too_much_goes_to_another_member_or_is_kept_as_credit_and_never_by_itself(
+def test_too_much_goes_to_another_member_who_owes_that_much_or_else_is_kept_as_credit(
     window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
 ) -> None:
     enter(hands, "nac")
@@ -201,9 +201,17 @@ def test_too_much_goes_to_another_member_or_is_kept_as_credit_and_never_by_itsel
     enter(hands, "bru")
     hands.press("Shift+Tab")
     enter(hands, "650", "12")
+    assert batch.lines()[1].credit == 50
+
+
+def test_a_likely_typo_is_kept_as_credit_only_on_request(batch: PaymentBatchView, hands: SimulatedUser) -> None:
+    enter(hands, "bru")
+    hands.press("Shift+Tab")
+    enter(hands, "6000", "12")
+    assert batch.lines() == []
     hands.click(batch.row.others[0].credit)
     hands.press("Return")
-    assert batch.lines()[1].credit == 50
+    assert batch.lines()[0].credit == 5400
 
 
 def test_another_member_that_is_asked_for_raises_the_amount_that_was_proposed(

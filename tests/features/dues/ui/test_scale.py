@@ -18,6 +18,7 @@ from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.member_directory.ui.page import MembersPage
@@ -295,3 +296,25 @@ def test_calling_by_a_scale_that_waits_for_its_vote_says_so(opened: MainWindow, 
     dialog.form.changed.emit("scale_id")
     assert not dialog.vote.isVisible()
     dialog.reject()
+
+
+@pytest.mark.parametrize("is_new_scale", [False, True])
+def test_add_a_rate_gives_a_category_and_its_amount_to_a_used_or_unsaved_scale(
+    screen: Screen,  # noqa: F811
+    hands: SimulatedUser,
+    is_new_scale: bool,
+) -> None:
+    screen.page.go_to(DuesScalesRoute())
+    hands.wait()
+    view = screen.page.scale
+    if is_new_scale:
+        view.new_record()
+    view.amounts.add_rate.click()
+    dialog = screen.page.findChild(NewRateDialog)
+    dialog.form.set_values({"name": "Famille", "amount": Decimal(65), "is_per_household": True})
+    dialog.submit()
+    screen.settle()
+    screen.settle()
+    assert [(line.category, line.amount) for line in view.amounts.value()[0]][-1] == ("Famille", 65)
+    saved = screen.context.opened.dues.rates()
+    assert [rate.is_per_household for rate in saved if rate.name == "Famille"] == ([] if is_new_scale else [True])

@@ -1,0 +1,123 @@
+"""Load each member's rate and payments for one season."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from decimal import Decimal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.text_normalization import search_key
+from secretariat.features.dues.models import Allocation, Campaign, Payment
+from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.queries.due_balances import load_unpaid_dues, load_year_dues
+from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
+from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
+from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
+from secretariat.features.dues.rules import ZERO
+from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.rules import ENDED, State
+
+_NEW_SEASON_NOTICE = timedelta(days=62)
+
+
+def load_season_list(session: Session, year: int | None, on: date) -> SeasonList:
+    """Load the season that starts in ``year``, by default the current one, as of a date.
+
+    The current season lists all members and anyone who still owes dues; another one lists those who owed its dues.
+    """
+    current = load_period(session, on)
+    period = current if year is None else load_period(session, date(year, 12, 31))
+    is_current = period == current
+    dues = [due for due in load_year_dues(session, period.year, on) if not due.is_cancelled]
+    if is_current:
+        dues += (due for due in load_unpaid_dues(session, on) if due.year < period.year)
+    dues_by_party: dict[int, list[DueRow]] = {}
+    for due in dues:
+        for party_id in due.party_ids:
+            dues_by_party.setdefault(party_id, []).append(due)
+    credits = _load_credits(session, on) if is_current else {}
+    unrenewed_ids = load_unrenewed_ids(session, on) if is_current else frozenset()
+    free_ids = load_exempt_category_ids(session, on)
+    priced_ids = {rate.category_id for rate in load_rates(session, period.starts_on)}
+    members = (
+        select_current_memberships(
+            Party.id, Party.name, Party.sort_key, Party.is_archived, Membership.state, Category.id, Category.name
+        )
+        .join(Party, Party.id == Membership.party_id)
+        .join(Category, Category.id == Membership.category_id)
+        .order_by(Party.sort_key, Party.id)
+    )
+    rows = []
+    for party_id, name, sort_key, is_archived, state, category_id, category in session.execute(members):
+        own = dues_by_party.get(party_id, [])
+        if not (own or (is_current and state in (State.ACTIVE, State.SUSPENDED) and not is_archived)):
+            continue
+        season_due = next((due for due in own if due.year == period.year), None)
+        held = [due for due in own if due.party_id == party_id]
+        credit, last_paid_on = credits.get(party_id, (ZERO, date.min))
+        is_recent_credit = season_due is not None or last_paid_on >= period.starts_on
+        paid = sum((due.paid for due in held if due.year == period.year), credit if is_recent_credit else ZERO)
+        rate = season_due.category if season_due else category
+        rows.append(
+            SeasonMemberRow(
+                id=party_id,
+                name=name,
+                sort_key=sort_key,
+                search_key=search_key(name, rate),
+                rate=rate,
+                due=season_due,
+                paid=paid,
+                balance=sum((due.balance for due in held), ZERO),
+                owed=sum((due.balance for due in own), ZERO),
+                owed_earlier=sum((due.balance for due in own if due.year < period.year), ZERO),
+                credit=credit,
+                shared_with=_list_other_names(season_due, party_id) if season_due else (),
+                is_free=season_due is None and category_id in free_ids,
+                lacks_rate=season_due is None and category_id not in free_ids and category_id not in priced_ids,
+                has_left=is_archived or state in ENDED,
+                has_not_renewed=party_id in unrenewed_ids,
+            )
+        )
+    labels = {year_: text or str(year_) for year_, text in session.execute(select(Campaign.year, Campaign.label))}
+    return SeasonList(
+        year=period.year,
+        label=period.label,
+        labels=dict(sorted((labels | {current.year: current.label}).items(), reverse=True)),
+        rows=tuple(rows),
+        has_rates=bool(priced_ids or dues),
+        is_new_season_offered=_is_new_season_due(session, on),
+        currency=load_currency(session).code,
+        on=on,
+    )
+
+
+def _list_other_names(due: DueRow, party_id: int) -> tuple[str, ...]:
+    names = {due.party_id: due.name} | {member.party_id: member.name for member in due.covered if not member.has_left}
+    return tuple(name for id_, name in names.items() if id_ != party_id)
+
+
+def _load_credits(session: Session, on: date) -> dict[int, tuple[Decimal, date]]:
+    """Load by party id the unused credit, with the date of the latest payment that it comes from."""
+    query = (
+        select(Payment.party_id, Allocation.amount, Payment.paid_on)
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .where(Allocation.due_id.is_(None), is_allocation_active(), Payment.paid_on <= on)
+        .order_by(Payment.paid_on)
+    )
+    credits: dict[int, tuple[Decimal, date]] = {}
+    for party_id, amount, paid_on in session.execute(query):
+        credits[party_id or 0] = credits.get(party_id or 0, (ZERO,))[0] + amount, paid_on
+    return credits
+
+
+def _is_new_season_due(session: Session, on: date) -> bool:
+    """Return whether a season is about to begin, or began recently, and nobody has confirmed its rates."""
+    period = load_season_draft(session, on).period
+    scale = find_year_scale(session, period)
+    return period.starts_on - on <= _NEW_SEASON_NOTICE and scale is not None and scale.effective_on < period.starts_on
