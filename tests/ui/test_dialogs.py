@@ -13,8 +13,8 @@ from shiboken6 import isValid
 from secretariat.core.routes import MembersImportRoute, StatutesRoute
 from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
-from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.dues.ui.rates_view import NewRateDialog, NewSeasonDialog, open_new_season_dialog
+from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog

@@ -32,8 +32,8 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 from secretariat.features.dues.ui.headcounts_view import HeadcountEntryForm
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
-from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.rates_view import NewRateDialog
+from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form

@@ -282,13 +282,19 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
     names = {id_: (reference, label) for id_, reference, label in name_rows}
     for uncalled in load_uncalled_charges(session, on, [party_id]).values():
         charges, names[uncalled.id] = (*charges, uncalled), ("", uncalled.label)
-    remaining = apply_allocations(charges, load_held_amounts(session, Allocation.due_id.in_(ids)))
+    held = load_held_amounts(session, Allocation.due_id.in_(ids))
+    remaining = apply_allocations(charges, held)
     return PaymentDraft(
         party_id=party_id,
         number=session.scalar(select(func.max(Membership.number)).where(Membership.party_id == party_id)) or "",
         name=party.name,
         dues=tuple(
-            OpenDue(charge=charge, reference=names[charge.id][0], label=names[charge.id][1] or str(charge.year))
+            OpenDue(
+                charge=charge,
+                reference=names[charge.id][0],
+                label=names[charge.id][1] or str(charge.year),
+                held=held.get(charge.id, ZERO),
+            )
             for charge in charges
         ),
         credit=sum((credit.amount for credit in load_credits(session, [party_id]).get(party_id, ())), ZERO),

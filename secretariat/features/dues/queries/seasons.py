@@ -13,7 +13,7 @@ from secretariat.features.dues.queries.dues_status import load_exempt_category_i
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import SeasonDraft
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.members.models import Membership
 from secretariat.features.members.queries import count_active_members, select_joined_members
 from secretariat.features.members.rules import State
@@ -34,6 +34,7 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         is_carried_over = has_past and scale is not None and scale.effective_on < period.starts_on
         if not is_carried_over or today > period.starts_on + _LATE_START:
             period = load_period(session, period.ends_on + _DAY)
+    scale = find_year_scale(session, period)
     return SeasonDraft(
         period=period,
         previous=load_period(session, period.starts_on - _DAY),
@@ -41,6 +42,7 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         rates=load_rates(session, period.starts_on),
         member_count=count_active_members(session, today),
         currency=load_currency(session).code,
+        prorata=scale.prorata if scale is not None else Prorata.NONE,
     )
 
 

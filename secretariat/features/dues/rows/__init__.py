@@ -305,6 +305,7 @@ class OpenDue:
     charge: Charge
     reference: str
     label: str
+    held: Decimal = ZERO  # the part of the balance that held cheques will pay
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -391,3 +392,4 @@ class SeasonDraft:
     rates: tuple[Rate, ...]
     member_count: int
     currency: str
+    prorata: Prorata = Prorata.NONE

@@ -20,9 +20,11 @@ from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
 from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows import SeasonDraft
-from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rows.season_list import SeasonList
+from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.service.automatic_dues import open_current_year
 from secretariat.features.members.models import Category, Membership
@@ -39,10 +41,47 @@ class RateActions(BaseService):
         with self._store.read() as unit:
             return load_rates(unit.session, on or self._today(unit))
 
-    def save_rates(self, rates: Sequence[Rate]) -> None:
-        """Replace this year's rates; automatic dues follow. Raises like :func:`write_rates`."""
+    def save_rates(self, rates: Sequence[Rate], prorata: Prorata | None = None) -> None:
+        """Replace this year's rates, and any prorata given; automatic dues follow. Raises like :func:`write_rates`."""
         with self._store.write(N_("Rates saved")) as unit:
-            write_rates(unit, rates, load_period(unit.session, self._today(unit)))
+            period = load_period(unit.session, self._today(unit))
+            write_rates(unit, rates, period)
+            if prorata is not None:
+                _open_year_scale(unit, period).prorata = prorata
+
+    def add_rate(self, rate: Rate, scale_id: int | None) -> int:
+        """Create a rate's category and return its id. Raises ``ValidationError``.
+
+        The amount is added to the scale, if one is given, and to later ones. That scale may have been used for a call,
+        since no amount already called changes.
+        """
+        rate = replace(rate, name=" ".join(rate.name.split()))
+        with self._store.write(N_("Rate {name} added"), name=rate.name) as unit:
+            session = unit.session
+            categories = {category.id: category for category in session.scalars(select(Category))}
+            try:
+                _check_rates(unit, [rate], categories, set())
+            except ValidationError as error:
+                raise ValidationError({"amount" if rate.amount < 0 else "name": error.errors["rates.0"]}) from error
+            position = max((category.position for category in categories.values()), default=0) + 1
+            category = unit.add(Category(name=rate.name, position=position, is_per_household=rate.is_per_household))
+            if scale_id is not None:
+                effective_on = unit.load(Scale, scale_id).effective_on
+                for scale in session.scalars(select(Scale).where(Scale.effective_on >= effective_on)).all():
+                    unit.add(ScaleLine(scale_id=scale.id, category_id=category.id, amount=rate.amount))
+                    unit.touch(scale)
+            return category.id
+
+    def current_season(self) -> SeasonDraft:
+        """Load the running season with its rates."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            return load_season_draft(unit.session, today, load_period(unit.session, today).year)
+
+    def season_list(self, year: int | None = None) -> SeasonList:
+        """Load each member's rate and payments for the season that starts in ``year``, by default the running one."""
+        with self._store.read() as unit:
+            return load_season_list(unit.session, year, self._today(unit))
 
     def season_draft(self, year: int | None = None) -> SeasonDraft:
         """Load the season to prepare: the next one, or the one that began recently with the former rates."""

@@ -71,14 +71,14 @@ class _AllocationLine(QWidget):
         self.box = QCheckBox(self)
         self.box.setChecked(True)
         self.box.setVisible(can_untick)
-        self.box.setAccessibleName(_("Pay {reference}", reference=due.reference))
+        self.box.setAccessibleName(_("Pay {reference}", reference=due.reference or due.label))
         self.box.toggled.connect(lambda _on: self.ticked.emit())
         self.part = label("", "strong")
         self.rest = label("", "strong")
         self.setLayout(
             row(
                 self.box,
-                Pill(due.reference, small=True),
+                *([Pill(due.reference, small=True)] if due.reference else []),
                 label(due.label, "small"),
                 None,
                 self.part,

@@ -22,9 +22,13 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
 )
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
-from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, format_nonzero_amount
 from secretariat.features.dues.rules import ZERO
-from secretariat.features.dues.ui.due_and_payment_side_forms import build_due_actions, build_adjust_due_form, submit_due_command
+from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, format_nonzero_amount
+from secretariat.features.dues.ui.due_and_payment_side_forms import (
+    build_adjust_due_form,
+    build_due_actions,
+    submit_due_command,
+)
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView

@@ -33,7 +33,7 @@ def ask_and_mark_paid(parent: QWidget, context: UiContext, party_ids: Collection
     dues, ids = context.opened.dues, tuple(party_ids)
 
     def open_dialog(drafts: Sequence[PaymentDraft]) -> None:
-        if debtors := [draft for draft in drafts if draft.owed > 0]:
+        if debtors := [draft for draft in drafts if any(due.charge.balance > due.held for due in draft.dues)]:
             MarkPaidDialog(parent, context, debtors).open()
         elif drafts:
             text = ngettext("This member has nothing to pay.", "These members have nothing to pay.", len(drafts))
@@ -46,7 +46,7 @@ class MarkPaidDialog(ModalDialog):
     """Ask how and when some members paid, then record one payment for each member or household."""
 
     def __init__(self, parent: QWidget, context: UiContext, debtors: Sequence[PaymentDraft]) -> None:
-        balances = {due.charge.id: due.charge.balance for draft in debtors for due in draft.dues}
+        balances = {due.charge.id: max(due.charge.balance - due.held, ZERO) for draft in debtors for due in draft.dues}
         total = format_money(sum(balances.values(), ZERO), debtors[0].currency)
         super().__init__(parent, _("Payment of {amount}", amount=total), _format_names(debtors), size=QSize(520, 300))
         self._context, self._party_ids = context, tuple(draft.party_id for draft in debtors)
