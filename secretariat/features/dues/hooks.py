@@ -300,13 +300,18 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=PaymentsRoute(),
         ),
         PaletteCommand(
-            title=N_("Campaign"), keywords=N_("dues year called certificates"), icon="euro", route=DuesRoute()
+            title=N_("Campaign"),
+            club_title=N_("Dues"),
+            keywords=N_("dues year called certificates"),
+            icon="euro",
+            route=DuesRoute(),
         ),
         PaletteCommand(
             title=N_("Cheque deposit"), keywords=N_("slips bank pile"), icon="cheque", route=NewDepositSlipRoute()
         ),
         PaletteCommand(
             title=N_("Call the dues of a year"),
+            club_title=N_("New season"),
             keywords=N_("calls campaign invoices"),
             icon="mail",
             route=NewCampaignRoute(),
@@ -319,10 +324,15 @@ def _list_palette_commands() -> list[PaletteCommand]:
             is_common=True,
         ),
         PaletteCommand(
-            title=N_("Late dues"), keywords=N_("late unpaid owed debts to collect"), icon="alert", route=LateDuesRoute()
+            title=N_("Late dues"),
+            club_title=N_("Not paid"),
+            keywords=N_("late unpaid owed debts to collect"),
+            icon="alert",
+            route=LateDuesRoute(),
         ),
         PaletteCommand(
             title=N_("Scale of dues"),
+            club_title=N_("Fees"),
             keywords=N_("scales prices amounts brackets rates"),
             icon="table",
             route=DuesScalesRoute(),
@@ -332,6 +342,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             keywords=N_("headcounts employees answers brackets correct calls"),
             icon="people",
             route=HeadcountsRoute(),
+            needs_organisations=True,
         ),
     ]
 

@@ -231,6 +231,8 @@ class PaymentPanel(SidePanel):
         self.amount = MoneyEdit()
         self.paid_on = DateEdit(DateTense.PAST, today=lambda: self._today)
         self.method = PaymentMethodSelector()
+        if not context.member_kind.has_organisations:
+            self.method.set_value(PaymentMethod.CHEQUE)
         self.cheque = QLineEdit()
         self.bank = QLineEdit()
         self._banks = QStringListModel(self)

@@ -162,7 +162,7 @@ class NewSeasonDialog(ModalDialog):
             starts_on=format_date(period.starts_on),
             ends_on=format_date(period.ends_on),
         )
-        super().__init__(parent, _("New season {year}", year=period.label), dates, size=QSize(680, 600))
+        super().__init__(parent, _("New season {year}", year=period.label), dates, size=QSize(680, 540))
         self._context, self._season = context, season
         self.editor, self.strip = RatesEditor(get_currency(season.currency)), ResultStrip("bad")
         self.editor.set_rates(season.rates)

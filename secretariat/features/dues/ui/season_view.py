@@ -154,7 +154,7 @@ class SeasonView(QWidget):
             nothing=_("Nobody here"),
             several=True,
         )
-        self.remind = button(pgettext("dues", "Remind"), icon="send", on=self.remind_unpaid)
+        self.remind = button(pgettext("dues", "Remind"), icon="send", on=self.remind_unpaid, compact=True)
         self.has_left = button(_("Record the departure…"), on=self.record_departures)
         self.has_paid = button(_("Has paid"), "primary", icon="check", on=self.mark_selection_paid)
         self._record, self._empty = make_stack(QWidget()), EmptyState("euro", "")
