@@ -73,6 +73,6 @@ def test_what_is_called_for_next_year_is_told_apart(app: Application) -> None:
         flat(format_balance_term(accounts, accounts.total(term))[2])
         for term in (DuesBalanceTerm.CALLED, DuesBalanceTerm.OWED_AFTER)
     ] == [
-        "6 appels, dont 2 100,00 € pour 2028",
+        "6 cotisations, dont 2 100,00 € pour 2028",
         "3 adhérents, dont 2 100,00 € pour 2028",
     ]

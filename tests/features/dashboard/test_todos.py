@@ -233,7 +233,7 @@ def test_formal_notices_have_their_own_line() -> None:
 
 def test_a_year_without_campaign_asks_for_the_call() -> None:
     (line,) = iter_call_todos(_campaign(campaign=None, campaigns=()), PERIOD, (), TODAY)
-    assert line.title == "Appeler les cotisations 2027"
+    assert line.title == "Demander les cotisations 2027"
 
 
 def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:

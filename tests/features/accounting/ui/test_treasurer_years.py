@@ -118,7 +118,7 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     assert texts(scale.frame.panel.total.figure) == "4050"  # 3 × 300 + 2 × 600 + 2 × 900 + 150
     she.home()
     she.click("Préparer")
-    assert call(she) == "4050 · 8 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
+    assert call(she) == "4050 · 8 cotisations à demander · 1 adhérent dispensé ne doit rien"
     she.assert_screens(
         home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à venir"],
         members=[
@@ -294,7 +294,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     assert texts(scale.frame.panel.total.figure, scale.frame.panel.total.change) == "3680 · +230"
     she.home()
     she.click("Préparer")
-    assert call(she) == "3680 · 7 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
+    assert call(she) == "3680 · 7 cotisations à demander · 1 adhérent dispensé ne doit rien"
     she.assert_screens(
         home=[
             "Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à venir",
@@ -459,7 +459,7 @@ def estive_comes_back(she: Treasurer) -> None:
     she.click("Tous", she.members())
     she.home()
     she.click("Appeler")  # for 2027, although she last looked at 2026
-    assert call(she).startswith("640 · 1 adhérent à appeler")
+    assert call(she).startswith("640 · 1 cotisation à demander")
     assert she.notice() == "Cotisation 2027 appelée pour un adhérent de plus"
     she.assert_screens(
         home=[
@@ -536,7 +536,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
     she.advance_to(2027, 12, 9)
     she.home()
     she.click("Préparer")
-    assert call(she).startswith("4320 · 8 adhérents à appeler")
+    assert call(she).startswith("4320 · 8 cotisations à demander")
     she.advance_to(2028, 3, 20)
     she.assert_screens(
         home=[

@@ -389,13 +389,13 @@ def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: 
     add_member(app, "Sans Effectif")
     save_scale(app)
     screen = Screen(qtbot, app_theme, app)
-    assert screen.page.campaign._empty.title.text() == "Aucune cotisation appelée"
+    assert screen.page.campaign._empty.title.text() == "Aucune cotisation demandée"
     assert_no_cut_text(screen.page)
     screen.page.go_to(NewCampaignRoute())
     screen.settle()
     dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, RequestDuesDialog) and w.isVisible())
     assert dialog.figure.text() == "2\u202f100,00\u00a0€"
-    assert dialog.call_button.text() == "Appeler 3 cotisations"
+    assert dialog.call_button.text() == "Demander 3 cotisations"
     assert_no_cut_text(dialog)
     assert_accessible(dialog)
     dialog.call_dues()
@@ -403,7 +403,7 @@ def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: 
     assert not [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
     assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
     assert screen.page.campaign.card.missing.isVisible()
-    assert screen.page.campaign.card.missing.text() == "Appeler 1 adhérent de plus"
+    assert screen.page.campaign.card.missing.text() == "Demander 1 cotisation de plus"
     app.undo()
     screen.settle()
     assert screen.page.campaign._empty.isVisible()

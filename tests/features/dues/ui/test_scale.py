@@ -198,7 +198,7 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
 
     def is_offered() -> bool:
         hands.wait(200)
-        return "Appeler l’année suivante" in [
+        return "Demander les cotisations de l’année suivante" in [
             action.text() for action in page.campaign.card.build_more_menu().actions()
         ]
 
