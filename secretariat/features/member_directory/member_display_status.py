@@ -61,4 +61,6 @@ def format_payment_status(status: MemberStatus, balance: Decimal, currency: str)
     """Format a status as an association of persons reads it: « Payé », « Doit 40,00 € », or the membership state."""
     if status.value in UNPAID_STATUSES:
         return _("Owes {amount}", amount=format_money(balance, currency)) if balance > 0 else _("Not paid")
+    if status is MemberStatus.NOT_CALLED:
+        return pgettext("dues", "Not requested")
     return pgettext("place", "Paid") if status is MemberStatus.UP_TO_DATE else _(STATUS_LABELS[status])

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.routes import Route
@@ -25,6 +25,14 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
 from secretariat.features.tasks.rows import PartyFileRow, PartyNoteRow, TaskRow
 
 
+class SharedDue(NamedTuple):
+    """Hold what a household's due adds to ``called`` and ``balance`` in the row of each of its members."""
+
+    due_id: int
+    called: Decimal
+    balance: Decimal
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MemberRow:
     """Hold one member as of a date. ``id`` and ``version`` are those of the party.
@@ -32,8 +40,8 @@ class MemberRow:
     ``search_key`` covers all list columns, the notes and the contacts. ``sort_key`` is the name without legal form.
     ``email`` is the address used for mail, possibly a contact's. ``called``, ``paid`` and ``balance`` come from the
     dues status. ``others`` holds the values of ``OTHER_FIELDS``, and ``extra`` the custom fields.
-    ``household`` names all persons of the household. ``has_not_renewed`` is true of a member from an earlier
-    year who has paid nothing of what is owed for this one.
+    ``household`` names all persons of the household. ``has_not_renewed`` is true, in an association of persons,
+    of a member who paid last year and nothing this year.
     """
 
     id: int
@@ -75,6 +83,7 @@ class MemberRow:
     household: str
     guardian_id: int | None
     guardian: str
+    shared_dues: tuple[SharedDue, ...]
     has_not_renewed: bool
     search_key: str
 

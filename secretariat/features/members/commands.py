@@ -469,7 +469,7 @@ class AdmitMembers:
 class BulkChange:
     """Change the same fields of many members in one step. Omitted fields stay unchanged.
 
-    ``state`` goes with ``since``, ``decided_by``, ``reason`` and ``cancels_dues`` as in :class:`ChangeState`.
+    ``state`` goes with ``since``, ``decided_by`` and ``reason`` as in :class:`ChangeState`.
     ``custom_value`` is the JSON value to store in the field named ``custom_field``; None empties the field.
     """
 
@@ -484,7 +484,6 @@ class BulkChange:
     since: date | None = None
     decided_by: str = ""
     reason: str = ""
-    cancels_dues: bool = False
     custom_field: str = ""
     custom_value: str | float | bool | None = None
 

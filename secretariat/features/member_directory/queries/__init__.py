@@ -14,12 +14,20 @@ from sqlalchemy.orm import Session
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
-from secretariat.features.association.models import Association
-from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
+from secretariat.features.association.queries import load_member_kind
+from secretariat.features.dues.models import Due, DueCover
 from secretariat.features.dues.queries import load_dues_statuses
-from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.seasons import load_unrenewed_ids
+from secretariat.features.dues.rules import ZERO, DuesStatus
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, compute_member_status
-from secretariat.features.member_directory.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts
+from secretariat.features.member_directory.rows import (
+    OTHER_FIELDS,
+    DepartementCount,
+    MemberRow,
+    MembershipCounts,
+    SharedDue,
+)
 from secretariat.features.members.models import (
     Category,
     College,
@@ -67,9 +75,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     tags = load_party_domains(session)
     dues_statuses = load_dues_statuses(session, on)
     households, guardians = load_household_names(session), load_guardian_names(session, on)
-    year_rule = session.execute(select(Association.year_kind, Association.year_start_month)).first()
-    year_kind, start_month = year_rule or (MembershipYearKind.FIXED, 1)
-    year_start = compute_membership_period(year_kind, start_month, on).starts_on
+    shared_dues = _load_shared_dues(session, on) if households else {}
+    unrenewed_ids = frozenset() if load_member_kind(session).has_organisations else load_unrenewed_ids(session, on)
     folded = cache(normalize)
     town = cache(lambda city: town_key(normalize(city)))
     status = cache(compute_member_status)
@@ -157,7 +164,6 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         college = colleges[college_id] if college_id is not None else ""
         headcount = counts.get(id_)
         guardian_id, guardian = guardians.get(id_, (None, ""))
-        has_paid_nothing = result.standing in (DuesStatus.LATE, DuesStatus.DUE) and not result.paid
         # Equivalent to search_key(), but faster because most texts are already normalized.
         key = name_key_from_normalized(
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
@@ -207,11 +213,27 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 household=households.get(id_, ""),
                 guardian_id=guardian_id,
                 guardian=guardian,
-                has_not_renewed=has_paid_nothing and state is State.ACTIVE and (joined_on or date.min) < year_start,
+                shared_dues=shared_dues.get(id_, ()),
+                has_not_renewed=id_ in unrenewed_ids,
                 search_key=key,
             )
         )
     return rows
+
+
+def _load_shared_dues(session: Session, on: date) -> dict[int, tuple[SharedDue, ...]]:
+    """Return, by party id, the household dues of the years that have begun by a date."""
+    ledger = DuesBalanceSql(on, Due.id.in_(select(DueCover.due_id).correlate(None)))
+    query = (
+        ledger.select_dues(Due.id, Due.party_id, DueCover.party_id, ledger.amount, ledger.paid, Due.ends_on)
+        .join(DueCover, DueCover.due_id == Due.id)
+        .where(is_due_active(on), Due.called_on <= on, Due.starts_on <= on)
+    )
+    dues: dict[int, set[SharedDue]] = defaultdict(set)
+    for due_id, holder_id, covered_id, amount, paid, ends_on in session.execute(query):
+        for party_id in (holder_id, covered_id):
+            dues[party_id].add(SharedDue(due_id, amount if ends_on >= on else ZERO, amount - paid))
+    return {party_id: tuple(party_dues) for party_id, party_dues in dues.items()}
 
 
 def load_household_names(session: Session) -> dict[int, str]:

@@ -71,7 +71,7 @@ def format_state_chip(state: str) -> str:
         UP_TO_DATE: _("Nothing overdue"),
         LATE: _("Late"),
         UNPAID: _("Not paid"),
-        NOT_RENEWED: _("Did not renew"),
+        NOT_RENEWED: _("Have not renewed"),
         CANDIDATES: _("Candidates"),
         FORMER: pgettext("members", "Former"),
     }[state]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from decimal import Decimal
 
@@ -65,6 +66,9 @@ def format_member_totals(
     if with_dues:
         called = sum((row.called for row in rows), Decimal(0))
         owed = sum((row.balance for row in rows), Decimal(0))
+        for due, member_count in Counter(due for row in rows for due in row.shared_dues).items():
+            called -= due.called * (member_count - 1)  # a household owes its dues once
+            owed -= due.balance * (member_count - 1)
         if member_kind.has_organisations:
             parts.append(_("{amount} called", amount=locale_formatting.format_money(called, currency)))
         if owed:

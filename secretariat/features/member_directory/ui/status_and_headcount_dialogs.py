@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from decimal import Decimal
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -19,6 +18,7 @@ from secretariat.features.members.commands import BulkChange, ChangeState, Readm
 from secretariat.features.members.rules import ENDED, STATE_LABELS, State, get_category_title, list_next_states
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -74,25 +74,28 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
 
 
 def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> FormDialog:
-    """Open the dialog that records the resignation of members in one step, by default cancelling what they owe."""
+    """Open the dialog that records the resignation of members in one step."""
     setting, ids = page.setting, tuple(row.id for row in rows)
     form = FormWidget()
     form.add("since", _("Left on"), DateEdit(DateTense.EITHER, today=lambda: setting.today), 6, required=True)
-    if owed := sum((row.balance for row in rows), Decimal(0)):
-        cancels = QCheckBox(_("Cancel the {amount} still owed", amount=format_money(owed, setting.currency)))
-        form.add("cancels_dues", _("Dues"), cancels, 12)
+    if not setting.member_kind.has_organisations:
+        form.add_widget(
+            label(
+                _("Those who have paid nothing for {year} will owe nothing for it.", year=setting.year_label), wrap=True
+            )
+        )
     dialog = FormDialog(
         page,
         form,
         title=ngettext("Departure of {name}", "Departure of {count} members", len(rows), name=rows[0].name),
         subtitle=_("The records are kept under “Former”."),
         verb=_("Save"),
-        size=QSize(520, 340),
+        size=QSize(520, 300),
         make=lambda values: BulkChange(party_ids=ids, state=State.RESIGNED, **values),
         send=page.app.members.bulk_change,
         draft_name=f"departure:{hash(ids)}",
     )
-    dialog.begin({"since": setting.today, "cancels_dues": not setting.member_kind.has_organisations})
+    dialog.begin({"since": setting.today})
     return dialog
 
 

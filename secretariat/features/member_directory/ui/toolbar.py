@@ -201,7 +201,7 @@ class MembersToolbar(Toolbar):
             self._add_choice_actions(menu, self.filters.get(key))
             return menu
         self.lists_requested.emit(menu)
-        for state in (UNPAID, NOT_RENEWED, CANDIDATES, FORMER):
+        for state in (UNPAID, CANDIDATES, FORMER) if self._has_organisations else (NOT_RENEWED, CANDIDATES, FORMER):
             is_useful = state != CANDIDATES or self._has_organisations or self._has_candidates
             if is_useful and not self.chips.chip(state).isVisibleTo(self):
                 action = menu.addAction(format_state_chip(state))

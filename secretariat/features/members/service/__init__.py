@@ -114,7 +114,7 @@ class MembersService(
             distinct_pairs = load_non_duplicate_pairs(unit.session) if matches and except_id else set()
             return tuple(match for match in matches if {match.party_id, except_id} not in distinct_pairs)
 
-    def add_member(self, command: AddMember, tasks: Tasks = ()) -> int:
+    def add_member(self, command: NewMemberData, tasks: Tasks = ()) -> int:
         """Add a member with its contacts and return the party id.
 
         Raises ``NumberTakenError`` or ``NoCategoryError``.
@@ -124,9 +124,9 @@ class MembersService(
             if command.state is State.ACTIVE:
                 self._check_admission_decided(unit, command.admitted_by and command.admitted_on)
             party_id = insert_members(unit, [command], self._today(unit))[0]
-            if command.housemate_id is not None:
+            if isinstance(command, AddMember) and command.housemate_id is not None:
                 group_into_household(unit, (party_id, command.housemate_id))
-            if command.guardian is not None:
+            if isinstance(command, AddMember) and command.guardian is not None:
                 set_guardian(unit, party_id, command.guardian)
             for add_tasks in ADD_TASKS.all() if tasks else ():
                 add_tasks(unit, party_id, tasks)

@@ -12,7 +12,6 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.queries import load_member_kind
 from secretariat.features.members.commands import AdmitMembers, BulkChange
-from secretariat.features.members.hookspecs import WRITE_OFF_DEBTS
 from secretariat.features.members.models import Category, College, CompetenceDomain, Membership, Party, PartyDomain
 from secretariat.features.members.mutations.bulk_insert import get_or_create_domain_ids
 from secretariat.features.members.mutations.edit_member import set_departement
@@ -194,10 +193,6 @@ def apply_bulk_change(unit: WriteUnit, command: BulkChange, today: date) -> int:
             unit.session.delete(tag)
         changed += before != after or is_moved or is_custom_changed or bool(gained) or bool(lost)
     unit.session.flush()
-    if command.cancels_dues and isinstance(command.state, State) and command.state in ENDED:
-        for write_off in WRITE_OFF_DEBTS.all():
-            for party, _membership in members:
-                write_off(unit, party.id, today, command.reason or _(command.state.label))
     return changed
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import csv
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -16,8 +16,9 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
+from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.features.member_directory.ui.page import MembersPage
-from secretariat.features.members.commands import AddMember, NewAddress, NewGuardian, SaveCustomField
+from secretariat.features.members.commands import AddMember, BulkChange, NewAddress, NewGuardian, SaveCustomField
 from secretariat.features.members.rules import AddressKind, PartyKind
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
@@ -45,7 +46,7 @@ def club(window: MainWindow, home: Path) -> MembersPage:  # noqa: F811
     address = {"street": "4 rue des Lilas", "postcode": "79000", "city": "Niort"}
     add("Annie", "Duval", extra={"Pupitre": "Alto"}, addresses=(billing,), domains=("Chant",), **address)
     add("Michel", "Duval", extra={"Pupitre": "Basse"}, mobile="06 39 98 00 01")
-    add("Zoé", "Petit", joined_on=app.today)
+    add("Zoé", "Petit")
     guardian = NewGuardian(first_name="Sophie", last_name="Martin", email="sophie@example.org")
     add("Hugo", "Chevalier", born_on=date(app.today.year - 12, 1, 1), guardian=guardian)
     app.store.close()
@@ -175,13 +176,13 @@ def test_a_custom_field_is_filtered_and_changed_in_bulk(club: MembersPage) -> No
     assert [row.extra["Pupitre"] for row in club.model.rows] == ["Ténor", "Alto", "Basse", "Ténor"]
 
 
-def test_those_who_did_not_renew_leave_in_one_step_without_debt(club: MembersPage) -> None:
-    club.app.dues.mark_paid([find_row(club, "Annie").id], PaymentMethod.CHEQUE, club.app.today)
+def test_those_who_have_not_paid_are_filtered_and_leave_in_one_step_without_debt(club: MembersPage) -> None:
+    club.app.dues.mark_paid(
+        [find_row(club, name).id for name in ("Annie", "Zoé")], PaymentMethod.CHEQUE, club.app.today
+    )
     wait(club)
     club.toolbar.chips.choose("unpaid")
-    assert list_first_names(club) == ["Hugo", "Michel", "Zoé"]
-    club.toolbar.chips.choose("not_renewed")
-    assert list_first_names(club) == ["Hugo", "Michel"], "a newcomer has nothing to renew"
+    assert list_first_names(club) == ["Hugo", "Michel"]
     club.actions_.mark_as_left(club.view.shown_rows())
     find_dialog(club, FormDialog).submit()
     wait(club)
@@ -189,6 +190,24 @@ def test_those_who_did_not_renew_leave_in_one_step_without_debt(club: MembersPag
     club.app.undo()
     wait(club)
     assert list_first_names(club) == ["Hugo", "Michel"]
+
+
+def test_the_footer_counts_the_dues_of_a_household_once(club: MembersPage) -> None:
+    ids = tuple(find_row(club, name).id for name in ("Annie", "Michel"))
+    couple = next(category for category in club.setting.categories if category.name == "Couple")
+    club.app.members.group_into_household(ids)
+    club.app.members.bulk_change(BulkChange(party_ids=ids, category_id=couple.id))
+    wait(club)
+    assert format_member_totals(club.model.rows, "EUR", club.setting.member_kind)[0].startswith("145,00")
+    assert format_member_totals([find_row(club, "Michel")], "EUR", club.setting.member_kind)[0].startswith("65,00")
+
+
+def test_those_who_paid_last_season_and_not_this_one_have_not_renewed(club: MembersPage) -> None:
+    app = club.app
+    app.dues.mark_paid([find_row(club, "Annie").id], PaymentMethod.CHEQUE, app.today)
+    next_season = app.association.period().ends_on + timedelta(days=1)
+    assert [row.first_name for row in app.overview.rows(next_season) if row.has_not_renewed] == ["Annie"]
+    assert "N’ont pas renouvelé" in [action.text() for action in club.toolbar.build_chip_menu("").actions()]
 
 
 def test_the_export_names_household_and_guardian_and_has_no_company_column(club: MembersPage, tmp_path: Path) -> None:

@@ -14,7 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_state_change_dialog
-from secretariat.features.members.commands import EditMember
+from secretariat.features.members.commands import EditMember, SaveCustomField
 from secretariat.features.members.rules import PartyKind, State
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.elided_label import ElidedLabel
@@ -31,7 +31,9 @@ def edit(page: MembersPage, qtbot: Any, **changes: Any) -> None:
 
 
 def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
-    """MEMBERS-05: what was noted, and what a list brought that has no field."""
+    """MEMBERS-05: what was noted, and the custom fields."""
+    page.app.members.save_custom_field(SaveCustomField(name="Remarque du trésorier"))
+    settle(page, qtbot)
     page.view.selectRow(1)  # no note of it is pinned
     box, fields = page.inspector.pinned_box, page.inspector.fields
     edit(page, qtbot, notes="Ne veut plus de courrier papier", extra={"Remarque du trésorier": "liquidation ?"})
