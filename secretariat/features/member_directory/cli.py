@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from argparse import SUPPRESS
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -11,7 +12,7 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_money, format_number, format_phone
+from secretariat.core.locale_formatting import format_money, format_number, format_phone, format_short_date
 from secretariat.core.text_normalization import matches_search_key, normalize
 from secretariat.features.member_directory.member_display_status import (
     STATUS_LABELS,
@@ -21,9 +22,12 @@ from secretariat.features.member_directory.member_display_status import (
 from secretariat.features.members.rules.errors import NoNameColumnError
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from secretariat.application import Application
     from secretariat.features.member_directory.member_filter_evaluation import MemberPredicate
     from secretariat.features.member_directory.rows import MemberRow
+    from secretariat.features.members.importing.rows import ImportAnswers, ImportReport
 
 
 def list_saved_lists(context: CommandContext, arguments: Any) -> None:
@@ -126,8 +130,13 @@ def add_commands(commands: Any) -> None:
     import_parser.add_argument("source", metavar="SOURCE")
     import_parser.add_argument("--dry-run", action="store_true", help=_("only say what would change"))
     import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
-    dues_help = _("record what the list says was paid")
-    import_parser.add_argument("--dues", action="store_true", default=None, help=dues_help)
+    households_help = _("accept the proposed households, and split the lines that name two people")
+    import_parser.add_argument("--households", action="store_true", help=households_help)
+    rate_help = _("say what an unknown rate is: Family=90/household creates it, Teen=Reduced uses an existing one")
+    import_parser.add_argument("--rate", action="append", default=[], metavar=_("NAME=…"), dest="rates", help=rate_help)
+    import_parser.add_argument("--paid-on", metavar=_("DATE"), help=_("the date of the payments that have none"))
+    import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
+    import_parser.add_argument("--dues", action="store_true", default=True, help=SUPPRESS)  # now the default
     import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
     import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the sheet to read, instead of the first"))
 
@@ -202,12 +211,14 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
 
 def import_members(context: CommandContext, arguments: Any) -> None:
     """Import members from a spreadsheet or vCard file and print a report of the changes."""
-    overrides = {}
+    from secretariat.features.members.importing.rate_matching import UnknownRatesError
+
+    answers, overrides = _parse_import_answers(context.app, arguments), {}
     for pair in arguments.mapping:
         header, separator, field = pair.partition("=")
         if not separator or not header or not field:
             raise ColumnMappingOptionError(
-                N_("“{pair}” is not of the form HEADER=field, for example “Raison sociale=name”."), pair=pair
+                N_("“{pair}” is not of the form HEADER=field, for example “Ville=city”."), pair=pair
             )
         overrides[header] = field
     try:
@@ -219,7 +230,16 @@ def import_members(context: CommandContext, arguments: Any) -> None:
             sheet=arguments.sheet,
             records_dues=arguments.dues,
             takes_doubtful=arguments.doubtful,
+            answers=answers,
         )
+    except UnknownRatesError as error:
+        raise UnknownRatesError(
+            N_(
+                "{refusal} Add --rate NAME=AMOUNT or --rate NAME=AMOUNT/household to create it, or --rate NAME=OTHER "
+                "to use an existing rate."
+            ),
+            refusal=error,
+        ) from error
     except NoNameColumnError as error:
         raise ColumnMappingOptionError(
             N_("{refusal} Write for example --map HEADER=name, or --map 1=name for the first column."), refusal=error
@@ -240,10 +260,50 @@ def import_members(context: CommandContext, arguments: Any) -> None:
         echo_error(
             _("Possible duplicates are left out: decide of them in the window, or add --doubtful to create them.")
         )
-    if report.question and not arguments.dues:
-        echo_error(_("{question} Add --dues.", question=report.question))
+    for note in _iter_import_notes(report, arguments, answers.paid_on or context.app.today):
+        (echo_error if arguments.json else echo)(note)
     if arguments.dry_run and not arguments.json:
         echo(_("Nothing was written: this was a trial."))
+
+
+def _parse_import_answers(app: Application, arguments: Any) -> ImportAnswers:
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.core.money import get_currency, parse_amount
+    from secretariat.features.members.importing.rows import ImportAnswers, RateAnswer
+
+    rates = {}
+    for option in arguments.rates:
+        name, _equals, value = (part.strip() for part in option.partition("="))
+        amount_text, _slash, payer = value.partition("/")
+        if value[:1].isdecimal() and normalize(payer) in ("", "person", "personne", "household", "foyer"):
+            amount = parse_amount(amount_text, get_currency(app.association.detail().currency))
+            rates[name] = RateAnswer(
+                name=name, amount=amount, is_per_household=normalize(payer) in ("household", "foyer")
+            )
+        else:
+            rates[name] = RateAnswer(name=value)
+    paid_on = parse_date(arguments.paid_on, DateTense.PAST, app.today) if arguments.paid_on else None
+    return ImportAnswers(rates=rates, accepts_all=arguments.households, paid_on=paid_on)
+
+
+def _iter_import_notes(report: ImportReport, arguments: Any, paid_on: date) -> Iterator[str]:
+    """Yield the sentences on an import's rates, households, new fields and payments."""
+    for question in report.rate_questions:
+        if question.answer is None:
+            yield _("The rate “{name}” does not exist yet. Use --rate to say what it is.", name=question.name)
+    yield from (_("Line {line}: {reason}", line=proposal.line, reason=proposal.text) for proposal in report.proposals)
+    if report.proposals and not arguments.households:
+        yield _("These households are only proposed. Run the command again with --households to accept them.")
+    if report.new_fields:
+        yield _("New custom fields: {names}.", names=", ".join(report.new_fields))
+    if report.payments.count and arguments.dues:
+        count, detail = report.payments.count, report.payments.detail
+        yield ngettext("{count} payment: {detail}", "{count} payments: {detail}", count, detail=detail)
+        if report.payments.has_undated:
+            yield _(
+                "The payments without a date are dated {date}. Use --paid-on to choose another date.",
+                date=format_short_date(paid_on),
+            )
 
 
 IMPORT_COUNT_LABELS = {

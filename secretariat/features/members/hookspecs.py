@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import TYPE_CHECKING, Any, Protocol
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from secretariat.core.registry import Hook
 
@@ -14,7 +15,7 @@ if TYPE_CHECKING:
 
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.features.members.importing.rows import Difference
+    from secretariat.features.members.importing.rows import Difference, ListedPaymentsSummary, RateAnswer
     from secretariat.formats.table_reader import ParsedTable
 
 
@@ -34,6 +35,27 @@ TICKET_LIST_CHECKS: Hook[Callable[[Sequence[str]], bool]] = Hook()
 """Return whether a file with these column headers holds tickets, and must not be imported as members."""
 
 
+class ListedMember(NamedTuple):
+    """Hold one imported line, whose cells may tell of a payment.
+
+    Persons are given by reference: the party id, or a negative number for a new member.
+
+    Attributes:
+        values: The member's imported fields.
+        rate_sharers: The persons who owe one household rate with this member, this member included.
+        couple: The two people of a line that was split; else empty.
+        own_columns: The columns of a split line that held one value for each person.
+    """
+
+    position: int
+    cells: Sequence[str]
+    ref: int
+    values: Mapping[str, Any]
+    rate_sharers: frozenset[int]
+    couple: frozenset[int] = frozenset()
+    own_columns: frozenset[int] = frozenset()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LinePaymentsPreview:
     """Hold the payments and warnings that one imported line yields; ``columns`` are fully used by them."""
@@ -44,7 +66,7 @@ class LinePaymentsPreview:
 
 
 class ListedPayments(Protocol):
-    """Read the payments in the columns of an imported member list. ``parties`` maps line indexes to party ids."""
+    """Read the payments in the columns of an imported member list."""
 
     @property
     def notes(self) -> Collection[str]: ...
@@ -52,16 +74,33 @@ class ListedPayments(Protocol):
     @property
     def recorded(self) -> int: ...
 
+    @property
+    def columns(self) -> frozenset[int]:
+        """Return the columns that describe the payments of years that can take them."""
+
+    @property
+    def rate_amounts(self) -> Mapping[str, Decimal]:
+        """Return the amount of each rate of the current year, by name, in display order."""
+
+    def read_price(self, cells: Sequence[str]) -> Decimal | None:
+        """Return the amount asked of a member, if a column other than that of the payment gives it."""
+
     def compare(
-        self, lines: Iterable[tuple[int, Sequence[str], int, int]], values_of: Callable[[int], Mapping[str, Any]]
-    ) -> Iterator[tuple[int, LinePaymentsPreview]]: ...
+        self, lines: Iterable[ListedMember], new_rates: Sequence[RateAnswer], *, was_imported: bool
+    ) -> Iterator[tuple[int, LinePaymentsPreview]]:
+        """Yield the position and the preview of each line that tells of dues."""
 
-    def format_question(self) -> str: ...
+    def summarize(self) -> ListedPaymentsSummary: ...
 
-    def record(self, unit: WriteUnit, parties: Mapping[int, int], file_name: str) -> dict[int, str]: ...
+    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
+        """Record the payments, and return why some lines could not be recorded, by position.
 
-    def find_overpaid_lines(self, parties: Mapping[int, int]) -> list[int]: ...
+        ``new_ids`` gives the party ids of the new members by reference. ``paid_on`` dates the undated payments.
+        """
 
+
+ADD_RATES: Hook[Callable[[WriteUnit, Sequence[RateAnswer], date], None]] = Hook()
+"""Add rates to those in force on a date."""
 
 LISTED_PAYMENTS: Hook[Callable[[Session, ParsedTable, Sequence[str], date], ListedPayments]] = Hook()
 """Return the reader of the payments in a member list, given the field key of each column and today's date."""

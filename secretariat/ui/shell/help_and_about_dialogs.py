@@ -27,7 +27,7 @@ PAGES = (
     ("welcome", N_("First steps"), "compass"),
     ("home", N_("Home"), "home"),
     ("members", N_("Members"), "people"),
-    ("import", N_("Taking over a file"), "upload"),
+    ("import", N_("Importing your list"), "upload"),
     ("dues", N_("Dues"), "euro"),
     ("events", N_("Events"), "calendar"),
     ("meetings", N_("Meetings"), "meeting"),

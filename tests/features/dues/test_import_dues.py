@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.members.importing.rows import ImportReport
@@ -190,15 +192,21 @@ def test_two_lines_of_one_member_add_up_where_they_are_of_two_days(app: Applicat
     prepare_with_dues(app)
     lines = ("200;04/01/2027", "100;05/01/2027", "100;05/01/2027")
     path = listed(tmp_path, "Montant réglé;Payé le", *lines, names=("Nacelle",) * 3)
-    assert "300,00" in asked(app, path)
+    assert "300,00" in app.imports.preview(app.imports.read_source(path)).payments.detail
     for _time in range(2):
         imported(app, path)
         assert paid(app) == {"Nacelle": Decimal(300)}
 
 
-def test_on_the_first_day_it_is_said_how_payments_come_in(app: Application, tmp_path: Path) -> None:
-    report = create_association(app).imports.import_file(listed(tmp_path, "Payé", "oui", "non", "oui"))
-    assert any("appelez l’année" in note for note in report.notes)
+def test_payments_are_recorded_before_any_call(app: Application, tmp_path: Path) -> None:
+    InitialSetup(association=CreateAssociation(name="Les Amis"), due_amount=Decimal(30), colleges=()).perform(app)
+    imported(app, listed(tmp_path, "Payé", "oui", "non", "oui"))
+    assert paid(app) == {"Atelier Brume": 30, "Nacelle": 30}
+
+
+def test_payments_without_any_scale_are_said_not_to_be_imported(app: Application, tmp_path: Path) -> None:
+    report = imported(create_association(app), listed(tmp_path, "Payé", "oui", "non", "oui"))
+    assert any("ne sont pas importés" in note for note in report.notes)
 
 
 def test_nothing_is_recorded_before_the_answer_or_against_it(app: Application, tmp_path: Path) -> None:
@@ -236,17 +244,18 @@ def test_a_year_that_was_never_called_is_history(app: Application, tmp_path: Pat
     path = listed(tmp_path, "Cotisation 2024", "600", "300", "1200")
     assert asked(app, path) == ""
     report = imported(app, path)
-    assert any("appelée" in note for note in report.notes)
+    assert any("Cotisation 2024" in note and "ne sont pas importés" in note for note in report.notes)
     assert app.dues.payments() == ()
     row = next(row for row in app.overview.rows() if row.name == "Nacelle")
     assert app.members.member(row.id).extra == {"Cotisation 2024": "1200"}
 
 
-def test_more_than_what_is_owed_is_said_and_not_recorded(app: Application, tmp_path: Path) -> None:
+def test_more_than_what_is_owed_is_said_and_kept_as_a_credit(app: Application, tmp_path: Path) -> None:
     prepare_with_dues(app)
     report = imported(app, listed(tmp_path, "Montant réglé", "650", "300", "1200"))
     assert paid(app)["Atelier Brume"] == 600
-    assert "650" in report.lines[0].summary
+    assert sorted(payment.amount for payment in app.dues.payments()) == [300, 650, 1200]
+    assert "avoir" in report.lines[0].warnings[0]
 
 
 def test_a_payment_that_somebody_recorded_or_cancelled_by_hand_stays_as_it_is(app: Application, tmp_path: Path) -> None:
@@ -287,7 +296,7 @@ def test_two_parts_of_one_day_add_up_and_days_are_read_as_their_list_writes_them
 def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_path: Path, headers: str) -> None:
     prepare_with_dues(app)
     path = listed(tmp_path, headers, "oui;chèque n°1234567;12/01", "oui;espèces;13/01/2027", "oui;Pass’Sport;bientôt")
-    assert "datés d’aujourd’hui" in asked(app, path)
+    assert app.imports.preview(app.imports.read_source(path)).payments.has_undated
     report = imported(app, path)
     rows = sorted(app.dues.payments(), key=lambda row: row.name)
     assert [(row.method, row.cheque_number) for row in rows] == [

@@ -95,9 +95,7 @@ def test_what_lists_brought_is_read_by_a_new_field_of_that_name(app: Application
     assert held(app, members["Caillou"]) == {"effectif_site": "12", "Taille": "1 250"}
 
 
-def test_the_records_follow_a_field_that_is_renamed_or_removed(
-    app: Application, members: dict[str, int]
-) -> None:
+def test_the_records_follow_a_field_that_is_renamed_or_removed(app: Application, members: dict[str, int]) -> None:
     put(app, members["Caillou"], Filière="Bois")
     field = next(field for field in app.members.custom_fields() if field.name == "Filière")
     assert field.used_count == 1

@@ -3,6 +3,8 @@
 An existing file becomes one of organisations, or of both if a person is a member, so that it gains no debt.
 """
 
+import json
+
 import sqlalchemy as sa
 from alembic import op
 
@@ -18,6 +20,7 @@ def upgrade() -> None:
     _add_member_kind()
     _add_households_and_guardians()
     _add_dues_without_a_call()
+    _declare_imported_columns()
 
 
 def _add_member_kind() -> None:
@@ -62,6 +65,18 @@ def _add_dues_without_a_call() -> None:
     )
     op.create_index("ix_due_cover_due_id", "due_cover", ["due_id"])
     op.create_index("ix_due_cover_party_id", "due_cover", ["party_id"])
+
+
+def _declare_imported_columns() -> None:
+    """Create a text field for each value that imports left on records without one, so that it can be edited."""
+    bind = op.get_bind()
+    positions: dict[str, int] = dict(bind.execute(sa.text("SELECT name, position FROM own_field")).all())
+    extras = bind.scalars(sa.text("SELECT extra FROM party WHERE extra <> '{}' ORDER BY id"))
+    names = dict.fromkeys(name for extra in extras for name in json.loads(extra))
+    missing = [name for name in names if name not in positions and name != "sponsor"]  # that one is built in
+    insert = "INSERT INTO own_field (version, name, kind, choices, position) VALUES (1, :name, 'text', '[]', :position)"
+    for position, name in enumerate(missing, start=max(positions.values(), default=0) + 1):
+        bind.execute(sa.text(insert), {"name": name, "position": position})
 
 
 def _create_table(name: str, *items: sa.schema.SchemaItem) -> None:

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
-from datetime import date
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
 
@@ -17,10 +17,10 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.money import Currency, parse_amount
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.rows import CampaignRow
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.members.importing.cell_parsers import has_month_first, swap_month_and_day
-from secretariat.features.members.importing.column_detection_by_content import SAMPLE_ROW_COUNT
+from secretariat.features.members.importing.column_detection_by_content import DITTO_MARKS, SAMPLE_ROW_COUNT
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
@@ -35,7 +35,7 @@ DATE_PATTERN = re.compile(
 )
 
 
-def get_year_span(campaign: CampaignRow) -> tuple[int, int]:
+def get_year_span(campaign: MembershipPeriod) -> tuple[int, int]:
     """Return a campaign's start year and two-digit end year, such as (2025, 26)."""
     return campaign.starts_on.year, campaign.ends_on.year % 100
 
@@ -80,7 +80,7 @@ _RECEIVED_TEXT = """
     acquitte acquittee encaisse encaissee encaissement paid paiement paiements paye payee payees payes payment regle
     reglee regles reglement reglements verse versee versement versements
 """
-_DUES_TEXT = "adhesion adhesions cotis cotisant cotisation cotisations dues montant tarif"
+_DUES_TEXT = "adhesion adhesions cotis cotisant cotisation cotisations dues montant somme tarif"
 _BALANCE_TEXT = "impaye impayee impayes restant reste solde"
 # Any other header word rules the column out: « Repas payé », « Cotisation à régler », « Don ».
 _NEUTRAL_TEXT = """
@@ -99,7 +99,7 @@ _NO_TEXT = """
 _RECEIVED, _DUES, _BALANCE, _NEUTRAL, _YES, _NO = (
     frozenset(text.split()) for text in (_RECEIVED_TEXT, _DUES_TEXT, _BALANCE_TEXT, _NEUTRAL_TEXT, _YES_TEXT, _NO_TEXT)
 )
-_PRICES = frozenset(("montant", "tarif"))
+_PRICES = frozenset(("montant", "somme", "tarif"))
 _METHODS = {
     "carte": PaymentMethod.CARD,
     "carte bancaire": PaymentMethod.CARD,
@@ -135,6 +135,9 @@ _NOT_DUES = frozenset(("don", "dons", "option", "repas", "tombola"))
 _OWED = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle)|\ba (?:payer|regler)|rejete|\bdoit\b|paiera")
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _THOUSANDS = re.compile(r"(?<=\d)\.(?=\d{3}(?!\d))")  # no money has three decimals
+_AMOUNT_AND_TEXT = re.compile(r"(\D*?)(\d{1,4}(?:[.,]\d\d?)?) ?(?:€|euros?)?(\D*?)(?: (?:le |du )?(\d\d?/[\d/]+))?")
+_PAID_BY_ANOTHER = re.compile(r"(?:avec|voir|cf)\b")
+_EARLY_RENEWAL = timedelta(days=122)  # clubs take the next season's dues from the spring on
 _ZEROS = re.compile(r"(?<=[.,]\d\d)00+$")  # « 30.00000000 », as databases write it
 
 
@@ -154,8 +157,6 @@ class ParsedDuesEntry:
     paid_on: date | None = None
     method: PaymentMethod = PaymentMethod.UNKNOWN
     cheque_number: str = ""
-    parts: frozenset[tuple[date, str, Decimal]] = frozenset()
-    """The (date, cheque number, amount) of each part, if several lines were added up."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -192,9 +193,28 @@ class DuesColumns:
     """Detect and parse the dues columns of an imported list, grouped by the year in their headers."""
 
     def __init__(
-        self, table: ParsedTable, keys: Sequence[str], campaigns: Sequence[CampaignRow], currency: Currency, today: date
+        self,
+        table: ParsedTable,
+        keys: Sequence[str],
+        campaigns: Sequence[MembershipPeriod],
+        currency: Currency,
+        today: date,
+        club_year: MembershipPeriod | None = None,
     ) -> None:
-        self._campaigns, self._currency, self._today = campaigns, currency, today
+        """Detect the columns.
+
+        Args:
+            campaigns: The years that can take payments, the likeliest first.
+            club_year: The running year of an association of persons, whose list is about it unless it says otherwise.
+        """
+        self._campaigns, self._currency, self._today, self._club_year = campaigns, currency, today, club_year
+        titles = (
+            expand_short_years(DATE_PATTERN.sub("", text)) if club_year else DATE_PATTERN.sub("", text)
+            for text in (table.title, table.sheet)
+        )
+        self._title_year = next(
+            (match[0] for match in map(YEAR_PATTERN.search, titles) if match), ""
+        )  # « Adhérents 2025 »
         self._is_order_list = "ordered_on" in keys
         self.groups: dict[str, list[_DuesColumn]] = {}
         """Columns by the year as written (« 2026 », « 2025-2026 »), or by an empty string."""
@@ -205,34 +225,73 @@ class DuesColumns:
         self._has_month_first = has_month_first(extra_cells)
         columns: list[tuple[str, _DuesColumn]] = []
         for index, header in enumerate(map(expand_short_years, table.headers)):
-            cells = [line[index] for line in lines if line[index]]
+            cells = [line[index] for line in lines if line[index] and line[index] not in DITTO_MARKS]
             column = self._detect_column(index, header, keys[index], cells)
             if column is None and cells and columns and keys[index] == KEPT_AS_EXTRA:
                 column = self._detect_detail_column(index, header, cells, is_next=columns[-1][1].index == index - 1)
             columns += [(header, column)] if column else []
-        for year, (_header, column) in zip(
-            infer_column_years([header for header, _column in columns]), columns, strict=True
-        ):
+        self._named_years = {match[0] for header, _column in columns if (match := YEAR_PATTERN.search(header))}
+        years = infer_column_years([header for header, _column in columns])
+        for year, (_header, column) in zip(self._favour_club_year(columns, years), columns, strict=True):
             self.groups.setdefault(year, []).append(column)
         self.groups = {
-            year: group for year, group in self.groups.items() if any(candidate.shows_payment for candidate in group)
+            year: _promote_amounts_with_gaps(group, lines) if club_year else group
+            for year, group in self.groups.items()
+            if any(candidate.shows_payment for candidate in group)
         }
-        self.titles = [
-            table.headers[candidate.index]
+        self.telling = [
+            candidate.index
             for group in self.groups.values()
-            for candidate in group
+            for candidate in [column for column in group if column.shows_payment and not column.is_method] or group
             if candidate.shows_payment
         ]
-        """Headers of the columns that indicate a payment."""
+        """Positions of the columns that indicate a payment."""
         subjects = (index for index, header in enumerate(table.headers) if normalize(header) in _SUBJECTS)
         # In a cash journal, this column gives the purpose of each line: dues, a meal, a gift.
         self._subject = next(
             (index for index in subjects if any(_mentions_dues(cells[index]) for cells in lines)), None
         )
         self._rates = [index for index, header in enumerate(table.headers) if normalize(header) in ("tarif", "formule")]
-        self._remarks = [index for index, key in enumerate(keys) if key == "notes"]
-        title_matches = (YEAR_PATTERN.search(DATE_PATTERN.sub("", text)) for text in (table.title, table.sheet))
-        self._title_year = next((match[0] for match in title_matches if match), "")  # « Adhérents 2025 » above the list
+        self._remarks = [index for index, key in enumerate(keys) if key == "notes" and club_year is None]
+
+    def _favour_club_year(self, columns: Sequence[tuple[str, _DuesColumn]], years: list[str]) -> list[str]:
+        """Return the year of each column, moving « Mode » or « Payé » from last year's column to the running year."""
+        if self._club_year is None or not self._named_years:
+            return years
+        running = self._club_year.year
+        current = next((text for text in years if text and self._resolve_year(text, None) == running), None)
+        headers = [normalize(header) for header, _column in columns]
+        unnamed = [
+            index
+            for index, header in enumerate(headers)
+            if not YEAR_PATTERN.search(header) and headers.count(header) == 1
+        ]
+        if current is None:
+            is_titled = bool(self._title_year) and self._resolve_year(self._title_year, None) == running
+            has_own_amounts = any(
+                {"montant", "cotisation"} & set(split_header_words(headers[index])) for index in unnamed
+            )
+            has_named_proof = any(column.is_proof for header, column in columns if YEAR_PATTERN.search(header))
+            is_telling = any(columns[index][1].shows_payment and not columns[index][1].is_method for index in unnamed)
+            if not (is_telling and (is_titled or has_own_amounts or has_named_proof)):
+                return years
+        return [current or "" if index in unnamed else year for index, year in enumerate(years)]
+
+    def list_known_year_columns(self) -> frozenset[int]:
+        """Return the positions of the columns about a year that can take payments."""
+        groups = (group for year, group in self.groups.items() if self._resolve_year(year or self._title_year, None))
+        return frozenset(column.index for group in groups for column in group)
+
+    def read_price(self, cells: Sequence[str]) -> Decimal | None:
+        """Return the amount asked on a line, if another column tells whether it was paid."""
+        for year, group in self.groups.items():
+            if self._resolve_year(year or self._title_year, None) and any(column.is_proof for column in group):
+                prices = (
+                    column for column in group if not (column.is_proof or column.is_balance or column.is_discount)
+                )
+                values = (column.read(cells[column.index]) for column in prices if cells[column.index])
+                return next((value for value in values if isinstance(value, Decimal)), None)
+        return None
 
     def parse_line(self, cells: Sequence[str]) -> Iterator[ParsedDuesEntry]:
         """Yield the dues payment that one imported line reports for each year."""
@@ -339,12 +398,18 @@ class DuesColumns:
 
     def _resolve_year(self, year_text: str, paid_on: date | None) -> int:
         """Return the campaign year from the text, else the payment date, else today; 0 if none matches."""
-        campaigns = self._campaigns
+        campaigns, club = self._campaigns, self._club_year
         if match := YEAR_PATTERN.search(year_text):
             first, last = int(match[1]), int(match[2] or 0)
             if last:
                 return next((campaign.year for campaign in campaigns if get_year_span(campaign) == (first, last)), 0)
-            return next((campaign.year for campaign in campaigns if campaign.year == first), 0)
+            year = next((campaign.year for campaign in campaigns if campaign.year == first), 0)
+            if not year and club is not None and first == club.ends_on.year:
+                # Federations name a season after the year in which it ends.
+                return 0 if any(text.startswith(str(club.year)) for text in self._named_years) else club.year
+            return year
+        if club is not None and (paid_on is None or paid_on >= club.starts_on - _EARLY_RENEWAL):
+            return club.year
         if paid_on:
             return next(
                 (campaign.year for campaign in campaigns if campaign.starts_on <= paid_on <= campaign.ends_on), 0
@@ -405,6 +470,9 @@ class DuesColumns:
         for parser in (parse_year_cell, _parse_method, self._parse_date_cell, self._parse_flag_or_amount):
             values = [value for cell in cells if (value := parser(cell)) is not None]
             if len(values) * 2 > len(cells):
+                has_flags = any(self._parse_flag_or_amount(cell) is not None for cell in cells)
+                if has_flags and self._club_year and parser in (_parse_method, self._parse_date_cell):
+                    break  # « oui » or « 40 » among dates or methods
                 return self._classify_uniform_column(
                     index, parser, values, is_received=is_received, is_of_dues=is_of_dues, has_rank=has_rank
                 )
@@ -432,7 +500,8 @@ class DuesColumns:
         if parser is parse_year_cell:
             return _DuesColumn(index=index, read=parser, is_proof=is_about_payment, shows_payment=is_about_payment)
         if parser is _parse_method:
-            return _DuesColumn(index=index, read=_parse_method_cell, is_proof=True, is_method=True)
+            tells = is_about_payment and self._club_year is not None  # « Payé : chèque »
+            return _DuesColumn(index=index, read=_parse_method_cell, is_proof=True, is_method=True, shows_payment=tells)
         if parser == self._parse_date_cell:
             return (
                 _DuesColumn(index=index, read=parser, is_proof=True, shows_payment=True) if is_about_payment else None
@@ -500,11 +569,26 @@ class DuesColumns:
         if both and (how := _parse_method(both[1]) or self._parse_flag_or_amount(both[1]) is True):
             day = self._parse_payment_date(both[2], is_whole=False)
             return day and (how, day)
-        return (
-            self._parse_payment_date(cell) or _parse_method(cell) or _parse_flag_and_method(cell)
-            if value is None
-            else value
-        )
+        if value is not None:
+            return value
+        other = self._parse_payment_date(cell) or _parse_method(cell) or _parse_flag_and_method(cell)
+        if other is None and self._club_year is not None:
+            return self._parse_date_cell(cell) or self._parse_amount_and_method(cell)
+        return other
+
+    def _parse_amount_and_method(self, cell: str) -> object:
+        """Parse « 20 + 20 », or an amount with how and when it was paid: « 40 € chq », « payé 40 le 12/09 »."""
+        parts = [self._parse_flag_or_amount(part.strip()) for part in cell.split("+")]
+        if all(isinstance(part, Decimal) for part in parts):
+            return sum((part for part in parts if isinstance(part, Decimal)), ZERO)
+        if (match := _AMOUNT_AND_TEXT.fullmatch(cell)) is None:
+            return None
+        words = [word for word in split_header_words(f"{match[1]} {match[3]}") if word not in ("en", "par", "le")]
+        text = " ".join(word for word in words if word not in _YES)
+        amount, method = self._parse_flag_or_amount(match[2]), _parse_method(text)
+        if not isinstance(amount, Decimal) or (text and not method):
+            return None
+        return tuple(filter(None, (amount, method, match[4] and self._parse_date_cell(match[4]))))
 
     def _parse_instalment_cell(self, cell: str) -> object:
         """Parse an instalment; a dash or « non » counts as zero."""
@@ -542,6 +626,26 @@ class DuesColumns:
         except UserError:
             return None
         return amount if amount >= 0 else None
+
+
+def _promote_amounts_with_gaps(group: list[_DuesColumn], lines: Sequence[Sequence[str]]) -> list[_DuesColumn]:
+    """Read « Cotisation » as money received if it is left blank for those who have not paid, as a price is not."""
+    amounts = [column for column in group if column.shows_payment and not column.is_proof]
+    proofs = [column for column in group if column.is_proof]
+    if len(amounts) != 1 or not proofs or any(column.is_part or column.is_balance for column in group):
+        return group
+    members = [cells for cells in lines if sum(map(bool, cells)) > 2]
+    unproven = [cells[amounts[0].index] for cells in members if not any(cells[column.index] for column in proofs)]
+    has_statuses = any(
+        isinstance(column.read(cells[column.index]), bool | Decimal)
+        for column in proofs
+        for cells in members
+        if cells[column.index] and not column.is_method
+    )
+    blank_count = sum(not (cell and amounts[0].read(cell)) for cell in unproven)
+    if has_statuses or not blank_count or blank_count * 2 < len(unproven):
+        return group
+    return [replace(column, is_proof=True) if column is amounts[0] else column for column in group]
 
 
 def _select_proof_columns(columns: Sequence[_DuesColumn]) -> list[_DuesColumn]:
@@ -616,6 +720,8 @@ def _parse_method_cell(cell: str) -> object:
     """Parse free text in a payment method column, such as « 3 chèques »; False if it means unpaid."""
     if normalize(cell).replace(" ", "_") in _NO or _OWED.search(normalize(cell)):
         return False
+    if _PAID_BY_ANOTHER.match(normalize(cell)):
+        return None
     methods = {method for word in split_header_words(cell) if (method := _METHODS.get(word.removesuffix("s")))}
     is_plain = len(methods) == 1 and not {"vacances", "sport"}.intersection(split_header_words(cell))
     return _parse_method(cell) or (methods.pop() if is_plain else PaymentMethod.UNKNOWN)

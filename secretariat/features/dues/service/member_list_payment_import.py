@@ -1,13 +1,15 @@
-"""Compare the payments in an imported member list with the dues called, and record the new ones."""
+"""Compare the payments in an imported member list with those already recorded, and record the new ones."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
+from uuid import uuid4
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
@@ -15,178 +17,262 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
+from secretariat.core.member_kind import MemberKind
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_member_kind
+from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallMissingDues, RecordPayment
 from secretariat.features.dues.importing import DuesColumns, ParsedDuesEntry
-from secretariat.features.dues.models import Campaign, Payment
-from secretariat.features.dues.queries.campaign_billing_plan import CallPlan
+from secretariat.features.dues.models import Allocation, Campaign, DueCover, Payment
+from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, plan_uncalled_dues
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
-from secretariat.features.dues.queries.scales import load_currency, load_scale_lines
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
+from secretariat.features.dues.queries.scales import load_currency, load_scale_lines, load_scale_reductions
+from secretariat.features.dues.rules import ZERO, DuesOrigin, Prorata
+from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
+from secretariat.features.dues.service.automatic_dues import create_dues_to_pay, sync_automatic_dues
 from secretariat.features.dues.service.campaigns import build_late_call_terms
 from secretariat.features.dues.service.due_creation import insert_planned_dues
 from secretariat.features.dues.service.payments import insert_payments
+from secretariat.features.dues.service.rates import write_rates
 from secretariat.features.dues.text import format_payment_method
-from secretariat.features.members.hookspecs import LinePaymentsPreview
+from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedMember
 from secretariat.features.members.importing.apply_import import build_category_finder
-from secretariat.features.members.importing.rows import Difference
+from secretariat.features.members.importing.rows import Difference, ListedPaymentsSummary, RateAnswer
+from secretariat.features.members.models import Category, Membership
+from secretariat.features.members.queries import select_current_memberships
 from secretariat.formats.table_reader import ParsedTable
+
+_OPERATION_PREFIX = "list:"
+"""Start of an imported payment's key, « list:2026:… », by which the next import knows it, credit included."""
+
+
+class _Claim(NamedTuple):
+    """Hold what one line says was paid."""
+
+    member: ListedMember
+    entry: ParsedDuesEntry
+
+
+@dataclass(slots=True)
+class _Account:
+    """Hold what a list says about one year's dues of a member, of a household, or of a couple on one line.
+
+    ``price`` is what the rates ask of those who have no due yet; None if that is not known.
+    """
+
+    year: int
+    refs: frozenset[int]
+    is_household: bool
+    price: Decimal | None
+    claims: list[_Claim] = field(default_factory=list)
+
+
+class _Ledger:
+    """Tell what members owe for a year, and how much of it has ever been recorded."""
+
+    def __init__(self, session: Session, years: Mapping[int, MembershipPeriod]) -> None:
+        self._years = years
+        self.dues: dict[tuple[int, int], Any] = load_called_dues(session, years)
+        by_id = {due.id: due for due in self.dues.values()}
+        for due_id, party_id in session.execute(select(DueCover.due_id, DueCover.party_id)):
+            if due_id in by_id:
+                self.dues.setdefault((party_id, by_id[due_id].year), by_id[due_id])
+        self.imported: dict[tuple[int, int], Decimal] = defaultdict(Decimal)
+        self.payment_dates: set[tuple[int, date]] = set()
+        is_imported = Payment.operation.startswith(_OPERATION_PREFIX)
+        for payer_id, day, amount, key in session.execute(
+            select(Payment.party_id, Payment.paid_on, Payment.amount, Payment.operation)
+        ):
+            self.payment_dates.add((payer_id or 0, day))
+            if key and key.startswith(_OPERATION_PREFIX) and (year := key.split(":")[1]).isdecimal():
+                self.imported[payer_id or 0, int(year)] += amount
+        self._typed_by_due: dict[int, Decimal] = defaultdict(Decimal)
+        self._typed_credits: dict[int, list[tuple[date, Decimal]]] = defaultdict(list)
+        typed = select(Allocation.due_id, Allocation.amount, Allocation.ends_on, Payment.party_id, Payment.paid_on)
+        for paid_due_id, amount, ends_on, payer_id, day in session.execute(
+            typed.join(Payment, Payment.id == Allocation.payment_id).where(Payment.operation.is_(None) | ~is_imported)
+        ):
+            if paid_due_id is not None:
+                self._typed_by_due[paid_due_id] += amount
+            elif ends_on is None:
+                self._typed_credits[payer_id or 0].append((day, amount))
+
+    def list_dues(self, party_ids: Iterable[int], year: int) -> list[Any]:
+        dues = (self.dues.get((party_id, year)) for party_id in party_ids)
+        return list({due.id: due for due in dues if due is not None}.values())
+
+    def sum_imported(self, party_ids: Iterable[int], year: int) -> Decimal:
+        return sum((self.imported.get((party_id, year), ZERO) for party_id in party_ids), ZERO)
+
+    def sum_recorded(self, party_ids: Collection[int], year: int) -> Decimal:
+        """Return the money recorded for a year's dues, with its excess. Cancelled payments count as recorded."""
+        period = self._years[year]
+        typed = [self._typed_by_due.get(due.id, ZERO) for due in self.list_dues(party_ids, year)]
+        for party_id in party_ids:
+            credits = self._typed_credits.get(party_id, ())
+            typed += [amount for day, amount in credits if period.starts_on <= day <= period.ends_on]
+        return sum(typed, self.sum_imported(party_ids, year))
 
 
 class DuesPaymentImporter:
     """Import the dues payments of a member list; nothing is saved before :meth:`record`."""
 
     def __init__(self, session: Session, table: ParsedTable, keys: Sequence[str], today: date) -> None:
-        self._session, self._today = session, today
+        self._session, self._today, self._headers = session, today, table.headers
         self._currency = load_currency(session)
+        self._is_club = load_member_kind(session) is MemberKind.PERSONS
         self._campaigns = {campaign.year: campaign for campaign in queries.load_campaign_rows(session)}
-        self._columns = DuesColumns(table, keys, tuple(self._campaigns.values()), self._currency, today)
-        self._dues = load_called_dues(session, self._campaigns) if self._columns.groups else {}
+        self._period = period = load_period(session, today)
+        self._years = {
+            year: MembershipPeriod(
+                year=year, starts_on=row.starts_on, ends_on=row.ends_on, label=row.label or str(year)
+            )
+            for year, row in self._campaigns.items()
+        }
+        self._scale = find_year_scale(session, period)
+        if period.year not in self._years and (self._is_club or self._scale is not None):
+            self._years[period.year] = period
+        club_year = self._years[period.year] if self._is_club else None
+        self._columns = DuesColumns(table, keys, tuple(self._years.values()), self._currency, today, club_year)
         self._to_call: dict[int, frozenset[int]] = {}
-        self._scales: dict[int, Mapping[int, tuple[ScaleLineRow, ...]]] = {}
-        self._entries: dict[int, list[ParsedDuesEntry]] = {}
-        self._payers, self._years, self._exceeded = set[int](), set[int](), set[int]()
-        self._total: Decimal | None = ZERO  # None if a new member paid in full an amount not called yet
-        self._has_uncalled = self._has_undated = False
-        self.notes: set[str] = set()
+        self._scale_lines: dict[int, Mapping[int, tuple[ScaleLineRow, ...]]] = {}
+        self._new_prices: dict[str, Decimal] = {}
+        self._accounts: dict[tuple[int, frozenset[int]], _Account] = {}
+        self._was_imported = False
+        self._payments: dict[int, list[Difference]] = defaultdict(list)
+        self._warnings: dict[int, list[str]] = defaultdict(list)
+        self._new: list[tuple[_Claim, Decimal]] = []
+        self._has_announced_credit = False
+        self.notes: list[str] = []
         """Remarks about the list as a whole."""
         self.recorded = 0
 
-    def compare(
-        self, lines: Iterable[tuple[int, Sequence[str], int, int]], values_of: Callable[[int], Mapping[str, Any]]
-    ) -> Iterator[tuple[int, LinePaymentsPreview]]:
-        """Yield (line index, preview) for the dues payments that each imported line would record.
+    @cached_property
+    def _ledger(self) -> _Ledger:
+        return _Ledger(self._session, self._years)
 
-        Args:
-            lines: Tuples of (index, cells, party id or 0 for a new member, index of the member's first line).
-            values_of: Function returning the member fields of a line index.
-        """
+    @cached_property
+    def columns(self) -> frozenset[int]:
+        return self._columns.list_known_year_columns()
+
+    @cached_property
+    def rate_amounts(self) -> Mapping[str, Decimal]:
+        return {rate.name: rate.amount for rate in load_rates(self._session, self._today)}
+
+    def read_price(self, cells: Sequence[str]) -> Decimal | None:
+        return self._columns.read_price(cells)
+
+    def compare(
+        self, lines: Iterable[ListedMember], new_rates: Sequence[RateAnswer], *, was_imported: bool
+    ) -> Iterator[tuple[int, LinePaymentsPreview]]:
+        """Yield the position and the preview of each line that tells of dues."""
         if not self._columns.groups:
             return
-        before: dict[tuple[int, int], ParsedDuesEntry] = {}
-        for index, cells, party_id, first in lines:
-            if called := [
-                entry for entry in self._columns.parse_line(cells) if self._is_called_or_callable(entry, party_id)
-            ]:
-                self._entries[index] = called
-                # Warn now rather than promise a payment that the scale cannot call.
-                paid = [entry for entry in called if entry.is_paid and not party_id]
-                faults = {
-                    entry.year: fault
-                    for entry in paid
-                    if (fault := self._format_uncallable_warning(entry.year, values_of(first)))
-                }
-                preview = self._preview_line(
-                    [entry for entry in called if entry.year not in faults], party_id, first, before
+        self._was_imported = was_imported
+        self._new_prices = {rate.name: rate.amount or ZERO for rate in new_rates}
+        used_columns: dict[int, list[int]] = {}
+        skipped_columns: set[int] = set()
+        has_paid = False
+        for member in lines:
+            for entry in self._columns.parse_line(member.cells):
+                if self._can_take(member, entry.year):
+                    has_paid |= entry.is_paid
+                    self._warnings[member.position] += self._list_cell_warnings(member, entry)
+                    columns = used_columns.setdefault(member.position, [])
+                    if entry.is_paid and self._add_claim(member, entry):
+                        columns += entry.columns
+                elif entry.is_paid and not entry.year:
+                    skipped_columns.update(entry.columns)
+        for account in self._accounts.values():
+            self._preview_account(account)
+        if titles := self._format_titles(skipped_columns):
+            self.notes.append(
+                _(
+                    "Some payments in {columns} are not imported, because no dues are recorded for their year.",
+                    columns=titles,
                 )
-                preview = replace(preview, warnings=(*faults.values(), *preview.warnings))
-                if preview.payments:
-                    self._payers.add(first)
-                yield index, preview
-        entries = [entry for called in self._entries.values() for entry in called]
-        if entries and not any(entry.is_paid for entry in entries):
+            )
+        if used_columns and not has_paid:
             note = _("No payment was found in {columns}: what is written there stays on the records.")
-            self.notes.add(note.format(columns=self._titles))
+            self.notes.append(note.format(columns=self._format_titles(range(len(self._headers)))))
+        for position, columns in used_columns.items():
+            payments, warnings = tuple(self._payments[position]), tuple(self._warnings[position])
+            yield position, LinePaymentsPreview(columns=tuple(columns), payments=payments, warnings=warnings)
 
-    def format_question(self) -> str:
-        """Format the confirmation question for recording the payments; empty if there are none."""
-        if not self._payers:
-            return ""
-        question = ngettext(
-            "This list says that one member paid the dues of {years}. Record the payment?",
-            "This list says that {count} members paid the dues of {years}. Record the payments?",
-            len(self._payers),
-            years=format_list([str(year) for year in sorted(self._years)]),
-        )
-        columns = self._titles
-        details = [_("Read in {columns}.", columns=columns)]
-        if self._total is not None:
-            total = format_money(self._total, self._currency)
-            details = [_("{amount} in all, read in {columns}.", amount=total, columns=columns)]
-            if self._has_uncalled:
-                details.append(_("Of a new member, no more is recorded than the scale calls."))
-        if self._has_undated:
-            details.append(_("What has no day is dated today."))
-        return f"{question}\n{' '.join(details)}"
+    def _can_take(self, member: ListedMember, year: int) -> bool:
+        """Return whether a member's dues for a year exist or can be created. Other payments stay as text."""
+        if not year or (member.ref, year) in self._ledger.dues:
+            return bool(year)
+        if (campaign := self._campaigns.get(year)) is not None and not campaign.is_open:
+            return False
+        if member.ref < 0 or campaign is None or (self._is_club and year == self._period.year):
+            return True
+        if year not in self._to_call:
+            plan = self._plan_calls(self._session, year)
+            self._to_call[year] = frozenset(id_ for due in plan.dues for id_ in (due.party_id, *due.covered_ids))
+        return member.ref in self._to_call[year]
 
-    def record(self, unit: WriteUnit, parties: Mapping[int, int], file_name: str) -> dict[int, str]:
-        """Record the imported payments; ``parties`` maps line indexes to party ids.
-
-        Returns by line index the reason (possibly empty) why a member's dues could not be called.
-        """
-        to_record: dict[tuple[int, int], ParsedDuesEntry] = {}
-        for index, entries in self._entries.items():
-            for entry in entries if index in parties else ():
-                if entry.is_paid:
-                    to_record[parties[index], entry.year] = _combine_entries(
-                        to_record.get((parties[index], entry.year)), entry
+    def _add_claim(self, member: ListedMember, entry: ParsedDuesEntry) -> bool:
+        """File a payment under those whose dues it pays, and return whether its cells are thereby used up."""
+        price, problem = self._find_price(member, entry.year)
+        if price is None and (member.ref, entry.year) not in self._ledger.dues:
+            if not self._is_club or entry.amount is None:
+                self._warnings[member.position].append(
+                    _(
+                        "What was paid for {year} only stays written on the record. {reason}",
+                        year=self._years[entry.year].label,
+                        reason=_("This person’s rate has no amount.") if self._is_club else problem,
                     )
-        reasons = self._call_missing_dues(unit, to_record.keys())
-        dues = load_called_dues(unit.session, self._campaigns)
-        commands = [
-            RecordPayment(
-                party_id=party_id,
-                paid_on=min(day, self._today),
-                amount=part,
-                method=entry.method,
-                cheque_number=cheque,
-                note=_("From the list “{file}”", file=file_name),
-                allocation={due.id: part},
-            )
-            for (party_id, year), entry in to_record.items()
-            if (due := dues.get((party_id, year))) is not None
-            for day, cheque, part in _iter_unrecorded_parts(entry, due)
-        ]
-        if commands:
-            self.recorded = len(insert_payments(unit, commands, self._today))
-        self._exceeded = {
-            key[0]
-            for key, entry in to_record.items()
-            if key in dues and key not in self._dues and (entry.amount or ZERO) > dues[key].amount
-        }
-        uncalled = {party_id for party_id, _year in to_record.keys() - dues.keys()}
-        return {index: reasons.get(party_id, "") for index, party_id in parties.items() if party_id in uncalled}
+                )
+            if self._is_club and entry.amount is None:
+                return False
+        is_household = len(member.rate_sharers) > 1
+        is_joint = bool(member.couple and entry.amount and member.own_columns.isdisjoint(entry.columns))
+        refs = member.rate_sharers if is_household else member.couple if is_joint else frozenset((member.ref,))
+        account = self._accounts.setdefault((entry.year, refs), _Account(entry.year, refs, is_household, price))
+        if is_joint and any(claim.member.couple == member.couple for claim in account.claims):
+            # Both people of a split line carry its one amount.
+            if not is_household:
+                account.price = None if price is None or account.price is None else account.price + price
+        else:
+            account.claims.append(_Claim(member, entry))
+        return True
 
-    def find_overpaid_lines(self, parties: Mapping[int, int]) -> list[int]:
-        """Return the indexes of the lines whose amount exceeds a due created by :meth:`record`.
-
-        Overpayments of existing dues are already reported as line warnings.
-        """
-        return [index for index, party_id in parties.items() if party_id in self._exceeded]
-
-    def _call_missing_dues(self, unit: WriteUnit, to_record: Iterable[tuple[int, int]]) -> dict[int, str]:
-        """Create the dues of members who paid but were not called; return the failure reasons by party id."""
-        reasons: dict[int, str] = {}
-        missing = set(to_record) - self._dues.keys()
-        for year, campaign in self._campaigns.items():
-            paid = {party_id for party_id, of_year in missing if of_year == year}
-            plan = self._plan_calls(unit.session, year) if paid else None
-            if plan is None:
-                continue
-            if dues := tuple(due for due in plan.dues if due.party_id in paid):
-                insert_planned_dues(unit, unit.get(Campaign, campaign.id), replace(plan, dues=dues), self._today)
-            reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
-        return reasons
-
-    def _format_uncallable_warning(self, year: int, values: Mapping[str, Any]) -> str:
-        """Return a warning if the year's scale has no amount for a new member, else an empty string."""
-        scale_id = self._campaigns[year].scale_id
-        if scale_id not in self._scales:
-            self._scales[scale_id] = group_lines_by_category(
-                load_scale_lines(self._session, scale_id).get(scale_id, ())
-            )
-        category_id, category = self._find_category(values.get("category") or "")
+    def _find_price(self, member: ListedMember, year: int) -> tuple[Decimal | None, str]:
+        """Return what the scale asks of a member, or None and the reason."""
+        name = member.values.get("category") or self._stored_categories.get(member.ref, "")
+        if name in self._new_prices:
+            return self._new_prices[name], ""
+        scale_id = self._campaigns[year].scale_id if year in self._campaigns else self._scale.id if self._scale else 0
+        if scale_id not in self._scale_lines:
+            lines = load_scale_lines(self._session, scale_id).get(scale_id, ())
+            self._scale_lines[scale_id] = group_lines_by_category(lines)
+        category_id, category = self._find_category(name)
         try:
-            find_scale_line(self._scales[scale_id].get(category_id, ()), values.get("headcount"), category)
+            lines = self._scale_lines[scale_id].get(category_id, ())
+            return find_scale_line(lines, member.values.get("headcount"), category).amount, ""
         except UserError as problem:
-            return _(
-                "What was paid for {year} only stays written on the record. {reason}",
-                year=str(year),
-                reason=str(problem),
-            )
-        return ""
+            if (due := self._uncalled_amounts.get((member.ref, year))) is not None:
+                return due, ""
+            return None, str(problem)
+
+    @cached_property
+    def _uncalled_amounts(self) -> dict[tuple[int, int], Decimal]:
+        """Return what existing members who have no due yet would owe, by (party id, year)."""
+        plans = {year: self._plan_calls(self._session, year) for year, row in self._campaigns.items() if row.is_open}
+        if self._period.year not in self._campaigns and (
+            planned := plan_uncalled_dues(self._session, self._today, None)
+        ):
+            plans[self._period.year] = planned[1]
+        return {(due.party_id, year): due.owed for year, plan in plans.items() for due in plan.dues}
+
+    @cached_property
+    def _stored_categories(self) -> dict[int, str]:
+        query = select_current_memberships(Membership.party_id, Category.name)
+        return dict(self._session.execute(query.join(Category, Category.id == Membership.category_id)).all())
 
     @cached_property
     def _find_category(self) -> Callable[[str], tuple[int, str]]:
@@ -199,132 +285,110 @@ class DuesPaymentImporter:
         command = CallMissingDues(campaign_id=campaign.id, called_on=self._today, due_on=due_on)
         return queries.plan_calls(session, build_late_call_terms(session.get_one(Campaign, campaign.id), command))
 
-    def _is_called_or_callable(self, entry: ParsedDuesEntry, party_id: int) -> bool:
-        """Return whether the member's dues for the entry's year exist or can be called.
+    def _list_cell_warnings(self, member: ListedMember, entry: ParsedDuesEntry) -> list[str]:
+        """Return warnings about a cell that was not understood, or that disagrees with a recorded payment."""
+        if entry.is_paid:
+            if entry.unclear and not entry.paid_on:
+                return [_("“{text}” is not a past date. The payment gets the date chosen for all.", text=entry.unclear)]
+            return []
+        due = self._ledger.dues.get((member.ref, entry.year))
+        if due is not None and due.received:
+            label = self._years[entry.year].label
+            warning = _("The list does not say that {year} is paid, yet a payment is recorded here.", year=label)
+            return [] if len(member.rate_sharers) > 1 else [warning]
+        if entry.unclear:
+            return [_("“{text}” does not say that dues were paid: no payment is recorded.", text=entry.unclear)]
+        return []
 
-        Other payments are kept only as text on the member's record.
-        """
-        year = entry.year
-        is_called = (party_id, year) in self._dues
-        if year and not is_called and self._campaigns[year].is_open:
-            if party_id and year not in self._to_call:
-                self._to_call[year] = frozenset(due.party_id for due in self._plan_calls(self._session, year).dues)
-            is_called = not party_id or party_id in self._to_call[year]
-        if entry.is_paid and not year:
-            self.notes.add(
+    def _preview_account(self, account: _Account) -> None:
+        """Work out the new payments of an account, and the warnings on its lines."""
+        ledger, year = self._ledger, account.year
+        label = pgettext("column", "Dues {year}", year=self._years[year].label)
+        dues = ledger.list_dues(account.refs, year)
+        owed = _sum_dues(dues, is_household=account.is_household) if dues else account.price
+        listed, account.claims = account.claims, _drop_repeated_claims(account, owed)
+        for claim in listed:
+            is_dropped = all(claim.member.ref != kept.member.ref for kept in account.claims)
+            if is_dropped and not claim.member.couple:
+                self._warnings[claim.member.position].append(
+                    _("This payment is also on another line of the household. It is recorded only once.")
+                )
+        if owed is None and not self._is_club:
+            return
+        amounts = self._list_new_amounts(account, account.refs, ledger)
+        for claim, amount in amounts:
+            if amount:
+                self._new.append((claim, amount))
+                self._payments[claim.member.position].append(self._describe_payment(label, claim.entry, amount, dues))
+            elif dues and (warning := self._explain_skipped_payment(label, account, claim, dues[0])):
+                self._warnings[claim.member.position].append(warning)
+        new_total = sum((amount for _claim, amount in amounts), ZERO)
+        balance = max((owed or ZERO) - sum(due.received for due in dues), ZERO)
+        if owed is not None and new_total > balance:
+            self._has_announced_credit = True
+            self._warnings[account.claims[-1].member.position].append(
                 _(
-                    "What was paid for a year that is not called here stays on the records. To make payments of it, "
-                    "call the year, then import the list again."
+                    "{amount} was paid and {owed} was due. The extra {excess} is kept as a credit.",
+                    amount=format_money(new_total, self._currency),
+                    owed=format_money(balance, self._currency),
+                    excess=format_money(new_total - balance, self._currency),
                 )
             )
-        return is_called
 
-    @property
-    def _titles(self) -> str:
-        return format_list([f"«\u00a0{title}\u00a0»" for title in self._columns.titles])
+    def _list_new_amounts(
+        self, account: _Account, party_ids: Collection[int], ledger: _Ledger
+    ) -> list[tuple[_Claim, Decimal]]:
+        """Return each claim with the amount that is not recorded yet.
 
-    @cached_property
-    def _payment_dates(self) -> set[tuple[int | None, date]]:
-        """Return the (party id, date) pairs of all recorded payments."""
-        return {(party_id, day) for party_id, day in self._session.execute(select(Payment.party_id, Payment.paid_on))}
-
-    def _owes_exactly(self, party_id: int, year: int, amount: Decimal | None) -> bool:
-        due = self._dues.get((party_id, year))
-        return due is not None and due.amount - due.received == amount
-
-    def _preview_line(
-        self,
-        called: Sequence[ParsedDuesEntry],
-        party_id: int,
-        first: int,
-        earlier_entries: dict[tuple[int, int], ParsedDuesEntry],
-    ) -> LinePaymentsPreview:
-        """Compute the payments and warnings of one line.
-
-        ``earlier_entries`` accumulates previous lines by (member's first line index, year).
+        What is already recorded is taken to be the earliest claims.
         """
-        payments = []
-        warnings = self._list_cell_warnings(called, party_id)
-        paid = [payment for payment in called if payment.is_paid]
-        for payment in paid:
-            earlier = earlier_entries.get((first, payment.year))
-            combined = earlier_entries[first, payment.year] = _combine_entries(earlier, payment)
-            if combined is earlier:
-                continue
-            label = pgettext("column", "Dues {year}", year=str(combined.year))
-            due: Any = self._dues.get((party_id, combined.year))
-            amount = _compute_new_amount(combined, earlier, due)
-            if amount is None or amount > 0:
-                self._add_to_summary(combined, amount, due)
-                payments.append(self._describe_payment(label, payment, amount, due))
-            elif warning := self._explain_skipped_payment(label, party_id, payment, combined.amount, due):
-                warnings.append(warning)
-            if due is not None and combined.amount and combined.amount > due.amount:
-                warnings.append(
-                    _(
-                        "{label}: the list says {amount}, {called} was called. Only that is recorded.",
-                        label=label,
-                        amount=format_money(combined.amount, self._currency),
-                        called=format_money(due.amount, self._currency),
-                    )
-                )
-        columns = tuple(index for payment in paid for index in payment.columns)
-        return LinePaymentsPreview(columns=columns, payments=tuple(payments), warnings=tuple(warnings))
+        claims = sorted(account.claims, key=lambda claim: claim.entry.paid_on or date.max)
+        recorded = ledger.sum_recorded(party_ids, account.year)
+        if claims[0].entry.amount is None:  # « oui »: whatever is left to pay
+            if self._was_imported and ledger.sum_imported(party_ids, account.year):
+                return [(claims[0], ZERO)]
+            if dues := ledger.list_dues(party_ids, account.year):
+                owed = _sum_dues(dues, is_household=account.is_household)
+                return [(claims[0], max(owed - max(recorded, sum(due.ever for due in dues)), ZERO))]
+            return [(claims[0], max((account.price or ZERO) - recorded, ZERO))]
+        amounts: list[tuple[_Claim, Decimal]] = []
+        for claim in claims:
+            amount = claim.entry.amount or ZERO
+            amounts.append((claim, max(amount - recorded, ZERO)))
+            recorded = max(recorded - amount, ZERO)
+        return amounts
 
-    def _list_cell_warnings(self, payments: Sequence[ParsedDuesEntry], party_id: int) -> list[str]:
-        """Return warnings about cells that were not understood, or that disagree with a recorded payment."""
-        paid_years = {
-            payment.year for payment in payments if (due := self._dues.get((party_id, payment.year))) and due.received
-        }
-        warnings = [
-            _("“{text}” does not say that dues were paid: no payment is recorded.", text=payment.unclear)
-            for payment in payments
-            if payment.unclear and not payment.is_paid and payment.year not in paid_years
-        ]
-        warnings += [
-            _("“{text}” is not a past day: the payment is dated today.", text=payment.unclear)
-            for payment in payments
-            if payment.unclear and payment.is_paid and not payment.paid_on
-        ]
-        warnings += [
-            _("The list does not say that {year} is paid, yet a payment is recorded here.", year=str(payment.year))
-            for payment in payments
-            if not payment.is_paid and payment.year in paid_years
-        ]
-        return warnings
-
-    def _add_to_summary(self, payment: ParsedDuesEntry, amount: Decimal | None, due: Any) -> None:
-        """Count a payment in the figures that the user confirms before anything is recorded."""
-        self._years.add(payment.year)
-        self._has_uncalled |= due is None
-        self._has_undated |= payment.paid_on is None
-        self._total = None if amount is None or self._total is None else self._total + amount
-
-    def _describe_payment(self, label: str, payment: ParsedDuesEntry, amount: Decimal | None, due: Any) -> Difference:
+    def _describe_payment(self, label: str, entry: ParsedDuesEntry, amount: Decimal, dues: Sequence[Any]) -> Difference:
         """Return the preview of a payment: what was owed before, then how much was paid, when and how."""
-        amount_text = _("paid") if amount is None else _("{amount} paid", amount=format_money(amount, self._currency))
-        before = _("{amount} due", amount=format_money(due.amount - due.received, self._currency)) if due else ""
-        details = format_payment_method(payment.method, payment.cheque_number)
-        if payment.paid_on:
-            details = _("on {date} {how}", date=format_short_date(payment.paid_on), how=details)
+        amount_text = _("{amount} paid", amount=format_money(amount, self._currency))
+        before = ""
+        if dues:
+            before = _("{amount} due", amount=format_money(dues[0].amount - dues[0].received, self._currency))
+        details = format_payment_method(entry.method, entry.cheque_number)
+        if entry.paid_on:
+            details = _("on {date} {how}", date=format_short_date(entry.paid_on), how=details)
         return Difference(label=label, before=before, after=f"{amount_text} {details}".strip())
 
-    def _explain_skipped_payment(
-        self, label: str, party_id: int, payment: ParsedDuesEntry, listed_total: Decimal | None, due: Any
-    ) -> str:
-        """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate.
-
-        ``listed_total`` is the sum of this line and of the member's earlier lines for the same year.
-        """
-        if due.received < min(due.amount, listed_total or due.amount):
+    def _explain_skipped_payment(self, label: str, account: _Account, claim: _Claim, due: Any) -> str:
+        """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate."""
+        party_id, entry = claim.member.ref, claim.entry
+        if due.received < min(due.amount, due.ever, entry.amount or due.amount):
             return _("{label}: the payment was cancelled here, it is not recorded again.", label=label)
-        if payment.paid_on and due.received < due.amount and (party_id, payment.paid_on) not in self._payment_dates:
+        is_other_day = entry.paid_on and (party_id, entry.paid_on) not in self._ledger.payment_dates
+        if entry.paid_on and is_other_day and due.received < due.amount:
             return _(
                 "{label}: as much is recorded, but not on {day}. If this is one more payment, type it.",
                 label=label,
-                day=format_short_date(payment.paid_on),
+                day=format_short_date(entry.paid_on),
             )
-        if owed_years := [str(year) for year in self._campaigns if self._owes_exactly(party_id, year, payment.amount)]:
+        owed_years = [
+            period.label
+            for year, period in self._years.items()
+            if year != account.year
+            and (other := self._ledger.dues.get((party_id, year)))
+            and other.amount - other.received == entry.amount
+        ]
+        if owed_years:
             return _(
                 "{label} is paid here already: nothing is recorded. As much is owed for {years}.",
                 label=label,
@@ -332,47 +396,159 @@ class DuesPaymentImporter:
             )
         return ""
 
+    def _format_titles(self, columns: Collection[int]) -> str:
+        """Format the headers of those among the columns that tell whether dues were paid."""
+        titles = [f"«\u00a0{self._headers[index]}\u00a0»" for index in self._columns.telling if index in columns]
+        return format_list(titles) if titles else ""
 
-def _compute_new_amount(combined: ParsedDuesEntry, earlier: ParsedDuesEntry | None, due: Any) -> Decimal | None:
-    """Return what a line adds to the recorded payments and to the member's earlier lines.
+    def summarize(self) -> ListedPaymentsSummary:
+        """Sum up the new payments, for the user to confirm."""
+        if not self._new:
+            return ListedPaymentsSummary(columns=self.columns)
+        years = sorted({claim.entry.year for claim, _amount in self._new})
+        labels = format_list([self._years[year].label for year in years])
+        question = ngettext(
+            "This list says that one member paid the dues of {years}. Record the payment?",
+            "This list says that {count} members paid the dues of {years}. Record the payments?",
+            len({claim.member.ref for claim, _amount in self._new}),
+            years=labels,
+        )
+        columns = self._format_titles(self.columns) or self._format_titles(range(len(self._headers)))
+        detail = _("Read in {columns}.", columns=columns)
+        if not any(claim.entry.amount is None and self._is_estimated(claim) for claim, _amount in self._new):
+            total = format_money(sum((amount for _claim, amount in self._new), ZERO), self._currency)
+            detail = _("{amount} in all for {years}, read in {columns}.", amount=total, years=labels, columns=columns)
+        return ListedPaymentsSummary(
+            count=len({_build_payment_key(claim) for claim, _amount in self._new}),
+            question=question,
+            detail=detail,
+            has_undated=any(claim.entry.paid_on is None for claim, _amount in self._new),
+            columns=self.columns,
+        )
 
-    Returns ``None`` when the list gives no amount and the dues are not called yet (``due`` is ``None``).
+    def _is_estimated(self, claim: _Claim) -> bool:
+        """Return whether a due that does not exist yet may differ from the scale's price."""
+        year = claim.entry.year
+        terms = self._campaigns.get(year) or self._scale
+        if terms is None or (claim.member.ref, year) in self._ledger.dues:
+            return False
+        return terms.prorata is not Prorata.NONE or self._has_reductions
+
+    @cached_property
+    def _has_reductions(self) -> bool:
+        return any(rule.is_applied for rules in load_scale_reductions(self._session).values() for rule in rules)
+
+    def record(self, unit: WriteUnit, new_ids: Mapping[int, int], file_name: str, paid_on: date) -> dict[int, str]:
+        """Record the payments, and return why some lines could not be recorded, by position."""
+        reasons = self._create_missing_dues(unit, new_ids, paid_on)
+        ledger = _Ledger(unit.session, self._years)
+        balances = {due.id: max(due.amount - due.received, ZERO) for due in ledger.dues.values()}
+        unrecorded: dict[int, str] = {}
+        commands, credit = [], ZERO
+        for account in self._accounts.values():
+            party_ids = [new_ids.get(ref, ref) for ref in sorted(account.refs)]
+            if not self._is_club and not ledger.list_dues(party_ids, account.year):
+                unrecorded |= {claim.member.position: reasons.get(party_ids[0], "") for claim in account.claims}
+                continue
+            merged: dict[object, tuple[_Claim, Decimal]] = {}
+            for claim, amount in self._list_new_amounts(account, party_ids, ledger):
+                if amount:
+                    key = _build_payment_key(claim)
+                    merged[key] = (claim, amount + (merged[key][1] if key in merged else ZERO))
+            for (member, entry), amount in merged.values():
+                payer_id, allocation, rest = new_ids.get(member.ref, member.ref), {}, amount
+                for due in ledger.list_dues(
+                    [payer_id] if account.is_household else [payer_id, *party_ids], account.year
+                ):
+                    if part := min(rest, balances[due.id]):
+                        allocation[due.id] = part
+                        balances[due.id] -= part
+                        rest -= part
+                credit += rest
+                commands.append(
+                    RecordPayment(
+                        party_id=payer_id,
+                        operation=f"{_OPERATION_PREFIX}{account.year}:{uuid4().hex}",
+                        paid_on=min(entry.paid_on or paid_on, self._today),
+                        amount=amount,
+                        method=entry.method,
+                        cheque_number=entry.cheque_number,
+                        note=_("From the list “{file}”", file=file_name),
+                        allocation=allocation,
+                        keep_credit=True,
+                    )
+                )
+        if commands:
+            self.recorded = len(insert_payments(unit, commands, self._today))
+        if credit and not self._has_announced_credit:
+            amount_text = format_money(credit, self._currency)
+            self.notes.append(_("{amount} more than was due is kept as a credit.", amount=amount_text))
+        return unrecorded
+
+    def _create_missing_dues(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
+        """Create the dues of members who paid without a call; return why some cannot be, by party id."""
+        sync_automatic_dues(unit)
+        reasons: dict[int, str] = {}
+        for year in {account.year for account in self._accounts.values()}:
+            accounts = [account for account in self._accounts.values() if account.year == year]
+            payers = {new_ids.get(ref, ref) for account in accounts for ref in account.refs}
+            campaign = self._campaigns.get(year)
+            if campaign is None or (year == self._period.year and self._is_uncalled(unit, campaign.id)):
+                days = (claim.entry.paid_on or paid_on for account in accounts for claim in account.claims)
+                create_dues_to_pay(unit, payers, min(days))
+            elif campaign.is_open:
+                plan = self._plan_calls(unit.session, year)
+                if dues := tuple(due for due in plan.dues if not payers.isdisjoint((due.party_id, *due.covered_ids))):
+                    insert_planned_dues(unit, unit.get(Campaign, campaign.id), replace(plan, dues=dues), self._today)
+                reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
+        return reasons
+
+    @staticmethod
+    def _is_uncalled(unit: WriteUnit, campaign_id: int) -> bool:
+        return unit.get(Campaign, campaign_id).origin is not DuesOrigin.CALL
+
+
+def add_imported_rates(unit: WriteUnit, answers: Sequence[RateAnswer], today: date) -> None:
+    """Add the new rates of an imported list to this year's."""
+    added = (
+        Rate(name=rate.name, amount=rate.amount or ZERO, is_per_household=rate.is_per_household) for rate in answers
+    )
+    write_rates(unit, [*load_rates(unit.session, today), *added], load_period(unit.session, today))
+
+
+def _sum_dues(dues: Sequence[Any], *, is_household: bool) -> Decimal:
+    """Return the amount of an account's dues. A household that is not grouped yet has several, but owes one."""
+    amounts: list[Decimal] = [due.amount for due in dues]
+    return max(amounts) if is_household else sum(amounts, ZERO)
+
+
+def _build_payment_key(claim: _Claim) -> tuple[object, ...]:
+    """Return the same key for the parts of one payment."""
+    return claim.member.ref, claim.entry.year, claim.entry.paid_on, claim.entry.cheque_number
+
+
+def _drop_repeated_claims(account: _Account, owed: Decimal | None) -> list[_Claim]:
+    """Return the claims that stand for distinct money.
+
+    « oui » adds nothing to another claim. A member's amounts add up only if a date or a cheque tells them apart. In a
+    household, the amount of the rate counts once, unless the cheques differ.
     """
-    amount = combined.amount if due is None else _compute_unrecorded_amount(combined, due)
-    if amount is not None and earlier is not None:
-        amount -= (earlier.amount or ZERO) if due is None else max(_compute_unrecorded_amount(earlier, due), ZERO)
-    return amount
-
-
-def _combine_entries(earlier: ParsedDuesEntry | None, entry: ParsedDuesEntry) -> ParsedDuesEntry:
-    """Combine two entries of a member; amounts add up only if both have a date or cheque and differ."""
-    if earlier is None:
-        return entry
-    if not (
-        earlier.amount and entry.amount and all(parsed.paid_on or parsed.cheque_number for parsed in (earlier, entry))
-    ):
-        return earlier
-    parts = earlier.parts or frozenset([(earlier.paid_on or date.max, earlier.cheque_number, earlier.amount)])
-    if (part := (entry.paid_on or date.max, entry.cheque_number, entry.amount)) in parts:
-        return earlier
-    return replace(entry, amount=earlier.amount + entry.amount, parts=parts | {part})
-
-
-def _iter_unrecorded_parts(entry: ParsedDuesEntry, due: Any) -> Iterator[tuple[date, str, Decimal]]:
-    """Yield (date, cheque number, amount) for each part to record; undated parts get ``date.max``.
-
-    Amounts already recorded are taken to be the earliest parts.
-    """
-    remaining = _compute_unrecorded_amount(entry, due)
-    by_day: dict[tuple[date, str], Decimal] = {}
-    for day, cheque, amount in sorted(entry.parts, reverse=True):
-        by_day[day, cheque] = by_day.get((day, cheque), ZERO) + amount
-    for (day, cheque), amount in (by_day or {(entry.paid_on or date.max, entry.cheque_number): remaining}).items():
-        if (part := min(amount, remaining)) > 0:
-            yield day, cheque, part
-            remaining -= part
-
-
-def _compute_unrecorded_amount(entry: ParsedDuesEntry, due: Any) -> Decimal:
-    """Return the amount paid but not recorded yet; cancelled payments count as recorded."""
-    return min(due.amount, due.amount if entry.amount is None else entry.amount) - due.ever
+    kept: list[_Claim] = []
+    for claim in [claim for claim in account.claims if claim.entry.amount] or account.claims[:1]:
+        entry = claim.entry
+        own = [other.entry for other in kept if other.member.ref == claim.member.ref]
+        is_repeat = bool(own) and (
+            not all(part.paid_on or part.cheque_number for part in (entry, *own))
+            or any(
+                (part.paid_on, part.cheque_number, part.amount) == (entry.paid_on, entry.cheque_number, entry.amount)
+                for part in own
+            )
+        )
+        is_rate_again = account.is_household and any(
+            other.entry.amount == entry.amount == owed
+            and len({other.entry.cheque_number, entry.cheque_number} - {""}) < 2
+            for other in kept
+        )
+        if not (is_repeat or is_rate_again):
+            kept.append(claim)
+    return kept

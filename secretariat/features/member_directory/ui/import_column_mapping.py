@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -24,7 +24,9 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import normalize
+from secretariat.features.members.importing.club_columns import COLUMN_ROLE_LABELS, COMPANY_KEYS, ColumnRole
 from secretariat.features.members.importing.column_mapping import MemberColumnMapping, get_column_title
 from secretariat.features.members.importing.importable_fields import BY_KEY, FIELDS, KEPT_AS_EXTRA, OFFERED_CONTACTS
 from secretariat.features.members.importing.rows import MemberImportSource
@@ -39,6 +41,7 @@ from secretariat.ui.widgets.text_list import TextListModel
 SHOWN_ROWS = 20
 _COLUMN_WIDTH = 190
 _CUSTOM_PREFIX = "own:"  # followed by the title of a custom field
+_ROLE_PREFIX = "role:"
 _ENCODINGS = ("utf-8", "cp1252", "cp850", "utf-16")
 _DELIMITERS = (";", ",", "\t", "|")
 
@@ -96,7 +99,9 @@ class ImportTargetFieldCombo(QComboBox):
         painter.end()
 
 
-def _build_field_choices(parent: QWidget, keys: Sequence[str], custom_names: Sequence[str]) -> _FieldChoices:
+def _build_field_choices(
+    parent: QWidget, keys: Sequence[str], custom_names: Sequence[str], member_kind: MemberKind
+) -> _FieldChoices:
     """Build the list of fields by group, custom fields first, with as many contacts as ``keys`` need."""
     contacts = max([OFFERED_CONTACTS, *(BY_KEY[key].number for key in keys if key)])
     rows: list[tuple[str, str | None]] = []
@@ -105,20 +110,25 @@ def _build_field_choices(parent: QWidget, keys: Sequence[str], custom_names: Seq
         rows.append((text, key))
 
     add(_("— not imported —"), "")
-    add(BY_KEY[KEPT_AS_EXTRA].label, KEPT_AS_EXTRA)
-    add(_("Fields of the association"), None)
-    add(_("New field, called like the column"), _CUSTOM_PREFIX)
+    add(_("New field, called like the column"), KEPT_AS_EXTRA)
+    for role, title in COLUMN_ROLE_LABELS.items():
+        if member_kind.has_persons or role is ColumnRole.PAYMENT:
+            add(_(title), _ROLE_PREFIX + role)
+    if custom_names:
+        add(_("Fields of the association"), None)
     for name in custom_names:
         add(name, _CUSTOM_PREFIX + name)
     group = ""
     for field in FIELDS:
         if field.number > contacts or field.key == KEPT_AS_EXTRA:
             continue
+        if field.key in COMPANY_KEYS and not member_kind.has_organisations:
+            continue
         title = _(field.group, number=field.number) if field.number else _(field.group)
         if title != group:
             group = title
             add(title, None)
-        add(field.label, field.key)
+        add(_("Rate") if field.key == "category" and not member_kind.has_organisations else field.label, field.key)
     return _FieldChoices(parent, rows)
 
 
@@ -180,6 +190,7 @@ class ImportColumnMappingStep(QWidget):
         self._mapping = MemberColumnMapping(keys=())
         self._combos: list[ImportTargetFieldCombo] = []
         self._options = _FieldChoices(self)
+        self._payment_columns: Collection[int] = ()
         self.hint = ResultStrip("info")
         self.encoding = ComboField()
         self.encoding.setMinimumContentsLength(12)
@@ -247,7 +258,7 @@ class ImportColumnMappingStep(QWidget):
     def show_source(self, source: MemberImportSource) -> None:
         """Show the sample rows, column mapping and parsing options of a file that was just read."""
         self._source, table = source, source.table
-        self._mapping = source.mapping
+        self._mapping, self._payment_columns = source.mapping, ()
         self.sample.show_table(table)
         current_theme = theme.current()
         self.view.horizontalHeader().setDefaultSectionSize(current_theme.px(_COLUMN_WIDTH))
@@ -256,9 +267,9 @@ class ImportColumnMappingStep(QWidget):
         self._show_read_options(table)
         notes = [*table.warnings]
         if source.was_imported:
-            notes.insert(0, _("This very file was imported before: what was changed since stays."))
+            notes.insert(0, _("This file was already imported. Your changes will be kept."))
         elif source.mapping.is_remembered:
-            notes.insert(0, _("The columns are told as the last time."))
+            notes.insert(0, _("Your choice of columns from the last import is used again."))
         self.hint.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
 
     def _make_combos(self, table: ParsedTable) -> None:
@@ -266,7 +277,10 @@ class ImportColumnMappingStep(QWidget):
         current_theme = theme.current()
         self._combos = []
         self._options.deleteLater()
-        self._options = _build_field_choices(self, self._mapping.keys, self._custom_field_names)
+        assert self._source is not None
+        self._options = _build_field_choices(
+            self, self._mapping.keys, self._custom_field_names, self._source.member_kind
+        )
         for position in range(len(table.headers)):
             combo = ImportTargetFieldCombo(
                 self._options, _("Field of the column “{column}”", column=get_column_title(table, position))
@@ -323,16 +337,30 @@ class ImportColumnMappingStep(QWidget):
 
     def _on_field_chosen(self, position: int) -> None:
         assert self._source is not None
-        key, custom_name = self._combos[position].key(), ""
-        if key.startswith(_CUSTOM_PREFIX):
-            title = self._mapping.with_column(position, KEPT_AS_EXTRA).get_extra_field_name(
-                self._source.table, position
-            )
-            key, custom_name = KEPT_AS_EXTRA, key.removeprefix(_CUSTOM_PREFIX) or title
-        self._mapping = self._mapping.with_column(position, key, custom_name)
+        key = self._combos[position].key()
+        if key == self._compute_combo_key(position):
+            return
+        if key.startswith(_ROLE_PREFIX):
+            role = ColumnRole(key.removeprefix(_ROLE_PREFIX))
+            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, role=role)
+        elif key.startswith(_CUSTOM_PREFIX):
+            self._mapping = self._mapping.with_column(position, KEPT_AS_EXTRA, key.removeprefix(_CUSTOM_PREFIX))
+        else:
+            self._mapping = self._mapping.with_column(position, key)
+            if key == KEPT_AS_EXTRA and position in self._payment_columns:  # a named field is not read as a payment
+                title = self._mapping.get_extra_field_name(self._source.table, position)
+                self._mapping = self._mapping.with_column(position, key, title)
+        self._show_chosen_fields()
+        self.mapping_changed.emit()
+
+    def show_payment_columns(self, positions: Collection[int]) -> None:
+        """Show which columns were found to hold payments."""
+        self._payment_columns = positions
+        self._show_chosen_fields()
+
+    def _show_chosen_fields(self) -> None:
         for index, combo in enumerate(self._combos):
             combo.choose(self._compute_combo_key(index))
-        self.mapping_changed.emit()
 
     @property
     def _custom_field_names(self) -> tuple[str, ...]:
@@ -343,9 +371,10 @@ class ImportColumnMappingStep(QWidget):
         key = self._mapping.keys[position]
         if key != KEPT_AS_EXTRA or self._source is None:
             return key
+        if position in self._mapping.roles or (position in self._payment_columns and position not in self._mapping.own):
+            return _ROLE_PREFIX + self._mapping.roles.get(position, ColumnRole.PAYMENT)
         title = normalize(self._mapping.get_extra_field_name(self._source.table, position))
-        fallback = _CUSTOM_PREFIX if position in self._mapping.own else key
-        return next((_CUSTOM_PREFIX + name for name in self._custom_field_names if normalize(name) == title), fallback)
+        return next((_CUSTOM_PREFIX + name for name in self._custom_field_names if normalize(name) == title), key)
 
     def format_counts(self) -> str:
         """Format the numbers of lines and mapped columns, as in « 184 lignes, 12 colonnes importées »."""

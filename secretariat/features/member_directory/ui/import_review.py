@@ -10,25 +10,31 @@ from functools import partial
 from typing import NamedTuple
 
 from PySide6.QtCore import QSize, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
+from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.features.member_directory.ui.import_questions import (
+    ImportDuesPrompt,
+    ImportProposalList,
+    ImportRateQuestions,
+)
 from secretariat.features.members.importing.rows import (
     STATUS_LABELS,
+    ImportAnswers,
     ImportLine,
     ImportReport,
     LineStatus,
     MemberImportAction,
+    MemberImportSource,
 )
 from secretariat.ui import theme
+from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import SHORT_WINDOW_HEIGHT
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
     ThemedIcon,
-    button,
     clear_layout,
     column,
     divider_line,
@@ -177,7 +183,7 @@ class ImportLinePanel(Panel):
 
 
 ALL = "all"
-_MAX_NAMES = 5
+_MAX_NAMES = 8
 _NARROW_WIDTH = 900
 _NON_MEMBER_CHIP = "nobody"  # lines that are headings or totals
 _KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
@@ -192,7 +198,7 @@ _TONES = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImportReviewRow:
-    """Wrap an imported line as a table row whose id is the line number."""
+    """Wrap an imported line as a table row whose id is the line's key."""
 
     id: int
     line: ImportLine
@@ -203,8 +209,8 @@ def _build_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="line",
             title=lambda: _("Line"),
-            text=lambda row: str(row.id),
-            sort=lambda row: row.id,
+            text=lambda row: str(row.line.line),
+            sort=lambda row: row.line.line,
             width=64,
             kind="number",
         ),
@@ -300,12 +306,11 @@ def _pill_style(line: ImportLine) -> tuple[str, str]:
     return _TONES[LineStatus.UNCHANGED if is_skipped else line.status]
 
 
-def _format_unmapped_columns(report: ImportReport) -> str:
-    """Return a note that lists the columns kept as other information, or "" if there are none."""
-    titles = [title for title, field in report.columns if field == BY_KEY[KEPT_AS_EXTRA].label]
-    named = ", ".join(titles[:_MAX_NAMES]) + ("…" if len(titles) > _MAX_NAMES else "")
-    message = _("Kept as other information: {columns} (to choose a field for them: “Columns”).", columns=named)
-    return message if titles else ""
+def _format_new_fields(report: ImportReport) -> str:
+    """Return a note that lists the custom fields to be created, or "" if there are none."""
+    titles = report.new_fields
+    named = ", ".join(titles[:_MAX_NAMES]) + (", etc" if len(titles) > _MAX_NAMES else "")
+    return _("New custom fields: {names}.", names=named) if titles else ""
 
 
 class ImportReviewStep(QWidget):
@@ -314,9 +319,10 @@ class ImportReviewStep(QWidget):
     choices_changed = Signal()
     recheck_requested = Signal()  # a choice requires checking every line again
     dues_answered = Signal(bool)
-    line_decided = Signal(int)  # number of the line whose outcome must be recomputed
+    answers_changed = Signal()  # about rates or households
+    line_decided = Signal(int)  # key of the line whose outcome must be recomputed
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.report: ImportReport | None = None
         self._choices: dict[int, MemberImportAction] = {}
@@ -333,9 +339,12 @@ class ImportReviewStep(QWidget):
         right = ScrollColumn(wrap_layout(self._side_column))
         right.setMinimumWidth(theme.current().px(260))
         right.setMaximumWidth(theme.current().px(376))
-        self.question = ImportDuesPrompt()
+        self.question = ImportDuesPrompt(context)
         self.question.answered.connect(self.dues_answered)
-        self._left = column((wrap_in_card(self.view), 1), spacing=10)
+        self.rates, self.proposals = ImportRateQuestions(), ImportProposalList()
+        self.rates.changed.connect(self.answers_changed)
+        self.proposals.changed.connect(self.answers_changed)
+        self._left = column((wrap_in_card(self.view), 1), self.rates, self.proposals, spacing=10)
         self._side_column.addWidget(self.notes)  # moved above the list if the window is tall enough
         both = row((self._left, 2), divider_line(vertical=True), (right, 1), spacing=14)
         self.setLayout(column(self.chips, (both, 1), self.question, spacing=10, margins=(0, 8, 0, 0)))
@@ -364,6 +373,7 @@ class ImportReviewStep(QWidget):
 
     def show_report(
         self,
+        source: MemberImportSource,
         report: ImportReport,
         choices: Dictionary[int, MemberImportAction] | None = None,
         answer: bool | None = None,
@@ -376,15 +386,17 @@ class ImportReviewStep(QWidget):
         """
         before = self.view.current_row()
         self.report, self._choices = report, dict(choices or {})
-        self.question.show_question(report.question, answer)
-        notes = (*report.notes, *filter(None, [_format_unmapped_columns(report)]))
+        self.question.show_question(report.payments, answer)
+        self.rates.show_questions(report.rate_questions, source)
+        self.proposals.show_proposals(report.proposals)
+        notes = (*report.notes, *filter(None, [_format_new_fields(report)]))
         self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
         counts = Counter(map(_chip_key, report.lines))
         kinds = (*map(str, LineStatus), _NON_MEMBER_CHIP)
         self.chips.set_counts({ALL: len(report.lines), **{kind: counts[kind] for kind in kinds}})
         for kind in kinds:
             self.chips.chip(kind).setVisible(counts[kind] > 0)
-        self.model.replace([ImportReviewRow(id=import_line.line, line=import_line) for import_line in report.lines])
+        self.model.replace([ImportReviewRow(id=import_line.key, line=import_line) for import_line in report.lines])
         self.chips.choose(ALL)
         if rows := self.model.shown_rows():
             self.view.select_id(rows[0].id)
@@ -403,6 +415,20 @@ class ImportReviewStep(QWidget):
     def choices(self) -> Dictionary[int, MemberImportAction]:
         """Return the user's decisions, by line number."""
         return dict(self._choices)
+
+    def answers(self) -> ImportAnswers:
+        """Return the answers about rates and households, and the date of the undated payments if it is valid."""
+        return ImportAnswers(
+            rates=self.rates.answers(),
+            proposals=self.proposals.answers(),
+            accepts_all=self.proposals.accepts_all,
+            paid_on=self.question.paid_on.value(),
+        )
+
+    def forget_answers(self) -> None:
+        """Forget the answers about the previous file."""
+        self.rates.forget()
+        self.proposals.forget()
 
     def list_undecided_lines(self) -> list[int]:
         """Return the numbers of the doubtful lines without a decision, which will not be imported."""
@@ -451,62 +477,14 @@ class ImportReviewStep(QWidget):
 
     def show_decided_line(self, line: ImportLine) -> None:
         """Show the recomputed outcome of a line, unless the user has changed the choice meanwhile."""
-        if self._choices.get(line.line) is line.choice:
+        if self._choices.get(line.key) is line.choice:
             self._replace_line(line)
 
     def _replace_line(self, line: ImportLine) -> None:
         current = self.view.current_row()
-        changed = ImportReviewRow(id=line.line, line=line)
+        changed = ImportReviewRow(id=line.key, line=line)
         self.model.replace([changed if review_row.id == changed.id else review_row for review_row in self.model.rows])
         if current is not None:
             self.view.select_id(current.id)
             if current.id == changed.id:
                 self.panel.show_line(line)
-
-
-class ImportDuesPrompt(Panel):
-    """Ask whether dues marked as paid in the file become payments. Enter accepts, Delete declines."""
-
-    answered = Signal(bool)
-
-    def __init__(self, parent: QWidget | None = None) -> None:
-        super().__init__("soft", margins=(14, 10, 14, 10), parent=parent)
-        self.is_open = True
-        self.text = label("", "strong", wrap=True)
-        self.buttons = {
-            True: button(_("Record the payments"), icon="check", on=lambda: self.answered.emit(True)),
-            False: button(_("Do not record them"), "quiet", on=lambda: self.answered.emit(False)),
-        }
-        self._caps = {True: KeyCap("Return"), False: KeyCap("Delete")}
-        parts = [part for answer, answer_button in self.buttons.items() for part in (answer_button, self._caps[answer])]
-        self.source = label("", "small", wrap=True)
-        self.add(row((column(self.text, self.source, spacing=2), 1), *parts))
-
-    def set_compact(self, is_compact: bool) -> None:
-        """Hide the explanation and reduce the margins, for a short window. The tooltip keeps the explanation."""
-        self.source.setVisible(not is_compact)
-        if (layout := self.layout()) is not None:
-            layout.setContentsMargins(*(theme.current().px(margin) for margin in (14, 4 if is_compact else 10) * 2))
-
-    def show_question(self, question: str, answer: bool | None) -> None:
-        """Show the question, or the given answer with a button to reverse it. An empty question hides the panel."""
-        self.is_open = answer is None
-        text_by_answer = {
-            None: question,
-            True: _("What the list says was paid is recorded with the import."),
-            False: _("What the list says was paid stays written on the records."),
-        }
-        self.text.setText(text_by_answer[answer].partition("\n")[0])
-        self.source.setText(question.partition("\n")[2])
-        self.setToolTip(self.source.text())
-        for value, answer_button in self.buttons.items():
-            answer_button.setVisible(value is not answer)
-            self._caps[value].setVisible(self.is_open)
-        self.setVisible(bool(question))
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Answer no on Delete while the question is open."""
-        if event.key() == Qt.Key.Key_Delete and self.is_open:
-            self.answered.emit(False)
-        else:
-            super().keyPressEvent(event)

@@ -60,7 +60,7 @@ class MemberImportFileStep(QWidget):
         invitation = EmptyState(
             "upload",
             _("Drop your list of members here"),
-            _("Excel, OpenDocument, CSV or contact cards. Nothing is written before you have seen what will be done."),
+            _("Excel, OpenDocument, CSV or contact cards. You will see a preview before the import."),
             [self.button, paste],
             tone="info",
         )
@@ -116,7 +116,7 @@ class MemberImportWizard(ModalDialog):
         self.problem = ResultStrip("bad")
         self.file_step = MemberImportFileStep()
         self.columns_step = ImportColumnMappingStep()
-        self.review_step = ImportReviewStep()
+        self.review_step = ImportReviewStep(context)
         self.steps = QStackedWidget()
         for step in (self.file_step, self.columns_step, self.review_step):
             self.steps.addWidget(step)
@@ -149,6 +149,7 @@ class MemberImportWizard(ModalDialog):
         self.review_step.choices_changed.connect(self._save_choices_draft)
         self.review_step.recheck_requested.connect(self._save_choices_draft)
         self.review_step.recheck_requested.connect(lambda: self.check_lines(self.review_step.choices()))
+        self.review_step.answers_changed.connect(self._recheck_quietly)
         self.review_step.line_decided.connect(self._recompute_line)
         self.review_step.dues_answered.connect(self._on_dues_answered)
 
@@ -197,6 +198,7 @@ class MemberImportWizard(ModalDialog):
 
     def _show_columns(self, source: MemberImportSource) -> None:
         self.source, self._line_choices = source, {}
+        self.review_step.forget_answers()
         self.columns_step.show_source(source)
         self._show_step(COLUMNS)
 
@@ -207,30 +209,57 @@ class MemberImportWizard(ModalDialog):
     def check_lines(self, choices: Mapping[int, MemberImportAction] | None = None) -> None:
         """Compare each line with the existing members and show the review, applying earlier ``choices``."""
         source, mapping, imports = self.source, self.columns_step.mapping(), self._import_service()
+        answers = self.review_step.answers()
 
         def show(report: ImportReport) -> None:
-            self._shown_notes = report.notes
-            self.review_step.show_report(report, choices, mapping.records_dues)
+            self._show_report(report, choices)
             self._show_step(REVIEW)
 
         if source is not None:
             self._run_job(
-                lambda progress: imports.preview(source, mapping, choices, progress), show, _("Checking the lines")
+                lambda progress: imports.preview(source, mapping, choices, progress, answers=answers),
+                show,
+                _("Checking the lines"),
             )
+
+    def _show_report(self, report: ImportReport, choices: Mapping[int, MemberImportAction] | None) -> None:
+        assert self.source is not None
+        self._shown_notes = report.notes
+        self.columns_step.show_payment_columns(report.payments.columns)
+        records_dues = self.columns_step.mapping().records_dues
+        self.review_step.show_report(self.source, report, choices, records_dues)
+
+    def _recheck_quietly(self) -> None:
+        """Preview the import with the new answers, while the user goes on ticking and typing."""
+        source, mapping, imports = self.source, self.columns_step.mapping(), self._import_service()
+        choices, answers = self.review_step.choices(), self.review_step.answers()
+
+        def show(report: ImportReport) -> None:
+            if (choices, answers) == (self.review_step.choices(), self.review_step.answers()) and source is self.source:
+                self._show_report(report, choices)
+                self._refresh()
+
+        self.problem.set_result("bad", "")
+        act(
+            self.context,
+            lambda progress: imports.preview(source, mapping, choices, progress, answers=answers),
+            on_done=show,
+            owner=self,
+        )
 
     def _on_dues_answered(self, is_wanted: bool) -> None:
         self.columns_step.set_records_dues(is_wanted)
         self.check_lines(self.review_step.choices())
 
-    def _recompute_line(self, number: int) -> None:
+    def _recompute_line(self, key: int) -> None:
         """Recompute the outcome of one line in the background, without blocking further choices."""
         source, mapping, imports = self.source, self.columns_step.mapping(), self._import_service()
-        choices = self.review_step.choices()
+        choices, answers = self.review_step.choices(), self.review_step.answers()
         assert source is not None
 
         def compare(progress: Progress) -> ImportLine:
-            lines = imports.preview(source, mapping, choices, progress).lines
-            return next(line for line in lines if line.line == number)
+            lines = imports.preview(source, mapping, choices, progress, answers=answers).lines
+            return next(line for line in lines if line.key == key)
 
         act(self.context, compare, on_done=self.review_step.show_decided_line, owner=self)
 
@@ -243,10 +272,16 @@ class MemberImportWizard(ModalDialog):
             self.problem.set_result("warn", _("Say first whether the payments are to be recorded."))
             self.review_step.take_focus()
             return
+        for panel in (self.review_step.rates, self.review_step.question):
+            if problem := panel.focus_problem():
+                self.problem.set_result("warn", problem)
+                return
         choices = dict.fromkeys(self.review_step.list_undecided_lines(), MemberImportAction.SKIP) | dict(
             self.review_step.choices()
         )
-        command = ImportMembers(source=source, mapping=self.columns_step.mapping(), choices=choices)
+        command = ImportMembers(
+            source=source, mapping=self.columns_step.mapping(), choices=choices, answers=self.review_step.answers()
+        )
         self._run_job(lambda progress: imports.run(command, progress), self._on_imported, _("Importing the members"))
 
     def _on_imported(self, report: ImportReport) -> None:
@@ -367,7 +402,7 @@ class MemberImportWizard(ModalDialog):
         count = f" · {self.columns_step.format_counts()}" if step == COLUMNS else ""
         if step == REVIEW:
             subtitle = _("They paid online and have no record yet. Their dues and payments follow, in “Bank”")
-            subtitle = subtitle if self._payers else _("Nothing is written yet: this is what the list will do")
+            subtitle = subtitle if self._payers else _("Check the list, then click “Import”. Nothing is saved yet")
         self.set_subtitle(subtitle + file + count)
         is_idle = self.job is None
         self.back.setVisible(step > FILE)

@@ -13,13 +13,13 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import group_key, name_key, normalize
+from secretariat.core.text_normalization import group_key, name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.commands import EditMember, NewAddress, NewContact
 from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.features.members.importing.member_comparison import MemberImportUpdate
-from secretariat.features.members.models import Category, College, Contact, CustomField, Membership, Party
+from secretariat.features.members.models import Category, College, Contact, Membership, Party
 from secretariat.features.members.mutations.bulk_insert import DEFAULTS, assign_member_numbers, insert_member_columns
 from secretariat.features.members.mutations.edit_member import (
     edit_party,
@@ -36,7 +36,6 @@ from secretariat.features.members.mutations.find_or_create_persons import (
 )
 from secretariat.features.members.mutations.membership_states import change_membership_state
 from secretariat.features.members.queries import select_absorbed_ids
-from secretariat.features.members.queries.custom_fields import load_extra_fields
 from secretariat.features.members.rules import AddressKind
 from secretariat.features.members.rules.field_definitions_and_defaults import (
     ADDRESS_FACTS,
@@ -113,15 +112,6 @@ def find_new_categories(session: Session, created: Sequence[Mapping[str, Any]]) 
     existing_keys = set(map(group_key, session.scalars(select(Category.name)))) if names else ()
     wanted = {group_key(name): name for name in reversed(names)} if existing_keys else {}
     return sorted(name for key, name in wanted.items() if key not in existing_keys)
-
-
-def add_custom_fields(unit: WriteUnit, names: Iterable[str]) -> None:
-    """Create a custom field for each of ``names`` that does not exist yet."""
-    existing_names = {normalize(field.title) for field in load_extra_fields(unit.session)}
-    for name in names:
-        if normalize(name) not in existing_names:
-            existing_names.add(normalize(name))
-            unit.add(CustomField(name=name, position=len(existing_names)))
 
 
 def insert_imported_members(

@@ -22,6 +22,18 @@ from secretariat.formats.table_reader import ParsedTable
 SAMPLE_ROW_COUNT = 200
 """Number of rows examined."""
 
+DITTO_MARKS = frozenset(
+    (
+        *(
+            write(word)
+            for word in ("idem", "idem.", "id.", "même adresse")
+            for write in (str, str.upper, str.capitalize)
+        ),
+        *("id", '"', '""', "''", "〃", "”", "“", "″", "»", "«"),
+    )
+)
+"""Cells that repeat the cell above."""
+
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.\w+")
 _POSTCODE = re.compile(r"\d{4,5}")
 _PHONE = re.compile(r"(?:\+|00)?\d[\d .\-()\u00a0/]{7,18}")

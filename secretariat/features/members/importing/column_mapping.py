@@ -11,7 +11,9 @@ from itertools import chain, count
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.features.members.importing.club_columns import COLUMN_ROLE_LABELS, ColumnRole
 from secretariat.features.members.importing.column_detection_by_content import (
+    DITTO_MARKS,
     SAMPLE_ROW_COUNT,
     are_flags,
     are_full_addresses,
@@ -42,8 +44,9 @@ from secretariat.features.members.importing.header_lookup import (
 from secretariat.features.members.importing.importable_fields import (
     ADDRESS,
     BY_KEY,
-    FIELDS,
+    CONTACT,
     KEPT_AS_EXTRA,
+    REACH,
     MultiColumnMode,
     format_extra_header,
     get_mail_merge_headers,
@@ -77,13 +80,17 @@ class MemberColumnMapping:
     """Whether amounts listed as paid are recorded as payments; None until the user is asked."""
     own: Dictionary[int, str] = field(default_factory=dict)
     """Custom field filled by an otherwise unmapped column, by position. It is created if necessary."""
+    roles: Dictionary[int, ColumnRole] = field(default_factory=dict)
+    """Use of the otherwise unmapped columns that hold a payment or a guardian, by position."""
 
     @property
     def is_empty(self) -> bool:
         return not any(self.keys)
 
-    def with_column(self, position: int, key: str, own: str = "") -> MemberColumnMapping:
-        """Return a copy in which one column maps to ``key``, or to the custom field ``own``.
+    def with_column(
+        self, position: int, key: str, own: str = "", role: ColumnRole | None = None
+    ) -> MemberColumnMapping:
+        """Return a copy in which one column maps to ``key``, to the custom field ``own`` or to a ``role``.
 
         A field that takes a single column is removed from its previous one.
         """
@@ -91,7 +98,8 @@ class MemberColumnMapping:
         keys = ["" if single and other_key == key else other_key for other_key in self.keys]
         keys[position] = key
         custom_fields = {index: name for index, name in {**self.own, position: own}.items() if name}
-        return MemberColumnMapping(keys=tuple(keys), records_dues=self.records_dues, own=custom_fields)
+        roles = {index: use for index, use in {**self.roles, position: role}.items() if use}
+        return MemberColumnMapping(keys=tuple(keys), records_dues=self.records_dues, own=custom_fields, roles=roles)
 
     def get_extra_field_name(self, table: ParsedTable, position: int) -> str:
         """Return the unique name under which an unmapped column's cells are stored on the record."""
@@ -115,10 +123,12 @@ def detect_column_mapping(table: ParsedTable, custom_titles: Collection[str] = (
         [cells[index] for cells in (data_rows if len(data_rows) * 2 > len(lines) else lines) if cells[index]]
         for index in range(len(names))
     ]
+    columns = [[cell for cell in cells if cell not in DITTO_MARKS] for cells in columns]
     custom_names = set(map(normalize_header, custom_titles))
+    guesses = [guess_column_field(header, values) for header, values in zip(headers, columns, strict=True)]
     guesses = [
-        None if name in custom_names else guess_column_field(header, values)
-        for name, header, values in zip(names, headers, columns, strict=True)
+        None if name in custom_names and not _outranks_custom_field(name, guess) else guess
+        for name, guess in zip(names, guesses, strict=True)
     ]
     guesses = [
         ColumnGuess("", 0) if header in get_mail_merge_headers() else guess
@@ -138,6 +148,15 @@ def detect_column_mapping(table: ParsedTable, custom_titles: Collection[str] = (
             keys[index] = "" if is_skipped or _is_redundant_column(table, keys, index) else KEPT_AS_EXTRA
     _ensure_name_column(table, headers, keys)
     return MemberColumnMapping(keys=tuple(keys))
+
+
+def _outranks_custom_field(name: str, guess: ColumnGuess | None) -> bool:
+    """Return whether a column keeps its field despite a custom field of its name, which an import may have created."""
+    if guess is None or guess.key not in BY_KEY:
+        return False
+    import_field = BY_KEY[guess.key]
+    is_essential = import_field.group in (ADDRESS, REACH, CONTACT) or guess.key.endswith(("name", "category"))
+    return is_essential or name == normalize_header(import_field.label)
 
 
 def _is_extra_header(header: str) -> bool:
@@ -231,12 +250,12 @@ def apply_saved_choices(
 
 
 def apply_mapping_overrides(
-    table: ParsedTable, mapping: MemberColumnMapping, overrides: Dictionary[str, str]
+    table: ParsedTable, mapping: MemberColumnMapping, overrides: Dictionary[str, str], hidden: Collection[str] = ()
 ) -> MemberColumnMapping:
     """Return the mapping changed by ``{header: field}``. An empty field skips the column.
 
-    Headers and fields are compared normalized, and a column may be given by its number. Raises
-    ``InvalidMemberMappingError``.
+    Headers and fields are compared normalized, and a column may be given by its number. The fields in ``hidden`` are
+    not suggested. Raises ``InvalidMemberMappingError``.
     """
     names = [normalize_header(header) for header in table.headers]
     for header, wanted in overrides.items():
@@ -249,11 +268,14 @@ def apply_mapping_overrides(
             raise InvalidMemberMappingError(
                 N_("The file has no column “{header}”: check its first line."), header=header
             )
-        mapping = mapping.with_column(index, resolve_field_key(wanted))
+        if role := next((role for role in ColumnRole if role == wanted), None):
+            mapping = mapping.with_column(index, KEPT_AS_EXTRA, role=role)
+        else:
+            mapping = mapping.with_column(index, resolve_field_key(wanted, hidden))
     return mapping
 
 
-def resolve_field_key(wanted: str) -> str:
+def resolve_field_key(wanted: str, hidden: Collection[str] = ()) -> str:
     """Return the key of a field given by key, title or known header. Raises ``InvalidMemberMappingError``."""
     if not wanted.strip() or wanted in BY_KEY:
         return wanted.strip()
@@ -262,7 +284,7 @@ def resolve_field_key(wanted: str) -> str:
         raise InvalidMemberMappingError(
             N_("There is no field “{field}”: choose one of {fields}."),
             field=wanted,
-            fields=", ".join(import_field.key for import_field in FIELDS if not import_field.number),
+            fields=", ".join((*(key for key in BY_KEY if not BY_KEY[key].number and key not in hidden), *ColumnRole)),
         )
     return match[0].key
 
@@ -295,8 +317,9 @@ def _build_extra_titles(headers: tuple[str, ...]) -> list[str]:
 
 def describe_mapping(table: ParsedTable, mapping: MemberColumnMapping) -> list[tuple[str, str]]:
     """Return ``(column title, field title)`` for each column. The field title is empty for a skipped column."""
+    titles = {index: _(COLUMN_ROLE_LABELS[role]) for index, role in mapping.roles.items()} | dict(mapping.own)
     return [
-        (get_column_title(table, index), mapping.own.get(index) or (BY_KEY[key].label if key in BY_KEY else ""))
+        (get_column_title(table, index), titles.get(index) or (BY_KEY[key].label if key in BY_KEY else ""))
         for index, key in enumerate(mapping.keys)
     ]
 

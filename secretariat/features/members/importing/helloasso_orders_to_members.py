@@ -6,7 +6,6 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from secretariat.core.i18n import _
-from secretariat.features.members.importing import column_mapping as mappings
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.importing.rows import MemberImportSource
 from secretariat.formats.header_detection import split_header_words
@@ -48,6 +47,5 @@ def convert_orders_to_members(source: MemberImportSource, emails: Collection[str
         headers |= {index: header for index in order_columns if word_sets[index] == {word, "payeur"}}
     member_rows = [Row(row.line, tuple(row.cells[index] for index in headers)) for row in rows]
     table = replace(table, headers=tuple(headers.values()), rows=member_rows)
-    return replace(
-        source, table=table, mapping=mappings.detect_column_mapping(table, source.custom_fields), was_imported=False
-    )
+    source = replace(source, table=table, was_imported=False)
+    return replace(source, mapping=source.detect_mapping())

@@ -12,6 +12,7 @@ from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import compute_name_keys, name_key_from_normalized, normalize
+from secretariat.features.members.importing.couples import CoupleLine
 from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.rules import STATE_LABELS, PartyKind, State, adapt_state_to_kind
 from secretariat.features.members.rules.field_definitions_and_defaults import PERSON_FACTS
@@ -31,10 +32,13 @@ class MemberImportDraft:
 
     __slots__ = (
         "_aside",
+        "cells",
+        "couple",
         "done",
         "folded_name",
         "has_left",
         "is_ordered",
+        "is_second",
         "kept",
         "kind",
         "line",
@@ -42,6 +46,7 @@ class MemberImportDraft:
         "may_be_member",
         "name",
         "reasons",
+        "row",
         "section",
         "values",
         "warnings",
@@ -62,6 +67,23 @@ class MemberImportDraft:
         """Whether the user can accept this rejected line as a member."""
         self.is_ordered = False
         """Whether the joining date is the date of an order, which may be a renewal."""
+        self.row = 0
+        """Position of the line in the table."""
+        self.cells: tuple[str, ...] | None = None
+        """The line's cells, if they differ from the table's because of an « idem » or a split."""
+        self.couple: CoupleLine | None = None
+        """The two people that the line names, whether or not it was split."""
+        self.is_second = False
+
+    @property
+    def key(self) -> int:
+        """Return the key of the line's choice: its number, negated for the second person of a line."""
+        return -self.line if self.is_second else self.line
+
+    def add_note(self, title: str, cell: str) -> None:
+        """Append a cell to the notes of an assembled draft, within :meth:`edit_values`."""
+        note = _("{field}: {value}", field=title, value=" ".join(cell.split()))
+        self.values["notes"] = "\n".join(filter(None, (self.values.get("notes"), note)))
 
     def report_invalid_cell(self, key: str, cell: str, error: UserError) -> None:
         """Warn that a cell is invalid for its field, and keep its text in the notes."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import replace
 from datetime import date
@@ -14,14 +14,22 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.disk_backed_map import DiskBackedMap
-from secretariat.core.i18n import _
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
-from secretariat.features.members.hookspecs import LISTED_PAYMENTS, LinePaymentsPreview
+from secretariat.features.members.hookspecs import (
+    ADD_RATES,
+    LISTED_PAYMENTS,
+    LinePaymentsPreview,
+    ListedMember,
+    ListedPayments,
+)
 from secretariat.features.members.importing.absent_and_deleted_members import (
     flag_deleted_members,
     format_absent_members_note,
@@ -30,20 +38,22 @@ from secretariat.features.members.importing.absent_and_deleted_members import (
 )
 from secretariat.features.members.importing.apply_import import (
     ImportGroupIds,
-    add_custom_fields,
     apply_member_change,
+    build_category_finder,
     find_new_categories,
     insert_imported_members,
     link_to_parent_groups,
 )
+from secretariat.features.members.importing.club_columns import ColumnRole
 from secretariat.features.members.importing.column_mapping import (
-    MemberColumnMapping,
     describe_mapping,
+    get_column_title,
     list_skipped_columns,
 )
 from secretariat.features.members.importing.duplicate_detection import match_drafts
 from secretariat.features.members.importing.enum_parsing import is_unpaid_section
 from secretariat.features.members.importing.exact_matching import (
+    MemberIdentity,
     hash_draft,
     load_member_identities,
     load_previous_matches,
@@ -54,7 +64,8 @@ from secretariat.features.members.importing.existing_member_values import (
     load_existing_members,
     load_manual_edits,
 )
-from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA, get_export_header
+from secretariat.features.members.importing.family_links import FamilyLinks
+from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA, get_export_header
 from secretariat.features.members.importing.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.features.members.importing.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.features.members.importing.member_builder import has_contact_detail_columns
@@ -64,7 +75,10 @@ from secretariat.features.members.importing.member_comparison import (
     describe_new_member,
     iter_match_evidence,
 )
+from secretariat.features.members.importing.new_custom_fields import guess_custom_fields
+from secretariat.features.members.importing.rate_matching import RateMatcher, find_rate_by_price
 from secretariat.features.members.importing.repeated_lines import (
+    MemberImportMatches,
     SuspectedDuplicate,
     format_postcode_and_city,
     merge_repeated_draft,
@@ -75,11 +89,13 @@ from secretariat.features.members.importing.rows import (
     Difference,
     ImportDuplicateCandidate,
     ImportLine,
+    ImportMembers,
+    ImportProposal,
     ImportReport,
     LazyLines,
     LineStatus,
+    ListedPaymentsSummary,
     MemberImportAction,
-    MemberImportSource,
 )
 from secretariat.features.members.importing.wrong_file_detection import (
     build_no_name_error,
@@ -89,8 +105,10 @@ from secretariat.features.members.importing.wrong_file_detection import (
     format_side_list_warning,
 )
 from secretariat.features.members.models import Party
+from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.queries.custom_fields import load_extra_fields
-from secretariat.features.members.rules.extra_fields import ExtraField, parse_extra_values
+from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind, parse_extra_values
 from secretariat.features.members.rules.field_definitions_and_defaults import (
     CONTACT_DETAIL,
     LOCATION,
@@ -104,28 +122,32 @@ _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
 class MemberImporter:
     """Parse and match a file's lines on construction, then report or write the changes."""
 
-    def __init__(
-        self,
-        unit: ReadUnit,
-        today: date,
-        source: MemberImportSource,
-        mapping: MemberColumnMapping,
-        choices: Dictionary[int, MemberImportAction],
-        progress: Progress | None,
-        takes_doubtful: bool,
-    ) -> None:
-        self._today, self._takes_doubtful = today, takes_doubtful and not source.was_imported
-        self._source, self._mapping, self._choices = source, mapping, choices
+    def __init__(self, unit: ReadUnit, today: date, command: ImportMembers, progress: Progress | None) -> None:
+        source, mapping, choices = command.source, command.mapping, command.choices
+        self._today, self._takes_doubtful = today, command.takes_doubtful and not source.was_imported
+        self._source, self._mapping, self._choices, self._answers = source, mapping, choices, command.answers
+        self._has_only_persons = source.member_kind is MemberKind.PERSONS
         self._progress = progress or Progress()
         self._territory = _load_territory(unit.session)
         check_is_member_list(source.table, source.file_name)
         wanted = {line for line, choice in choices.items() if choice is MemberImportAction.CREATE}
         existing = load_member_identities(unit.session)
         names = {row.folded_name for row in existing}
+        self._member_names = names
+        self._split_proposals: list[ImportProposal] = []
+        self._whole_names: dict[int, str] = {}  # by line, for a couple that is split after being imported as one member
         reader = MemberRowParser(
-            source.table, mapping, today=today, territory=self._territory, members=wanted, names=names
+            source.table,
+            mapping,
+            today=today,
+            territory=self._territory,
+            members=wanted,
+            names=names,
+            member_kind=source.member_kind,
+            splits=self._decide_split if source.member_kind.has_persons else None,
         )
-        self._drafts = list(self._iter_drafts(reader, load_extra_fields(unit.session)))
+        self._fields = load_extra_fields(unit.session)
+        self._drafts = list(self._iter_drafts(reader, self._fields))
         self._file_warnings = reader.column_warnings
         if self._drafts and not any(draft.name for draft in self._drafts):
             raise build_no_name_error(source.table)
@@ -134,12 +156,11 @@ class MemberImporter:
         ranks = drop_line_numbers(self._drafts, existing)
         redirect_merged_numbers(unit.session, self._drafts)
         self._manual_edits = load_manual_edits(unit.session)
-        self._matches = match_drafts(
-            self._drafts, existing, self._manual_edits, load_previous_matches(unit.session), self._progress
-        )
+        self._matches = self._match_drafts(unit.session, existing)
         candidate_ids = {doubt.candidate.party_id for doubt in self._matches.doubts.values()}
         self._candidates = {row.id: row for row in existing if row.id in candidate_ids}
         flag_deleted_members(unit.session, self._drafts, self._matches, was_imported=source.was_imported)
+        self._clear_doubts(lambda draft, _doubt: draft.is_second and draft.line in self._whole_names)
         warn_about_existing_contacts(unit.session, self._drafts, self._matches)
         foreign = drop_foreign_numbers(self._drafts, self._matches, {row.id: row.number for row in existing})
         self._file_warnings += filter(None, [format_side_list_warning(source.table), ranks, foreign])
@@ -157,13 +178,21 @@ class MemberImporter:
             for index, first in self._matches.repeated.items()
             if self._resolve_action(index, self._matches.doubts[index]) is not MemberImportAction.CREATE
         }
-        readers = LISTED_PAYMENTS.all() if KEPT_AS_EXTRA in mapping.keys else ()  # payments are in extra columns
-        self._dues = next((read(unit.session, source.table, mapping.keys, today) for read in readers), None)
+        self._dues = self._open_payments(unit.session)
         self._payment_cells: dict[int, dict[str, str]] = {}  # the cells that became payments, by their titles
+        # Each person is referred to by party id or, if new, by a negative number.
+        self._refs = self._members | {index: -1 - index for index in self._created}
+        for index, first in self._repeats.items():
+            self._fill_rate(self._drafts[first], self._drafts[index])
+        self.rates = RateMatcher(unit.session, self._answers.rates)
+        default_rate = build_category_finder(unit.session)("")[1]
+        self._resolve_rates(default_rate)
+        self._links = self._plan_links(unit.session, default_rate)
         self._settled = self._compare_dues()
         for index, first in self._repeats.items():
             with self._drafts[first].edit_values():
                 merge_repeated_draft(self._drafts[first], self._drafts[index].with_all_values())
+        self._new_fields = self._plan_custom_fields()
         self._changes: dict[int, MemberImportUpdate] | DiskBackedMap[MemberImportUpdate] = (
             DiskBackedMap() if source.table.is_spooled else {}
         )
@@ -177,7 +206,7 @@ class MemberImporter:
                     key: value for key, value in change.values.items() if key not in LARGE_VALUE_KEYS
                 }
         self._values_to_write = [*(self._drafts[index].values for index in self._created), *self._changed.values()]
-        self._categories = find_new_categories(unit.session, self._values_to_write)
+        self._categories = [] if self._has_only_persons else find_new_categories(unit.session, self._values_to_write)
         self.notes: tuple[str, ...] = ()
         self.payments = 0
         self.imported_hashes: dict[str, str] = {}
@@ -214,6 +243,146 @@ class MemberImporter:
                 draft.spool_large_values(spool)
             yield draft
 
+    def _decide_split(self, draft: MemberImportDraft) -> bool:
+        """Return whether to split a line that names two people, and propose it unless an earlier import did it."""
+        assert draft.couple is not None
+        keys = [name_key(name.first_name + name.last_name) for name in draft.couple.names]
+        is_one_member = draft.match_key in self._member_names and draft.match_key not in keys
+        if not is_one_member and keys[1] in self._member_names and draft.match_key != keys[1]:
+            return True
+        first, second = (f"{name.first_name or name.civility} {name.last_name}".strip() for name in draft.couple.names)
+        key = f"split:{draft.line}"
+        is_accepted = self._answers.accepts(key)
+        text = _("Two people of one household: {first} and {second}", first=first, second=second)
+        self._split_proposals.append(ImportProposal(key=key, line=draft.line, text=text, is_accepted=is_accepted))
+        if is_accepted and draft.match_key in self._member_names:
+            self._whole_names[draft.line] = draft.match_key
+        return is_accepted
+
+    def _match_drafts(self, session: Session, existing: Sequence[MemberIdentity]) -> MemberImportMatches:
+        """Match the lines. The first person of a couple takes over the record that the couple had."""
+        heirs = [draft for draft in self._drafts if draft.line in self._whole_names and not draft.is_second]
+        for draft in heirs:
+            draft.match_key = self._whole_names[draft.line]
+        self._matches = match_drafts(
+            self._drafts, existing, self._manual_edits, load_previous_matches(session), self._progress
+        )
+        for draft in heirs:
+            draft.set_name(draft.name)
+        self._clear_doubts(lambda draft, doubt: doubt.candidate.line == draft.line)
+        return self._matches
+
+    def _clear_doubts(self, is_unfounded: Callable[[MemberImportDraft, SuspectedDuplicate], bool]) -> None:
+        """Drop the doubts that only come from the likeness of the two people of a line."""
+        for index, doubt in list(self._matches.doubts.items()):
+            if index not in self._matches.repeated and is_unfounded(self._drafts[index], doubt):
+                del self._matches.doubts[index]
+
+    def _get_cells(self, index: int) -> Sequence[str]:
+        draft = self._drafts[index]
+        return draft.cells or self._source.table.rows[draft.row].cells
+
+    def _pop_extra(self, draft: MemberImportDraft, position: int) -> None:
+        """Remove a column's cell from the custom values of a draft that is being edited."""
+        title = normalize(self._mapping.get_extra_field_name(self._source.table, position))
+        extra = draft.values.get(KEPT_AS_EXTRA, {})
+        for name in [name for name in extra if normalize(name) == title]:
+            del extra[name]
+
+    @staticmethod
+    def _fill_rate(first: MemberImportDraft, repeat: MemberImportDraft) -> None:
+        if rate := repeat.values.pop("category", ""):
+            first.values.setdefault("category", rate)
+
+    def _resolve_rates(self, default_rate: str) -> None:
+        """Give each line the name of its rate, and note how many new members get the first rate for want of one."""
+        if not self._has_only_persons and "category" not in self._mapping.keys:
+            return
+        defaulted_count = 0
+        for index, ref in sorted(self._refs.items()):
+            values = self._drafts[index].values
+            if not values.get("category") and ref < 0 and self._has_only_persons and self._dues:
+                price = self._dues.read_price(self._get_cells(index))
+                values["category"] = find_rate_by_price(self._dues.rate_amounts, price)
+            if not values.get("category"):
+                defaulted_count += ref < 0
+            elif self._drafts[index].kind is PartyKind.PERSON:
+                values["category"] = self.rates.resolve(values["category"], asks=self._has_only_persons)
+        if defaulted_count and self._has_only_persons and len(self.rates.names) > 1:
+            self._file_warnings.append(
+                ngettext(
+                    "The list gives no rate for {count} person, who gets the rate “{rate}”.",
+                    "The list gives no rate for {count} people, who get the rate “{rate}”.",
+                    defaulted_count,
+                    rate=default_rate,
+                )
+            )
+
+    def _plan_links(self, session: Session, default_rate: str) -> FamilyLinks | None:
+        """Read the guardians' columns and propose households; None if the list has no persons."""
+        indexes = {ref: index for index, ref in self._refs.items() if self._drafts[index].kind is PartyKind.PERSON}
+        if not indexes or not self._source.member_kind.has_persons:
+            return None
+        drafts = {ref: self._drafts[index] for ref, index in indexes.items()}
+        links = FamilyLinks(session, drafts, default_rate, self._answers, self._today)
+        roles = {position: role for position, role in self._mapping.roles.items() if role is not ColumnRole.PAYMENT}
+        for index, draft in enumerate(self._drafts) if roles else ():
+            cells = self._get_cells(index)
+            filled = {position: cells[position] for position in roles if cells[position]}
+            by_role: dict[ColumnRole, str] = {roles[position]: cell for position, cell in filled.items()}
+            is_used = (
+                bool(filled) and self._refs.get(index) in drafts and links.read_guardian(self._refs[index], by_role)
+            )
+            with draft.edit_values():
+                for position, cell in filled.items():
+                    self._pop_extra(draft, position)
+                    if not is_used and any(map(str.isalnum, cell)):
+                        draft.add_note(get_column_title(self._source.table, position), cell)
+        # A couple that was split by an earlier import, and has parted since, is only proposed again.
+        split_lines = {proposal.line for proposal in self._split_proposals}
+        couples = [
+            couple
+            for index in indexes.values()
+            if self._drafts[index].line in split_lines
+            if (couple := self._get_couple(index))
+        ]
+        links.propose_households(couples)
+        return links
+
+    def _get_couple(self, index: int) -> tuple[int, int] | None:
+        """Return the references of the two people of a split line if both are imported, else None."""
+        first = index - self._drafts[index].is_second
+        is_split = first + 1 < len(self._drafts) and self._drafts[first + 1].is_second
+        if is_split and first in self._refs and first + 1 in self._refs:
+            return self._refs[first], self._refs[first + 1]
+        return None
+
+    def _describe_links(self, index: int) -> list[Difference]:
+        return self._links.describe(self._refs[index]) if self._links and index in self._refs else []
+
+    def _plan_custom_fields(self) -> dict[str, ExtraKind]:
+        """Return the type of each custom field to create, by name, and convert the imported values to it."""
+        drafts = [self._drafts[index] for index in sorted(self._refs)]
+        if KEPT_AS_EXTRA not in self._mapping.keys:
+            return {}
+
+        def iter_extras() -> Iterator[dict[str, Any]]:
+            return (draft.with_all_values().values.get(KEPT_AS_EXTRA, {}) for draft in drafts)
+
+        names = dict.fromkeys(name for extra in iter_extras() for name in extra)
+        typed = guess_custom_fields(iter_extras(), self._fields, self._today) if self._has_only_persons else []
+        for draft in drafts if typed else ():
+            with draft.edit_values() as values:
+                extra = values.get(KEPT_AS_EXTRA, {})
+                extra |= {
+                    field.name: field.parse(extra[field.name], self._today) for field in typed if field.name in extra
+                }
+        table, positions = self._source.table, range(len(self._mapping.keys))
+        in_column_order = (self._mapping.get_extra_field_name(table, position) for position in positions)
+        existing = {field.name for field in self._fields}
+        kinds = {name: ExtraKind.TEXT for name in (*in_column_order, *names) if name in names and name not in existing}
+        return kinds | {field.name: field.kind for field in typed}
+
     def _keep_unknown_groups(self, members: set[str]) -> None:
         """Keep a parent group that names no member, e.g. « Groupe : Bureau », as extra information."""
         members = members | {draft.match_key for draft in self._drafts}
@@ -231,12 +400,12 @@ class MemberImporter:
 
     def _is_skipped(self, index: int) -> bool:
         """Return whether the user chose to skip a line."""
-        return self._choices.get(self._drafts[index].line) is MemberImportAction.SKIP
+        return self._choices.get(self._drafts[index].key) is MemberImportAction.SKIP
 
     def _resolve_action(self, index: int, doubt: SuspectedDuplicate | None) -> MemberImportAction:
         if doubt is None:
             return MemberImportAction.SKIP if self._is_skipped(index) else MemberImportAction.CREATE
-        chosen = self._choices.get(self._drafts[index].line)
+        chosen = self._choices.get(self._drafts[index].key)
         if chosen is None:
             chosen = (
                 MemberImportAction.SKIP if doubt.is_repeat or not self._takes_doubtful else MemberImportAction.CREATE
@@ -274,19 +443,43 @@ class MemberImporter:
                 del draft.values["number"]
                 draft.add_warning(_("The number {number} is taken: the member gets another one.", number=number))
 
+    def _open_payments(self, session: Session) -> ListedPayments | None:
+        """Return the reader of the payments, which are in the columns that fill no field; None without any."""
+        table, roles = self._source.table, self._mapping.roles
+        if KEPT_AS_EXTRA not in self._mapping.keys:
+            return None
+        if ColumnRole.PAYMENT in roles.values():  # the user chose a column whose header is not understood
+            headers = [
+                "Payé" if roles.get(position) is ColumnRole.PAYMENT else header
+                for position, header in enumerate(table.headers)
+            ]
+            table = replace(table, headers=tuple(headers))
+        keys = ["" if position in self._mapping.own else key for position, key in enumerate(self._mapping.keys)]
+        return next((read(session, table, keys, self._today) for read in LISTED_PAYMENTS.all()), None)
+
+    def _iter_listed_members(self) -> Iterator[ListedMember]:
+        firsts = {index: index for index in self._refs}
+        firsts |= {index: first for index, first in self._repeats.items() if first in firsts}
+        for index, first in sorted(firsts.items()):
+            draft, ref = self._drafts[index], self._refs[first]
+            if not is_unpaid_section(draft.section):
+                yield ListedMember(
+                    position=index,
+                    cells=self._get_cells(index),
+                    ref=ref,
+                    values=self._drafts[first].values,
+                    rate_sharers=self._links.list_rate_sharers(ref) if self._links else frozenset((ref,)),
+                    couple=frozenset(self._get_couple(index) or ()),
+                    own_columns=draft.couple.own_columns if draft.couple else frozenset(),
+                )
+
     def _compare_dues(self) -> dict[int, LinePaymentsPreview]:
         """Return the dues results by draft index. Cells that become payments are removed from the extra values."""
         table = self._source.table
         if not self._dues:
             return {}
-        firsts = {position: position for position in (*self._members, *self._created)}
-        firsts |= {position: first for position, first in self._repeats.items() if first in firsts}
-        lines = (
-            (position, table.rows[position].cells, self._members.get(first, 0), first)
-            for position, first in firsts.items()
-            if not is_unpaid_section(self._drafts[position].section)
-        )
-        results = dict(self._dues.compare(lines, lambda first: self._drafts[first].values))
+        lines, new_rates = self._iter_listed_members(), self.rates.list_new_rates()
+        results = dict(self._dues.compare(lines, new_rates, was_imported=self._source.was_imported))
         for index, settled in results.items() if self._mapping.records_dues is not False else ():
             self._drafts[index].warnings += settled.warnings
         if not self._mapping.records_dues:
@@ -296,7 +489,24 @@ class MemberImporter:
                 kept = values.get(KEPT_AS_EXTRA, {})
                 titles = (self._mapping.get_extra_field_name(table, position) for position in settled.columns)
                 self._payment_cells[index] = {title: kept.pop(title) for title in titles if title in kept}
+        if self._has_only_persons and self._dues.columns:
+            self._move_payment_remarks_to_notes(self._dues.columns, results)
         return results
+
+    def _move_payment_remarks_to_notes(
+        self, columns: Iterable[int], results: Dictionary[int, LinePaymentsPreview]
+    ) -> None:
+        """Keep cells such as « avec JP » in the notes, since a field « payé » would contradict the payments."""
+        positions = sorted(columns)
+        for index, draft in enumerate(self._drafts):
+            cells, used = self._get_cells(index), results[index].columns if index in results else ()
+            with draft.edit_values():
+                for position in positions:
+                    self._pop_extra(draft, position)
+                    cell = cells[position]
+                    is_plain = normalize(cell) in ("non", "n", "0", "-")
+                    if cell and position not in used and not is_plain:
+                        draft.add_note(get_column_title(self._source.table, position), cell)
 
     def _iter_updates(self, unit: ReadUnit) -> Iterator[tuple[int, MemberImportUpdate]]:
         """Yield ``(draft index, update)`` for each matched line, loading the members in batches."""
@@ -322,16 +532,15 @@ class MemberImporter:
                 }:
                     draft.values[KEPT_AS_EXTRA] = draft.values.get(KEPT_AS_EXTRA, {}) | stale
                 # On a line that matches for certain, « merge » means that the file's values win.
-                is_right = (
-                    index in self._matches.party_ids and self._choices.get(draft.line) is MemberImportAction.MERGE
-                )
+                is_right = index in self._matches.party_ids and self._choices.get(draft.key) is MemberImportAction.MERGE
                 only_fills = self._only_fills and not is_right and index not in self._matches.doubts
+                only_fills = only_fills and draft.line not in self._whole_names
                 options = common_options | {"only_fills": only_fills, "is_right": is_right}
                 options["imported_hashes"] = imported_hashes.get(party_id, "")
                 change = compare_with_member(
                     draft, current[party_id], self._today, keeps_name=index in differently_named, **options
                 )
-                change.differences += payments.get(index, ())
+                change.differences += (*self._describe_links(index), *payments.get(index, ()))
                 change.manual_edits = {}
                 change.warnings[:0] = [warning for warning in draft.warnings if not change.was_imported(warning)]
                 yield index, change
@@ -340,7 +549,7 @@ class MemberImporter:
         """Build the import report: the status of each line, and notes on the whole file."""
         notes = [*self._source.table.warnings, *self._file_warnings, *(self._dues.notes if self._dues else ())]
         if self._source.was_imported:
-            notes.insert(0, _("This very file was imported before: what was changed since stays."))
+            notes.insert(0, _("This file was already imported. Your changes will be kept."))
         if not self._source.table.has_header and not set(_IDENTIFYING_KEYS) & set(self._mapping.keys):
             notes.append(_("Nothing in this file tells where anybody is found: check that these are your members."))
         if self._categories:
@@ -348,12 +557,16 @@ class MemberImporter:
             notes.append(_("New categories: {names}. Say in the settings whether they vote and pay dues.", names=names))
         if titles := list_skipped_columns(self._source.table, self._mapping):
             notes.append(_("Columns not imported: {columns}.", columns=", ".join(titles)))
+        proposals = [*self._split_proposals, *(self._links.proposals if self._links else ())]
         return ImportReport(
             file_name=self._source.file_name,
             lines=LazyLines(self._build_line, len(self._drafts)),
             columns=describe_mapping(self._source.table, self._mapping),
             notes=tuple(notes),
-            question=self._dues.format_question() if self._dues and not (is_written and self._settled) else "",
+            payments=self._dues.summarize() if self._dues else ListedPaymentsSummary(),
+            rate_questions=self.rates.list_questions(),
+            proposals=tuple(sorted(proposals, key=lambda proposal: proposal.line)),
+            new_fields=tuple(self._new_fields),
             was_imported=self._source.was_imported,
             is_written=is_written,
             counts=self._count_statuses(),
@@ -396,7 +609,7 @@ class MemberImporter:
         draft = self._drafts[index]
         doubt = self._matches.doubts.get(index)
         change = self._changes.get(index)
-        is_right = index in self._matches.party_ids and self._choices.get(draft.line) is MemberImportAction.MERGE
+        is_right = index in self._matches.party_ids and self._choices.get(draft.key) is MemberImportAction.MERGE
         return ImportLine(
             line=draft.line,
             name=draft.name or next((contact.name for contact in draft.values.get("contacts", ())), ""),
@@ -408,9 +621,10 @@ class MemberImporter:
             twin=self._add_evidence(draft, doubt.candidate) if doubt else None,
             choice=MemberImportAction.MERGE if is_right else self._resolve_action(index, doubt),
             done=draft.done,
-            needs_choice=doubt is not None and index not in self._matches.repeated and draft.line not in self._choices,
+            needs_choice=doubt is not None and index not in self._matches.repeated and draft.key not in self._choices,
             is_held=is_right or bool(change and change.is_held and doubt is None),
             may_be_member=draft.may_be_member,
+            is_second=draft.is_second,
         )
 
     def _add_evidence(self, draft: MemberImportDraft, candidate: ImportDuplicateCandidate) -> ImportDuplicateCandidate:
@@ -422,17 +636,33 @@ class MemberImporter:
         )
 
     def _list_differences(self, index: int) -> Sequence[Difference]:
+        differences = self._list_field_differences(index)
+        if not self._has_only_persons:
+            return differences
+        rate = (BY_KEY["category"].label, self._drafts[index].values.get("category"))
+        return [
+            replace(entry, label=_("Rate")) if (entry.label, entry.after) == rate else entry for entry in differences
+        ]
+
+    def _list_field_differences(self, index: int) -> Sequence[Difference]:
         if index in self._members:
             return self._changes[index].differences if index in self._changed else []
         lines = (index, *(position for position, first in self._repeats.items() if first == index))
         payments = [
             payment for position in lines if position in self._settled for payment in self._settled[position].payments
         ]
-        return [*describe_new_member(self._drafts[index].with_all_values(), self._today), *payments]
+        fields = describe_new_member(self._drafts[index].with_all_values(), self._today)
+        return [*fields, *self._describe_links(index), *payments]
 
     def write(self, unit: WriteUnit) -> None:
         """Insert the new members, then apply the changes and payments. Raises if the progress is cancelled."""
-        add_custom_fields(unit, self._mapping.own.values())
+        paid_on = self._answers.paid_on or self._today
+        if paid_on > self._today:
+            raise UserError(N_("The date of the payments is in the future. Choose today or an earlier day."))
+        for name, kind in self._new_fields.items():
+            declare_custom_fields(unit, [name], kind)
+        for add_rates in ADD_RATES.all() if self.rates.list_new_rates() else ():
+            add_rates(unit, self.rates.list_new_rates(), self._today)
         drafts = [self._drafts[index] for index in self._created]
         groups = ImportGroupIds.load_or_create(unit, self._values_to_write)
         ids = insert_imported_members(unit, drafts, groups, self._today, self._progress)
@@ -447,36 +677,33 @@ class MemberImporter:
         self.imported_hashes = {
             str(id_): marks for position, id_ in parties.items() if (marks := hash_draft_values(self._drafts[position]))
         }
+        new_ids = {self._refs[index]: party_id for index, party_id in zip(self._created, ids, strict=True)}
+        if self._links:
+            self._links.write(unit, new_ids)
         if self._settled:
-            self._record_dues(
-                unit,
-                parties | {position: parties[first] for position, first in self._repeats.items() if first in parties},
-            )
+            parties |= {position: parties[first] for position, first in self._repeats.items() if first in parties}
+            self._record_dues(unit, parties, new_ids, paid_on)
 
-    def _record_dues(self, unit: WriteUnit, parties: dict[int, int]) -> None:
+    def _record_dues(self, unit: WriteUnit, parties: dict[int, int], new_ids: dict[int, int], paid_on: date) -> None:
         """Record the payments. Cells that cannot become one are kept on the record as written."""
         assert self._dues is not None
-        unrecorded = self._dues.record(unit, parties, self._source.file_name)
+        shown_notes = set(self._dues.notes)
+        unrecorded = self._dues.record(unit, new_ids, self._source.file_name, paid_on)
         self.payments = self._dues.recorded
+        self.notes += tuple(note for note in self._dues.notes if note not in shown_notes)
         table = self._source.table
-        overpaid = self._dues.find_overpaid_lines(parties)
-        for index in self._settled.keys() & {*unrecorded, *overpaid}:
-            party, cells = unit.get(Party, parties[index]), table.rows[index].cells
+        for index in self._settled.keys() & unrecorded.keys():
+            party, cells = unit.get(Party, parties[index]), self._get_cells(index)
             extra = {
                 self._mapping.get_extra_field_name(table, position): cells[position]
                 for position in self._settled[index].columns
             }
+            declare_custom_fields(unit, extra)
             party.extra = party.extra | extra
-        if overpaid:
-            note = _(
-                "{names}: the list says more than was called. Only that is recorded.",
-                names=self._format_names(overpaid),
-            )
-            self.notes += (note,)
         if unrecorded:
             self.notes += (
                 _(
-                    "No dues can be called from {names}: what they paid stays written on their records. {reason}",
+                    "The payment of {names} is only noted on their record. {reason}",
                     names=self._format_names(unrecorded),
                     reason=next(filter(None, unrecorded.values()), ""),
                 ).strip(),

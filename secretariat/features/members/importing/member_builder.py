@@ -85,6 +85,7 @@ class ImportColumnSummary:
     has_contact_details: bool
     is_mixed: bool = False
     """Whether the only name column holds both persons and organisations."""
+    has_only_persons: bool = False
 
     @classmethod
     def from_keys(
@@ -136,6 +137,7 @@ def assemble_member_draft(
     elif (
         not columns.has_people
         and not columns.has_kind
+        and not columns.has_only_persons
         and "name" in values
         and not is_titled_person_name(values["name"])
     ):
@@ -177,7 +179,7 @@ def assemble_member_draft(
         notes = "\n".join(draft.kept)
         values["notes"] = f"{values['notes']}\n{notes}" if values.get("notes") else notes
     if draft.name in NO_NAMES and not draft.reasons:
-        draft.reject(_("This line has no name: fill in the name of the organisation or of the person."))
+        draft.reject(_("This line has no name. Add it in your list."))
         draft.may_be_member = bool(values.get("contacts"))
 
 
@@ -244,6 +246,7 @@ def _resolve_kind_and_name(draft: MemberImportDraft, columns: ImportColumnSummar
     """Make the draft a person, or an organisation with a first contact, by its kind column or else its names."""
     values = draft.values
     kind = values.pop("kind", None)
+    kind = PartyKind.PERSON if columns.has_only_persons else kind
     _split_whole_names(values, columns, kind)
     name = values.get("name", "")
     first, last = values.get("first_name", ""), values.get("last_name", "")

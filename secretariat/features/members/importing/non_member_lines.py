@@ -25,6 +25,7 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
     REGISTRY_ID,
     list_fields_tagged,
 )
+from secretariat.features.members.rules.name_parsing import is_first_name
 from secretariat.formats.table_reader import ParsedTable
 
 # Nouns that lists count. A line made only of these and filler words is a total; other patterns are separators.
@@ -59,9 +60,15 @@ class ImportLineClassifier:
     """
 
     def __init__(
-        self, table: ParsedTable, mapping: MemberColumnMapping, members: Container[int], names: Container[str]
+        self,
+        table: ParsedTable,
+        mapping: MemberColumnMapping,
+        members: Container[int],
+        names: Container[str],
+        *,
+        has_only_persons: bool = False,
     ) -> None:
-        self._names = names
+        self._names, self._has_only_persons = names, has_only_persons
         self._keys, self._members, self._header_words = mapping.keys, members, get_header_vocabulary() | {"nom"}
         lines = [row.cells for row in table.rows[:SAMPLE_ROW_COUNT]]
         data_rows = [cells for cells in lines if sum(map(bool, cells)) > 1]
@@ -116,7 +123,7 @@ class ImportLineClassifier:
         elif self._above and not draft.name and _is_contact_only(draft):
             draft.inherit_organisation(self._above)
         if self._title and not draft.reasons:
-            self._put_under_title(draft)
+            self.put_under_title(draft)
         self._is_below_total = self._has_multi_cell_rows and bool(draft.reasons) and (self._is_below_total or is_sum)
         if draft.name or draft.done:
             self._above = draft if draft.kind is PartyKind.ORGANISATION and not draft.reasons else None
@@ -126,6 +133,10 @@ class ImportLineClassifier:
         is_all_caps = self._has_titles and draft.name.isupper() and not draft.name[-1].isdecimal()
         is_person = self._gives_first_names and draft.kind is PartyKind.PERSON
         is_short = is_all_caps or (is_person and not draft.values.get("first_name"))
+        if self._has_only_persons and self._has_multi_cell_rows and self._lone is draft:
+            # In one column of names, « Nouveaux 2026 » reads as a first name and a family name.
+            is_short = is_short or not any(map(is_first_name, draft.name.split())) or draft.name[-1].isdecimal()
+            return (is_short or self._is_below_total) and draft.match_key not in self._names
         stands_out = (is_short or self._is_below_total) and draft.match_key not in self._names
         return stands_out and sum(map(bool, draft.values.values())) == 1
 
@@ -149,9 +160,13 @@ class ImportLineClassifier:
         is_surname = draft.kind is PartyKind.PERSON and text.istitle() and text.isalpha() and text[-1] not in "sx"
         if is_title and not is_surname and len(text) <= _LONGEST_TITLE and text[0].isalnum():
             self._title = text.rstrip(" :")
+            if self._has_only_persons and normalize(text).startswith("nouve"):  # newcomers are no lasting section
+                self._title = ""
+                return
             draft.reasons += (_("Those below it get “{title}” as their section.", title=self._title),)
 
-    def _put_under_title(self, draft: MemberImportDraft) -> None:
+    def put_under_title(self, draft: MemberImportDraft) -> None:
+        """Give a line the section of the last title read."""
         draft.section = self._title
         draft.values.setdefault(KEPT_AS_EXTRA, {}).setdefault(_("Section"), self._title)
         if state_label := draft.set_inferred_state(infer_state_from_remark(self._title)):

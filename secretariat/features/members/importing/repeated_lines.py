@@ -79,6 +79,8 @@ def flag_repeated_lines(drafts: Sequence[MemberImportDraft], matches: MemberImpo
         same = by_name[names[index]]
         for other in same:
             first = drafts[other]
+            if first.line == draft.line:  # « M. et Mme DUVAL », split in two
+                continue
             if _adds_another_contact(draft, first):
                 with first.edit_values(), draft.edit_values():
                     _merge_contact_line(first, draft)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Container, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from itertools import chain, repeat, starmap
@@ -13,6 +13,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense, InvalidDateErr
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize
 from secretariat.features.association.rules import Territory
@@ -25,8 +26,13 @@ from secretariat.features.members.importing.cell_parsers import (
     parse_email_cell,
     swap_month_and_day,
 )
-from secretariat.features.members.importing.column_detection_by_content import SAMPLE_ROW_COUNT, are_mixed_names
+from secretariat.features.members.importing.column_detection_by_content import (
+    DITTO_MARKS,
+    SAMPLE_ROW_COUNT,
+    are_mixed_names,
+)
 from secretariat.features.members.importing.column_mapping import MemberColumnMapping, get_column_title
+from secretariat.features.members.importing.couples import split_couple_line
 from secretariat.features.members.importing.enum_parsing import STATUS_HEADERS, infer_state_from_cell
 from secretariat.features.members.importing.header_lookup import (
     find_header_year,
@@ -52,7 +58,7 @@ from secretariat.features.members.importing.member_builder import (
     assemble_member_draft,
 )
 from secretariat.features.members.importing.non_member_lines import ImportLineClassifier
-from secretariat.features.members.rules import State
+from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.name_parsing import is_column_family_first
 from secretariat.formats.table_reader import ParsedTable, Row
 
@@ -80,7 +86,6 @@ _MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars
 _NUMBERED_MONTH = re.compile(r"(0?[1-9]|1[0-2])[/.-]((?:19|20)\d\d)", re.ASCII)
 _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@)|(?<=\.\w{3})\s(?=\S+@))\s*")
 _SERIAL_DATE_YEAR = 1905  # a spreadsheet reads « 2013 » in a date column as a day of 1905
-_IDEM = ("idem", "Idem", "IDEM", '"', "〃")
 _NOTHING = (
     "-",
     "--",
@@ -101,7 +106,9 @@ _NOTHING = (
     "à compléter",
 )
 _OWN_RECORD_KEYS = frozenset(("number", *(key for key in BY_KEY if BY_KEY[key].group is ADDRESS)))
-_PLACEHOLDERS = frozenset((*_IDEM, *(write(word) for word in _NOTHING for write in (str, str.upper, str.capitalize))))
+_PLACEHOLDERS = frozenset(
+    (*DITTO_MARKS, *(write(word) for word in _NOTHING for write in (str, str.upper, str.capitalize)))
+)
 
 
 class MemberRowParser:
@@ -116,13 +123,16 @@ class MemberRowParser:
         territory: Territory,
         members: Container[int] = (),
         names: Container[str] = (),
+        member_kind: MemberKind = MemberKind.BOTH,
+        splits: Callable[[MemberImportDraft], bool] | None = None,
     ) -> None:
         """Prepare the column parsers.
 
         The line numbers in ``members``, and lines with a name key in ``names``, count as members whatever they look
-        like.
+        like. ``splits`` tells whether a line that names two people is split; without it, none is looked for.
         """
-        self._table = table
+        self._table, self._splits = table, splits
+        has_only_persons = member_kind is MemberKind.PERSONS
         self._today = today
         self.column_warnings: list[str] = []
         """Warnings that concern whole columns."""
@@ -135,11 +145,12 @@ class MemberRowParser:
         self._titles = [mapping.get_extra_field_name(table, index) for index in range(len(mapping.keys))]
         self._address_groups = _group_address_columns(mapping.keys)
         self._mapping, self._members = mapping, members
-        self._sections = ImportLineClassifier(table, mapping, members, names)
+        self._sections = ImportLineClassifier(table, mapping, members, names, has_only_persons=has_only_persons)
         self._summary = ImportColumnSummary.from_keys(
             mapping.keys, _iter_family_first_keys(table, mapping), _infer_departure_state(table, mapping)
         )
-        if "name" in keys and not (self._summary.has_people or self._summary.has_kind):
+        self._summary = replace(self._summary, has_only_persons=has_only_persons)
+        if "name" in keys and not (self._summary.has_people or self._summary.has_kind or has_only_persons):
             index = mapping.keys.index("name")
             name_cells = [row.cells[index] for row in table.rows[:SAMPLE_ROW_COUNT] if row.cells[index]]
             self._summary = replace(
@@ -177,7 +188,8 @@ class MemberRowParser:
         for start in range(0, len(rows), REPORT_EVERY):
             if progress is not None:
                 progress.update(start, len(rows), _("Reading the lines"))
-            block = list(rows[start : start + REPORT_EVERY])
+            written = rows[start : start + REPORT_EVERY]
+            block = list(written)
             if self._firm_column is not None:
                 block = list(self._fill_down_organisation(block, above))
             if not _PLACEHOLDERS.isdisjoint(chain.from_iterable(row.cells for row in block)):
@@ -188,7 +200,10 @@ class MemberRowParser:
             above = block[-1].cells
             drafts = list(self._parse_block(block) if self._is_one_to_one else starmap(self._parse_row, block))
             assign_name_keys(drafts)
-            for draft, (line, cells) in zip(drafts, block, strict=True):
+            for offset, (draft, (line, cells)) in enumerate(zip(drafts, block, strict=True)):
+                draft.row = start + offset
+                if cells != written[offset].cells:
+                    draft.cells = cells
                 if not draft.name and line in self._members:
                     draft.convert_contact_to_member()
                 elif draft.may_be_member and _is_individual_member(draft.values):
@@ -199,7 +214,32 @@ class MemberRowParser:
                 for index in self._status_columns:
                     self._apply_status_cell(draft, index, cells[index])
                 assign_section(draft, cells)
+                if self._splits is not None and draft.kind is PartyKind.PERSON and not draft.reasons:
+                    draft.couple = split_couple_line(self._mapping.keys, cells, self._summary.family_first)
+                    if draft.couple is not None and self._splits(draft):
+                        yield from self._iter_couple_drafts(draft)
+                        continue
                 yield draft
+
+    def _iter_couple_drafts(self, whole: MemberImportDraft) -> Iterator[MemberImportDraft]:
+        """Yield a draft for each of the two people that a line names."""
+        couple = whole.couple
+        assert couple is not None
+        for position, (name, cells) in enumerate(zip(couple.names, couple.cells, strict=True)):
+            draft = self._parse_row(whole.line, cells)
+            draft.row, draft.cells, draft.couple, draft.is_second = whole.row, cells, couple, position == 1
+            draft.values |= {"civility": name.civility, "first_name": name.first_name, "last_name": name.last_name}
+            draft.set_name(f"{name.first_name} {name.last_name}".strip())
+            for key, cell in couple.unassigned:
+                draft.add_note(BY_KEY[key].label, cell)
+                draft.add_warning(
+                    _("{field}: the list gives one for two people. It is kept in the notes.", field=BY_KEY[key].label)
+                )
+            for index in self._status_columns:
+                self._apply_status_cell(draft, index, cells[index])
+            if whole.section:
+                self._sections.put_under_title(draft)
+            yield draft
 
     def _fill_down_organisation(self, rows: Sequence[Row], above: tuple[str, ...]) -> Iterator[Row]:
         """Copy an organisation's name to the lines of its employees below it.
@@ -230,7 +270,7 @@ class MemberRowParser:
 
     def _resolve_placeholders(self, cells: tuple[str, ...], above: tuple[str, ...]) -> tuple[str, ...]:
         """Replace « idem » with the cell above (for a street, the whole address), and blank cells such as « - »."""
-        same = {index for index, cell in enumerate(cells) if cell in _IDEM} if above else set()
+        same = {index for index, cell in enumerate(cells) if cell in DITTO_MARKS} if above else set()
         if any(self._mapping.keys[index] == "street" for index in same):
             same |= {
                 index
@@ -239,7 +279,11 @@ class MemberRowParser:
             }
         parsed_flags = (key in BY_KEY and key not in LARGE_VALUE_KEYS for key in self._mapping.keys)
         return tuple(
-            above[index] if index in same else "" if is_parsed and cell in _PLACEHOLDERS and cell not in _IDEM else cell
+            above[index]
+            if index in same
+            else ""
+            if is_parsed and cell in _PLACEHOLDERS and cell not in DITTO_MARKS
+            else cell
             for index, (cell, is_parsed) in enumerate(zip(cells, parsed_flags, strict=True))
         )
 

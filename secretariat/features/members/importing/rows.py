@@ -6,11 +6,15 @@ import enum
 from collections.abc import Callable, Sequence
 from collections.abc import Mapping as Dictionary
 from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
 from pathlib import Path
 from typing import overload
 
 from secretariat.core.i18n import N_, _
-from secretariat.features.members.importing.column_mapping import MemberColumnMapping
+from secretariat.core.member_kind import MemberKind
+from secretariat.features.members.importing.club_columns import adapt_columns_to_persons
+from secretariat.features.members.importing.column_mapping import MemberColumnMapping, detect_column_mapping
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.formats.table_writer import write_table
 
@@ -51,6 +55,74 @@ class MemberImportSource:
     was_imported: bool = False
     custom_fields: tuple[str, ...] = ()
     """Titles of the custom fields to which a column can be mapped."""
+    member_kind: MemberKind = MemberKind.BOTH
+    rate_names: tuple[str, ...] = ()
+    currency: str = "EUR"
+
+    def detect_mapping(self) -> MemberColumnMapping:
+        """Detect the field of each column, as suits the association's kind of members."""
+        mapping = detect_column_mapping(self.table, self.custom_fields)
+        if not self.member_kind.has_persons:
+            return mapping
+        keys, roles = adapt_columns_to_persons(
+            self.table, mapping.keys, self.rate_names, has_only_persons=self.member_kind is MemberKind.PERSONS
+        )
+        return MemberColumnMapping(keys=keys, roles=roles)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RateAnswer:
+    """Say what an unknown rate is: the existing rate ``name`` or, with an ``amount``, a new rate of that name."""
+
+    name: str
+    amount: Decimal | None = None
+    is_per_household: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RateQuestion:
+    """Hold a rate that ``count`` lines name and that the association does not have."""
+
+    name: str
+    count: int
+    answer: RateAnswer | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportProposal:
+    """Offer to group persons into a household, or to split a line into two people. ``text`` is translated."""
+
+    key: str
+    line: int
+    text: str
+    is_accepted: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListedPaymentsSummary:
+    """Sum up the new payments of a list. ``detail`` gives their total and the headers of their ``columns``."""
+
+    count: int = 0
+    question: str = ""
+    detail: str = ""
+    has_undated: bool = False
+    columns: frozenset[int] = frozenset()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportAnswers:
+    """Hold the user's answers about a whole list."""
+
+    rates: Dictionary[str, RateAnswer] = field(default_factory=dict)
+    """Answers by the unknown name, as the list writes it."""
+    proposals: Dictionary[str, bool] = field(default_factory=dict)
+    """Whether each proposal is accepted, by its key. The others follow ``accepts_all``."""
+    accepts_all: bool = False
+    paid_on: date | None = None
+    """Date of the payments that the list does not date; today by default."""
+
+    def accepts(self, key: str) -> bool:
+        return self.proposals.get(key, self.accepts_all)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,6 +172,13 @@ class ImportLine:
     """Whether a manual edit overrides one of the line's values, unless ``MERGE`` is chosen."""
     may_be_member: bool = False
     """Whether the line is rejected but creates a member if ``CREATE`` is chosen."""
+    is_second: bool = False
+    """Whether this is the second person of a line that was split."""
+
+    @property
+    def key(self) -> int:
+        """Return the key of the line's choice: its number, negated for the second person of a line."""
+        return -self.line if self.is_second else self.line
 
     @property
     def is_new(self) -> bool:
@@ -141,20 +220,29 @@ class ImportLine:
 class ImportReport:
     """Hold the outcome of every line in file order, and ``notes`` on the whole file.
 
-    ``question`` asks whether amounts listed as paid should become payments. ``counts`` are by status, regardless of
-    choices on possible duplicates; ``to_create`` and ``to_change`` count the actual writes.
+    ``payments`` sums up what the list says was paid, whether or not it is recorded. ``new_fields`` names the custom
+    fields that are created. ``counts`` are by status, regardless of choices on possible duplicates; ``to_create`` and
+    ``to_change`` count the actual writes.
     """
 
     file_name: str
     lines: Sequence[ImportLine]
     columns: Sequence[tuple[str, str]]
     notes: tuple[str, ...] = ()
-    question: str = ""
+    payments: ListedPaymentsSummary = field(default_factory=ListedPaymentsSummary)
+    rate_questions: tuple[RateQuestion, ...] = ()
+    proposals: tuple[ImportProposal, ...] = ()
+    new_fields: tuple[str, ...] = ()
     was_imported: bool = False
     is_written: bool = False
     counts: Dictionary[LineStatus, int] = field(default_factory=dict)
     to_create: int = 0
     to_change: int = 0
+
+    @property
+    def question(self) -> str:
+        """Return the question whether the listed payments are to be recorded; empty if there are none."""
+        return self.payments.question
 
     @property
     def new(self) -> int:
@@ -205,7 +293,7 @@ class ImportReport:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImportMembers:
-    """Import the lines of a source. ``choices`` decides possible duplicates by line number.
+    """Import the lines of a source. ``choices`` decides possible duplicates by ``ImportLine.key``.
 
     With ``takes_doubtful``, undecided ones become new members unless they are repeats.
     """
@@ -214,6 +302,7 @@ class ImportMembers:
     mapping: MemberColumnMapping
     choices: Dictionary[int, MemberImportAction] = field(default_factory=dict)
     takes_doubtful: bool = True
+    answers: ImportAnswers = field(default_factory=ImportAnswers)
 
 
 class LazyLines(Sequence[ImportLine]):

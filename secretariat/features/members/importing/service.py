@@ -12,18 +12,24 @@ from sqlalchemy import select
 
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_member_kind, load_time_zone
 from secretariat.features.members.hookspecs import TICKET_LIST_CHECKS
 from secretariat.features.members.importing import column_mapping as mappings
+from secretariat.features.members.importing.club_columns import COMPANY_KEYS, ColumnRole
 from secretariat.features.members.importing.column_mapping import MemberColumnMapping, compute_layout_signature
 from secretariat.features.members.importing.exact_matching import MERGED_LINES_KEY
 from secretariat.features.members.importing.helloasso_orders_to_members import convert_orders_to_members
+from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.importing.imported_value_hashes import IMPORTED_HASHES_KEY
 from secretariat.features.members.importing.importer import MemberImporter
+from secretariat.features.members.importing.rate_matching import RATE_NAMES_KEY, check_rates_answered, load_rate_names
 from secretariat.features.members.importing.rows import (
+    ImportAnswers,
     ImportMembers,
     ImportReport,
     MemberImportAction,
@@ -70,13 +76,26 @@ class MemberImportService:
             has_header=has_header,
             progress=progress,
         )
-        table, digest = file.table or build_vcard_table(file.cards), file.digest
+        with self._store.read() as unit:
+            member_kind, rate_names = load_member_kind(unit.session), tuple(load_rate_names(unit.session))
+            currency = unit.session.scalar(select(Association.currency)) or "EUR"
+            custom_titles = tuple(field.title for field in load_extra_fields(unit.session))
+        table = file.table or build_vcard_table(file.cards, has_only_persons=member_kind is MemberKind.PERSONS)
         if not payers and any(are_tickets(table.headers) for are_tickets in TICKET_LIST_CHECKS.all()):
             message = N_("This file holds tickets, not members: its place is Events, or “secretariat events import”.")
             raise TicketListError(message)
+        source = MemberImportSource(
+            file_name=path.name if isinstance(path, Path) else _("Copied cells"),
+            digest=file.digest,
+            table=table,
+            mapping=MemberColumnMapping(keys=()),
+            custom_fields=custom_titles,
+            member_kind=member_kind,
+            rate_names=rate_names,
+            currency=currency,
+        )
+        mapping = source.detect_mapping()
         with self._store.read() as unit:
-            custom_titles = tuple(field.title for field in load_extra_fields(unit.session))
-            mapping = mappings.detect_column_mapping(table, custom_titles)
             row = unit.session.execute(
                 select(ImportMapping.fields, ImportMapping.source_digest).where(
                     ImportMapping.signature == compute_layout_signature(table, mapping)
@@ -87,21 +106,24 @@ class MemberImportService:
             custom_columns = {
                 int(index): name for index, name in row.fields.get("own", {}).items() if name in custom_titles
             }
-            is_remembered = keys != mapping.keys or bool(custom_columns)
-            records_dues = row.fields.get("records_dues")
+            saved_roles = {int(index): ColumnRole(role) for index, role in row.fields.get("roles", {}).items()}
+            declined = set(row.fields.get("declined_roles", ()))
+            roles = {
+                index: role
+                for index, role in {**mapping.roles, **saved_roles}.items()
+                if keys[index] == KEPT_AS_EXTRA and index not in declined
+            }
             mapping = MemberColumnMapping(
-                keys=keys, is_remembered=is_remembered, records_dues=records_dues, own=custom_columns
+                keys=keys,
+                is_remembered=keys != mapping.keys or bool(custom_columns) or roles != mapping.roles,
+                records_dues=row.fields.get("records_dues"),
+                own=custom_columns,
+                roles=roles,
             )
-        was_imported = row is not None and digest in (row.source_digest, *row.fields.get("digests", ()))
-        name = path.name if isinstance(path, Path) else _("Copied cells")
-        source = MemberImportSource(
-            file_name=name,
-            digest=digest,
-            table=table,
-            mapping=mapping,
-            was_imported=was_imported,
-            custom_fields=custom_titles,
-        )
+        was_imported = row is not None and file.digest in (row.source_digest, *row.fields.get("digests", ()))
+        if member_kind is MemberKind.PERSONS and mapping.records_dues is None:
+            mapping = replace(mapping, records_dues=True)
+        source = replace(source, mapping=mapping, was_imported=was_imported)
         return convert_orders_to_members(source, payers) if payers else source
 
     @pause_gc()
@@ -112,32 +134,33 @@ class MemberImportService:
         choices: Dictionary[int, MemberImportAction] | None = None,
         progress: Progress | None = None,
         takes_doubtful: bool = True,
+        answers: ImportAnswers | None = None,
     ) -> ImportReport:
         """Report the effect of each line without writing anything.
 
         Raises ``NoNameColumnError``; also raises if ``progress`` is cancelled.
         """
         with self._store.read() as unit:
-            mapping = mapping or source.mapping
-            importer = MemberImporter(unit, self._today(unit), source, mapping, choices or {}, progress, takes_doubtful)
-            return importer.build_report(is_written=False)
+            command = ImportMembers(
+                source=source,
+                mapping=mapping or source.mapping,
+                choices=choices or {},
+                takes_doubtful=takes_doubtful,
+                answers=answers or ImportAnswers(),
+            )
+            return MemberImporter(unit, self._today(unit), command, progress).build_report(is_written=False)
 
     @pause_gc()
     def run(self, command: ImportMembers, progress: Progress | None = None) -> ImportReport:
-        """Match the lines again and write all members in one transaction. Cancelling writes nothing."""
+        """Match the lines again and write all members in one transaction. Cancelling writes nothing.
+
+        Raises ``UnknownRatesError`` if the list has a rate that is neither known nor explained by an answer.
+        """
         progress = progress or Progress()
         with self._store.write(N_("Members imported from “{file}”"), file=command.source.file_name) as unit:
-            today = self._today(unit)
-            importer = MemberImporter(
-                unit,
-                today,
-                command.source,
-                command.mapping,
-                command.choices,
-                progress,
-                command.takes_doubtful,
-            )
+            importer = MemberImporter(unit, self._today(unit), command, progress)
             report = importer.build_report(is_written=True)
+            check_rates_answered(report.rate_questions)
             if report.to_create or report.to_change or any(importer.merged.values()):
                 importer.write(unit)
                 _save_layout(unit, command, importer)
@@ -155,18 +178,22 @@ class MemberImportService:
         sheet: str | None = None,
         records_dues: bool | None = None,
         takes_doubtful: bool = True,
+        answers: ImportAnswers | None = None,
     ) -> ImportReport:
         """Read a file and import its members, or only report the effect if ``dry_run``.
 
         Possible duplicates become new members if ``takes_doubtful``, and are skipped otherwise.
         """
         source = self.read_source(path, sheet=sheet, progress=progress)
-        mapping = mappings.apply_mapping_overrides(source.table, source.mapping, mapping_overrides or {})
+        hidden = () if source.member_kind.has_organisations else COMPANY_KEYS
+        mapping = mappings.apply_mapping_overrides(source.table, source.mapping, mapping_overrides or {}, hidden)
+        answers = answers or ImportAnswers()
         if records_dues is not None:
             mapping = replace(mapping, records_dues=records_dues)
         if dry_run:
-            return self.preview(source, mapping, None, progress, takes_doubtful=takes_doubtful)
-        return self.run(ImportMembers(source=source, mapping=mapping, takes_doubtful=takes_doubtful), progress)
+            return self.preview(source, mapping, None, progress, takes_doubtful, answers)
+        command = ImportMembers(source=source, mapping=mapping, takes_doubtful=takes_doubtful, answers=answers)
+        return self.run(command, progress)
 
     def _today(self, unit: ReadUnit) -> date:
         return self._store.clock.today(load_time_zone(unit.session))
@@ -202,12 +229,15 @@ def _set_journal_label(unit: WriteUnit, report: ImportReport, payments: int) -> 
 def _save_layout(unit: WriteUnit, command: ImportMembers, importer: MemberImporter) -> None:
     """Save the mapping, file digest, user's matches and value hashes for the next file of the same layout."""
     source = command.source
-    detected = mappings.detect_column_mapping(source.table, source.custom_fields)
+    detected = source.detect_mapping()
     name = compute_layout_signature(source.table, detected)
     row = unit.session.query(ImportMapping).filter_by(signature=name).first()
     fields: dict[str, Any] = {"keys": list(command.mapping.keys), "told": list(detected.keys)}
     fields["records_dues"] = command.mapping.records_dues
     fields["own"] = {str(index): name for index, name in command.mapping.own.items()}
+    fields["roles"] = {str(index): str(role) for index, role in command.mapping.roles.items()}
+    fields["declined_roles"] = sorted(detected.roles.keys() - command.mapping.roles.keys())
+    fields[RATE_NAMES_KEY] = (row.fields.get(RATE_NAMES_KEY, {}) if row else {}) | importer.rates.list_choices()
     fields[MERGED_LINES_KEY] = (row.fields.get(MERGED_LINES_KEY, {}) if row else {}) | importer.merged
     fields[IMPORTED_HASHES_KEY] = (row.fields.get(IMPORTED_HASHES_KEY, {}) if row else {}) | importer.imported_hashes
     fields["digests"] = [row.source_digest, *row.fields.get("digests", ())][:_MAX_SAVED_DIGESTS] if row else []

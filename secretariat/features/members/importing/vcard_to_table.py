@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import chain
 
 from secretariat.core.i18n import _
@@ -23,11 +24,22 @@ _MOBILE = frozenset(("CELL", "MOBILE"))
 _MACHINES = frozenset(("FAX", "PAGER"))
 
 
-def build_vcard_table(cards: Sequence[VCard]) -> ParsedTable:
+def build_vcard_table(cards: Sequence[VCard], *, has_only_persons: bool = False) -> ParsedTable:
     """Build a table with one row per person and per organisation, whose employees become its contacts.
 
-    The headers are those of this program's exports. A row's line number is the position of its first card.
+    The headers are those of this program's exports. A row's line number is the position of its first card. With
+    ``has_only_persons``, each card is a person, whose employer goes to the notes.
     """
+    if has_only_persons:
+        cards = [
+            replace(
+                card,
+                organization="",
+                full_name=card.full_name or card.organization,
+                note="\n".join(filter(None, (card.note, card.organization))),
+            )
+            for card in cards
+        ]
     groups: dict[object, list[VCard]] = {}
     first: dict[object, int] = {}
     for rank, card in enumerate(cards, start=1):

@@ -28,6 +28,7 @@ from secretariat.features.members.models import (
     PartyDomain,
     PartyName,
 )
+from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
 from secretariat.features.members.queries import compute_next_member_number, load_latest_numbers
 from secretariat.features.members.rules import (
@@ -79,6 +80,7 @@ def insert_member_columns(unit: WriteUnit, columns: Columns, today: date) -> lis
     count = len(columns["category_id"])
     if not count:
         return []
+    declare_custom_fields(unit, (name for extra in columns.get("extra", ()) for name in extra))
     # Fields with the same default share one list.
     empty = {id(default): [default] * count for default in DEFAULTS.values()}
     return _insert_members(unit, {name: empty[id(default)] for name, default in DEFAULTS.items()} | columns, today)

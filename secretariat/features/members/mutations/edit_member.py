@@ -29,6 +29,7 @@ from secretariat.features.members.models import (
     PartyName,
 )
 from secretariat.features.members.mutations.bulk_insert import check_number, get_or_create_domain_ids
+from secretariat.features.members.mutations.custom_fields import declare_custom_fields
 from secretariat.features.members.rules import (
     ContactRoleKind,
     PartyKind,
@@ -128,6 +129,7 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
     party = unit.edit(Party, command.party_id, command.version)
     changes = {name: getattr(command, name) for name in (*PARTY_FACTS, *MEMBERSHIP_FACTS)}
     changes = {name: value for name, value in changes.items() if value is not UNCHANGED}
+    declare_custom_fields(unit, changes.get("extra", ()))
     # Edit the membership first: a query after the party has changed would flush the party in two updates.
     if changes.keys() & {*MEMBERSHIP_FACTS}:
         present = load_latest_membership(unit, command.party_id)

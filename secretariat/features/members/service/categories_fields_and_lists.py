@@ -136,7 +136,9 @@ def _check_field_name_free(unit: WriteUnit, command: SaveCustomField) -> None:
     taken = {normalize(row.name) for row in unit.session.query(CustomField) if row.id != command.id}
     taken |= {normalize(text) for field in PROGRAM_FIELDS for text in (field.name, field.title)}
     taken |= {normalize(field.label) for field in BY_KEY.values()}
-    if normalize(command.name) in taken:
+    # An import may have created a field with the name of a built-in one; it can keep that name.
+    is_unchanged = command.id is not None and unit.get(CustomField, command.id).name == command.name
+    if normalize(command.name) in taken and not is_unchanged:
         raise NameTakenError(N_("“{name}” exists already. Choose another name."), name=command.name)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
 
@@ -14,6 +15,7 @@ from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.store import Store
 from secretariat.features.association.commands import CreateAssociation
@@ -31,6 +33,8 @@ from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.importing.rows import LineStatus, MemberImportAction
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.theme import Theme
+from tests.helpers.club import create_club
+from tests.helpers.club_lists import JUDO, JUDO_RATES, write_workbook
 from tests.helpers.services.import_files import csv_file, names
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
@@ -538,14 +542,14 @@ def test_a_column_fills_a_field_of_the_association_that_is_there_or_is_made(
     assert "T-shirt, Stand" in wizard.review_step.notes.text.text()
     wizard.go_back()
     _choose_field(wizard, 1, "own:Taille du maillot")
-    _choose_field(wizard, 2, "own:")
+    _choose_field(wizard, 2, "extra")
     for _left in (COLUMNS, REVIEW):
         wizard.go_next()
         context.runner.wait_idle()
     assert app.overview.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
     assert [field.title for field in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
     later = app.imports.read_source(csv_file(tmp_path / "b.csv", (rows[0], ("Les Aulnes", "L", "C3"))))
-    assert later.mapping.own == {1: "Taille du maillot", 2: "Stand"}
+    assert later.mapping.own == {1: "Taille du maillot"}
     app.undo()
     assert [field.title for field in app.members.extra_fields()][-1] == "Taille du maillot"
 
@@ -557,9 +561,8 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
     rows = (("Société", "Ville", "Payé"), ("Les Roseaux", "Niort", "oui"))
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     question = wizard.review_step.question
-    assert question.source.text() == (
-        "30,00\u00a0€ en tout, lus dans «\u00a0Payé\u00a0». Les paiements sans date sont datés d’aujourd’hui."
-    )
+    year = app.association.period().label
+    assert question.source.text() == f"30,00\u00a0€ en tout pour {year}, lus dans «\u00a0Payé\u00a0»."
     wizard.review_step.view.setFocus()
     wizard.run_import()
     context.runner.wait_idle()
@@ -595,3 +598,35 @@ def test_entree_presses_the_button_that_has_the_focus(
     context.runner.wait_idle()
     assert not wizard.isVisible()
     assert names(app) == []
+
+
+@pytest.mark.smoke
+def test_a_club_answers_about_rates_households_and_the_date_on_one_page(
+    qtbot: QtBot, window: QWidget, app_theme: Theme, tmp_path: Path
+) -> None:
+    club = Application(Store.create(tmp_path / "club.secretariat", actor="Camille", workstation="s"))
+    club.store.clock = FixedClock(datetime(2026, 12, 29, 10, tzinfo=UTC))
+    create_club(club, JUDO_RATES)
+    context = make_context(window, app_theme, club)
+    wizard = _open(qtbot, window, context, write_workbook(tmp_path / "judo.xlsx", JUDO))
+    review = wizard.review_step
+    assert review.question.text.text() == "Les 6 paiements seront importés."
+    assert [box.isChecked() for box in review.proposals.boxes.values()] == [False, False]
+    assert_accessible(wizard)
+    choices = wizard.columns_step._combos[0]
+    offered = " ".join(choices.itemText(index) for index in range(choices.count())).lower()
+    assert not [word for word in ("organisation", "siret", "effectif", "collège", "facturation") if word in offered]
+    wizard.next.click()
+    assert "Baby judo" in wizard.problem.text.text()
+    qtbot.keyClicks(review.rates.rows[0].amount, "80")
+    review.proposals.accept_all.click()
+    review.question.paid_on.setText("01/12/2026")
+    context.runner.wait_idle()
+    wizard.next.click()
+    context.runner.wait_idle()
+    context.runner.close()
+    payments = {payment.name: payment for payment in club.dues.payments()}
+    assert (payments["Noé FAURE"].amount, payments["Noé FAURE"].paid_on.month) == (80, 12)
+    assert [rate.name for rate in club.dues.rates()][-1] == "Baby judo"
+    assert len(club.members.member(payments["Marc PETIT"].party_id).household) == 2
+    club.close()

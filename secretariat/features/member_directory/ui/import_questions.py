@@ -1,0 +1,264 @@
+"""Ask the questions that concern a whole imported list: unknown rates, households and payments."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QCheckBox, QSizePolicy, QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.money import get_currency
+from secretariat.features.members.importing.rows import (
+    ImportProposal,
+    ListedPaymentsSummary,
+    MemberImportSource,
+    RateAnswer,
+    RateQuestion,
+)
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.widgets.basic_controls import (
+    KeyCap,
+    button,
+    clear_layout,
+    column,
+    label,
+    row,
+    show_added_widgets,
+    wrap_layout,
+)
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+
+_MARGINS = (14, 8, 14, 8)
+_NEW_RATE = ""
+
+
+class _ShrinkingScroll(ScrollColumn):
+    """Take the maximum height if there is room for it, and less in a short window."""
+
+    def sizeHint(self) -> QSize:
+        return QSize(0, self.maximumHeight())
+
+
+class _ScrollingPanel(Panel):
+    """Show a heading above a few rows, which scroll if there are more."""
+
+    changed = Signal()
+
+    def __init__(self, heading: Sequence[QWidget], row_height: int, max_rows: int) -> None:
+        super().__init__("soft", margins=_MARGINS, spacing=4)
+        self._row_height, self._max_rows = row_height, max_rows
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
+        self._rows = column(spacing=0)
+        self._scroll = _ShrinkingScroll(wrap_layout(self._rows))
+        self._scroll.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.add(row((heading[0], 1), *heading[1:]), self._scroll)
+        self.hide()
+
+    def _show_rows(self, rows: Sequence[QWidget]) -> None:
+        clear_layout(self._rows)
+        for widget in rows:
+            widget.setFixedHeight(theme.current().px(self._row_height))
+            self._rows.addWidget(widget)
+        show_added_widgets(self._rows)
+        height = theme.current().px(self._row_height)
+        self._scroll.setMinimumHeight(height)
+        self._scroll.setMaximumHeight(height * max(min(len(rows), self._max_rows), 1))
+        self._scroll.updateGeometry()
+        self.setVisible(bool(rows))
+
+
+class ImportRateRow(QWidget):
+    """Ask whether one unknown rate is an existing one or a new one."""
+
+    changed = Signal()
+
+    def __init__(self, question: RateQuestion, source: MemberImportSource) -> None:
+        super().__init__()
+        self.name = question.name
+        self.rate = ComboField([(_NEW_RATE, _("New rate")), *((name, name) for name in source.rate_names)])
+        self.rate.setAccessibleName(_("Rate for “{name}”", name=self.name))
+        self.amount = MoneyEdit(currency=get_currency(source.currency))
+        self.amount.setAccessibleName(_("Amount"))
+        self.amount.setPlaceholderText(_("Amount"))
+        self.payer = ComboField([(False, _("per person")), (True, _("per household"))])
+        self.payer.setAccessibleName(_("Who pays"))
+        for widget, width in ((self.rate, 160), (self.amount, 90), (self.payer, 140)):
+            widget.setFixedWidth(theme.current().px(width))
+        title = ngettext("“{name}” ({count} person)", "“{name}” ({count} people)", question.count, name=self.name)
+        self.setLayout(row((ElidedLabel(title), 1), self.rate, self.amount, self.payer))
+        self.rate.currentIndexChanged.connect(self._on_changed)
+        self.payer.currentIndexChanged.connect(self._on_changed)
+        self.amount.textChanged.connect(self._on_changed)
+
+    def _on_changed(self) -> None:
+        for widget in (self.amount, self.payer):
+            widget.setEnabled(self.rate.value() == _NEW_RATE)
+        self.changed.emit()
+
+    def answer(self) -> RateAnswer | None:
+        """Return the answer, or None while a new rate has no valid amount."""
+        if self.rate.value() != _NEW_RATE:
+            return RateAnswer(name=self.rate.value())
+        if (amount := self.amount.value()) is None or amount < 0:
+            return None
+        name = self.name[:1].upper() + self.name[1:]
+        return RateAnswer(name=name, amount=amount, is_per_household=bool(self.payer.value()))
+
+
+class ImportRateQuestions(_ScrollingPanel):
+    """Ask once about each rate of the list that the association does not have."""
+
+    def __init__(self) -> None:
+        heading = label(
+            _("These rates do not exist yet. Enter their amount, or choose one of yours."), "strong", wrap=True
+        )
+        super().__init__([heading], row_height=40, max_rows=3)
+        self.rows: list[ImportRateRow] = []
+
+    def show_questions(self, questions: Sequence[RateQuestion], source: MemberImportSource) -> None:
+        """Show a row for each question. What was typed stays as long as the questions are the same."""
+        if [question.name for question in questions] != [rate_row.name for rate_row in self.rows]:
+            self.rows = [ImportRateRow(question, source) for question in questions]
+            for rate_row in self.rows:
+                rate_row.changed.connect(self.changed)
+            self._show_rows(self.rows)
+
+    def forget(self) -> None:
+        self.rows = []
+        self._show_rows(())
+
+    def answers(self) -> dict[str, RateAnswer]:
+        return {rate_row.name: answer for rate_row in self.rows if (answer := rate_row.answer())}
+
+    def focus_problem(self) -> str:
+        """Focus the first unanswered question and return what to do; empty if all are answered."""
+        for rate_row in self.rows:
+            if rate_row.answer() is None:
+                rate_row.amount.setFocus()
+                self._scroll.ensureWidgetVisible(rate_row)
+                return _("Enter the amount of the rate “{name}”, or choose one of your rates.", name=rate_row.name)
+        return ""
+
+
+class ImportProposalList(_ScrollingPanel):
+    """List the proposed households as tick boxes, none of which is ticked at first."""
+
+    def __init__(self) -> None:
+        self.accept_all = button(_("Accept all"), icon="check", compact=True)
+        heading = label(_("Tick the people who live together."), "strong", wrap=True)
+        heading.setToolTip(_("A household gets one letter, and pays a household rate only once."))
+        super().__init__([heading, self.accept_all], row_height=28, max_rows=5)
+        self.boxes: dict[str, QCheckBox] = {}
+        self._ticks: dict[str, bool] = {}
+        self._accepts_all = False
+        self.accept_all.clicked.connect(self._tick_all)
+
+    def show_proposals(self, proposals: Sequence[ImportProposal]) -> None:
+        if [proposal.key for proposal in proposals] != list(self.boxes):
+            self.boxes = {proposal.key: self._build_box(proposal.key) for proposal in proposals}
+            self._show_rows(list(self.boxes.values()))
+        for proposal in proposals:
+            box = self.boxes[proposal.key]
+            box.setText(proposal.text.replace("&", "&&"))
+            box.setToolTip(proposal.text)
+            box.setChecked(proposal.is_accepted)
+
+    def _build_box(self, key: str) -> QCheckBox:
+        box = QCheckBox()
+        box.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
+        box.clicked.connect(lambda is_ticked: self._tick(key, is_ticked))
+        return box
+
+    def _tick(self, key: str, is_ticked: bool) -> None:
+        self._ticks[key] = is_ticked
+        self.changed.emit()
+
+    def _tick_all(self) -> None:
+        self._ticks, self._accepts_all = {}, True
+        for box in self.boxes.values():
+            box.setChecked(True)
+        self.changed.emit()
+
+    @property
+    def accepts_all(self) -> bool:
+        """Return whether proposals are accepted unless unticked, including those that a split brings up."""
+        return self._accepts_all
+
+    def answers(self) -> dict[str, bool]:
+        return dict(self._ticks)
+
+    def forget(self) -> None:
+        self._ticks, self._accepts_all = {}, False
+
+
+class ImportDuesPrompt(Panel):
+    """Ask whether dues marked as paid in the file become payments, and their date. Enter accepts, Delete declines."""
+
+    answered = Signal(bool)
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__("soft", margins=(14, 10, 14, 10))
+        self.is_open = True
+        self._asks_date = False
+        self.text = label("", "strong", wrap=True)
+        self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
+        self.paid_on.setFixedWidth(theme.current().px(140))
+        self._date_label = label(_("Date of the payments"), "small")
+        self._date_label.setBuddy(self.paid_on)
+        self.paid_on.setAccessibleName(self._date_label.text())
+        self.paid_on.setToolTip(_("Used for the payments that have no date in the list."))
+        self.buttons = {
+            True: button(_("Record the payments"), icon="check", on=lambda: self.answered.emit(True)),
+            False: button(_("Do not record them"), "quiet", on=lambda: self.answered.emit(False)),
+        }
+        self._caps = {True: KeyCap("Return"), False: KeyCap("Delete")}
+        parts = [part for answer, answer_button in self.buttons.items() for part in (answer_button, self._caps[answer])]
+        self.source = label("", "small", wrap=True)
+        self.add(row((column(self.text, self.source, spacing=2), 1), self._date_label, self.paid_on, *parts))
+
+    def set_compact(self, is_compact: bool) -> None:
+        """Hide the explanation and reduce the margins, for a short window. The tooltip keeps the explanation."""
+        self.source.setVisible(not is_compact)
+        if (layout := self.layout()) is not None:
+            layout.setContentsMargins(*(theme.current().px(margin) for margin in (14, 4 if is_compact else 10) * 2))
+
+    def show_question(self, payments: ListedPaymentsSummary, answer: bool | None) -> None:
+        """Show the question, or the given answer with a button to reverse it. Without payments, hide the panel."""
+        self.is_open = answer is None
+        text_by_answer = {
+            None: payments.question,
+            True: ngettext("The payment will be imported.", "The {count} payments will be imported.", payments.count),
+            False: _("The payments will not be imported."),
+        }
+        self.text.setText(text_by_answer[answer])
+        self.source.setText(payments.detail)
+        self.setToolTip(payments.detail)
+        self._asks_date = payments.has_undated and answer is True
+        for widget in (self._date_label, self.paid_on):
+            widget.setVisible(self._asks_date)
+        for value, answer_button in self.buttons.items():
+            answer_button.setVisible(value is not answer)
+            self._caps[value].setVisible(self.is_open)
+        self.setVisible(bool(payments.count))
+
+    def focus_problem(self) -> str:
+        """Focus the date if it is needed and not valid, and return what to do; empty otherwise."""
+        if not self._asks_date or self.paid_on.value() is not None:
+            return ""
+        self.paid_on.setFocus()
+        return _("Enter the date of the payments: today or an earlier day.")
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Answer no on Delete while the question is open."""
+        if event.key() == Qt.Key.Key_Delete and self.is_open:
+            self.answered.emit(False)
+        else:
+            super().keyPressEvent(event)

@@ -1,0 +1,244 @@
+"""Plan and save the households and guardians that go with an imported list."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.identifier_validation import check_email, check_phone
+from secretariat.core.locale_formatting import format_list
+from secretariat.core.text_normalization import group_key, name_key, normalize
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_territory
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.importing.club_columns import ColumnRole
+from secretariat.features.members.importing.couples import split_couple_line
+from secretariat.features.members.importing.household_detection import (
+    PersonGroups,
+    Resident,
+    find_guardian,
+    iter_probable_households,
+)
+from secretariat.features.members.importing.imported_line_draft import MemberImportDraft
+from secretariat.features.members.importing.rows import Difference, ImportAnswers, ImportProposal
+from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.mutations.find_or_create_persons import build_person_values
+from secretariat.features.members.mutations.households import group_into_household, set_guardian
+from secretariat.features.members.queries import select_absorbed_ids, select_current_memberships
+from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
+from secretariat.features.members.rules import ENDED, PartyKind
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+_RESIDENT_KEYS = ("first_name", "last_name", "street", "building", "postcode", "city", "email", "phone", "born_on")
+_EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")
+_PHONE = re.compile(r"\+?\d[\d .-]{7,}\d")
+_RELATION = re.compile(r"\(.*?\)|\b(?:(?:sa|son|ses|la|le|les) )?(?:m[eè]re|p[eè]re|maman|papa|parents?)\b", re.I)
+_NO_NAME = frozenset(("", "non", "oui", "x", "majeur", "majeure", "adulte", "aucun", "neant", "lui meme", "elle meme"))
+
+
+class FamilyLinks:
+    """Propose households and guardians for the persons of a list, among themselves and with existing members.
+
+    ``drafts`` holds the imported persons by reference: the party id, or a negative number for a new member.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        drafts: Mapping[int, MemberImportDraft],
+        default_rate: str,
+        answers: ImportAnswers,
+        today: date,
+    ) -> None:
+        self._session, self._drafts, self._answers, self._today = session, drafts, answers, today
+        rates = session.scalars(select(Category.name).where(Category.is_per_household))
+        new_rates = (rate.name for rate in answers.rates.values() if rate.is_per_household)
+        self._household_rates = set(map(group_key, (*rates, *new_rates)))
+        self._persons: dict[int, Resident] = {}
+        self._member_refs: list[int] = []
+        self._load_persons(default_rate)
+        by_household: dict[int, list[int]] = defaultdict(list)
+        for party_id, household_id in load_household_ids(session).items():
+            by_household[household_id].append(party_id)
+        self._existing = PersonGroups(by_household.values())
+        self._probable, self._accepted = PersonGroups(by_household.values()), PersonGroups(by_household.values())
+        self._guarded = set(load_guardian_ids(session))
+        self._guardians: dict[int, int | NewContact] = {}
+        self._persons_by_name: dict[str, list[Resident]] = defaultdict(list)
+        self.proposals: list[ImportProposal] = []
+
+    def _load_persons(self, default_rate: str) -> None:
+        """Load the stored persons, members or not, then lay the imported values over them."""
+        query = select_current_memberships(Membership.party_id, Category.name, Membership.state)
+        members = self._session.execute(query.join(Category, Category.id == Membership.category_id))
+        rates = {party_id: rate for party_id, rate, state in members if state not in ENDED}
+        persons = select(Party.id, Party.name, *(getattr(Party, key) for key in _RESIDENT_KEYS)).where(
+            Party.kind == PartyKind.PERSON, Party.is_archived.is_(False), Party.id.not_in(select_absorbed_ids())
+        )
+        for party_id, name, *values in self._session.execute(persons):
+            self._persons[party_id] = Resident(
+                ref=party_id,
+                name=name,
+                household_rate=self._get_household_rate(rates.get(party_id, "")),
+                **dict(zip(_RESIDENT_KEYS, values, strict=True)),
+            )
+        for ref, draft in self._drafts.items():
+            changes: dict[str, Any] = {key: draft.values[key] for key in _RESIDENT_KEYS if draft.values.get(key)}
+            rate = draft.values.get("category") or rates.get(ref) or default_rate
+            changes |= {"name": format_person_name(draft), "household_rate": self._get_household_rate(rate)}
+            self._persons[ref] = replace(self._persons.get(ref) or Resident(ref=ref, name=""), **changes)
+        joining = (ref for ref, draft in self._drafts.items() if ref < 0 and draft.values.get("state") not in ENDED)
+        self._member_refs = [ref for ref in (*rates, *joining) if ref in self._persons]
+
+    def _get_household_rate(self, name: str) -> str:
+        return key if self._household_rates and (key := group_key(name)) in self._household_rates else ""
+
+    def read_guardian(self, ref: int, cells: Mapping[ColumnRole, str]) -> bool:
+        """Plan the guardian named on a line, and return whether its cells are thereby used up."""
+        child = self._persons[ref]
+        if child.born_on and not is_younger_than(AGE_OF_MAJORITY, child.born_on, self._today):
+            return False
+        guardian, is_complete = self._parse_guardian(cells, child)
+        if guardian is not None and ref not in self._guarded:
+            self._guardians[ref] = self._find_person(guardian, child) or guardian
+        return is_complete
+
+    def _parse_guardian(self, cells: Mapping[ColumnRole, str], child: Resident) -> tuple[NewContact | None, bool]:
+        """Return the person in cells such as « Marc LOUVEL (père) 06 12… », and whether nothing else is in them."""
+        text = cells.get(ColumnRole.GUARDIAN, "")
+        email = cells.get(ColumnRole.GUARDIAN_EMAIL) or "".join(_EMAIL.findall(text)[:1])
+        phone = cells.get(ColumnRole.GUARDIAN_PHONE) or "".join(_PHONE.findall(text)[:1])
+        name = " ".join(_RELATION.sub(" ", _PHONE.sub(" ", _EMAIL.sub(" ", text))).split()).strip(" -–,;:/?")
+        if normalize(name).replace("-", " ") in _NO_NAME:
+            return None, False
+        couple = split_couple_line(("full_name",), (name,), ())
+        is_family_first = name_key(name).startswith(name_key(child.last_name))
+        parts = couple.names[0] if couple else split_full_name(name, family_first=is_family_first)
+        if first_name := cells.get(ColumnRole.GUARDIAN_FIRST_NAME):
+            parts = parts._replace(first_name=first_name, last_name=name)
+        details: dict[str, Any] = {}
+        with suppress(UserError):
+            details["email"] = email and check_email(email)
+        with suppress(UserError):
+            details["mobile"] = phone and check_phone(phone, load_territory(self._session).value, child.postcode)
+        guardian = NewContact(
+            civility=parts.civility, first_name=parts.first_name, last_name=parts.last_name, **details
+        )
+        return guardian, couple is None and len(details) == 2
+
+    def _find_person(self, guardian: NewContact, child: Resident) -> int | None:
+        """Return the reference of the adult whom a guardian's name stands for, or None."""
+        if not self._persons_by_name:
+            for person in self._persons.values():
+                if not is_younger_than(AGE_OF_MAJORITY, person.born_on, self._today):
+                    self._persons_by_name[name_key(person.first_name + person.last_name)].append(person)
+        first, last = guardian.first_name, guardian.last_name
+        names = (first + last, last + first) if first else (last + child.last_name,)  # « Sophie » alone
+        namesakes = [
+            person
+            for key in dict.fromkeys(map(name_key, names))
+            for person in self._persons_by_name.get(key, ())
+            if person.ref != child.ref
+        ]
+        if len(namesakes) > 1:
+            emails = {child.email, guardian.email} - {""}
+            namesakes = [person for person in namesakes if person.street == child.street or person.email in emails]
+        return namesakes[0].ref if namesakes else None
+
+    def propose_households(self, couples: Sequence[tuple[int, int]]) -> None:
+        """Fill ``proposals`` and plan the accepted ones. ``couples`` are the two people of each line just split."""
+        for couple in couples:
+            self._accepted.join(couple)
+            self._probable.join(couple)
+        for refs in iter_probable_households([self._persons[ref] for ref in self._member_refs]):
+            self._probable.join(refs)
+        for group in self._probable.list_groups():
+            if lines := [self._drafts[ref].line for ref in group if ref in self._drafts]:
+                self._propose_household(group, min(lines))
+
+    def _propose_household(self, group: frozenset[int], line: int) -> None:
+        persons = sorted((self._persons[ref] for ref in group if ref in self._persons), key=lambda person: person.name)
+        guardians = {
+            minor: guardian
+            for minor in persons
+            if is_younger_than(AGE_OF_MAJORITY, minor.born_on, self._today)
+            and minor.ref not in self._guarded
+            and minor.ref not in self._guardians
+            and (guardian := find_guardian(minor, persons, self._today))
+        }
+        if self._accepted.get(min(group)) == group and not guardians:
+            return
+        text = _("One household: {names}", names=format_list([person.name for person in persons]))
+        if guardians:
+            names = format_list(list(dict.fromkeys(guardian.name for guardian in guardians.values())))
+            text = _("{household} (legal guardian: {names})", household=text, names=names)
+        key = f"household:{line}"
+        is_accepted = self._answers.accepts(key)
+        self.proposals.append(ImportProposal(key=key, line=line, text=text, is_accepted=is_accepted))
+        if is_accepted:
+            self._accepted.join(group)
+            self._guardians |= {minor.ref: guardian.ref for minor, guardian in guardians.items()}
+
+    def list_rate_sharers(self, ref: int) -> frozenset[int]:
+        """Return the persons who owe one household rate together with a person, that person included.
+
+        A household that is only proposed counts, so that a payment written on two lines is never doubled.
+        """
+        rate = self._persons[ref].household_rate if ref in self._persons else ""
+        housemates = (other for other in self._probable.get(ref) if other in self._persons)
+        return frozenset(
+            (ref, *(other for other in housemates if rate and self._persons[other].household_rate == rate))
+        )
+
+    def describe(self, ref: int) -> list[Difference]:
+        """Return the changes to a person's household and guardian, for the preview."""
+        differences = []
+        if (group := self._accepted.get(ref)) != self._existing.get(ref):
+            after = self._format_names(group - {ref})
+            before = self._format_names(self._existing.get(ref) - {ref})
+            differences.append(Difference(label=_("Household"), before=before, after=after))
+        if (guardian := self._guardians.get(ref)) is not None:
+            name = self._persons[guardian].name if isinstance(guardian, int) else guardian.name
+            differences.append(Difference(label=_("Legal guardian"), before="", after=name))
+        return differences
+
+    def _format_names(self, refs: Iterable[int]) -> str:
+        names = sorted(self._persons[ref].name for ref in refs if ref in self._persons)
+        return format_list(names) if names else ""
+
+    def write(self, unit: WriteUnit, new_ids: Mapping[int, int]) -> None:
+        """Save the accepted households and the guardians. ``new_ids`` gives the party ids of the new members."""
+        for group in self._accepted.list_groups():
+            if group != self._existing.get(min(group)):
+                group_into_household(unit, [new_ids.get(ref, ref) for ref in group])
+        created: dict[tuple[str, ...], int] = {}
+        for ref, guardian in self._guardians.items():
+            if isinstance(guardian, int):
+                guardian_id = new_ids.get(guardian, guardian)
+            else:
+                child = self._persons[ref]
+                # Two « Mme MARTIN » are one person only if their children live together.
+                home = "" if guardian.first_name else guardian.email or child.street or str(ref)
+                key = (name_key(guardian.name), home)
+                if key not in created:
+                    values = build_person_values(0, guardian)
+                    del values["id"]
+                    created[key] = unit.add(Party(**values)).id
+                guardian_id = created[key]
+            set_guardian(unit, new_ids.get(ref, ref), guardian_id)
+
+
+def format_person_name(draft: MemberImportDraft) -> str:
+    """Return an imported person's name, with the civility if the first name is unknown: « Mme DUVAL »."""
+    return draft.name if draft.values.get("first_name") else f"{draft.values.get('civility', '')} {draft.name}".strip()

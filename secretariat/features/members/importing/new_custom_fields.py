@@ -1,0 +1,50 @@
+"""Guess the type of the custom fields that an import creates."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from secretariat.core.errors import UserError
+from secretariat.core.text_normalization import normalize
+from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind
+
+_PATTERNS = {
+    ExtraKind.YES_NO: re.compile(r"oui|non|x|yes|no", re.IGNORECASE),
+    ExtraKind.DATE: re.compile(r"\d\d?/\d\d?/\d{4}|\d{4}-\d\d-\d\d"),
+}
+_MIN_VALUES = 3
+
+
+def guess_custom_fields(
+    extras: Iterable[Mapping[str, Any]], existing: Sequence[ExtraField], today: date
+) -> list[ExtraField]:
+    """Return a date or yes/no field for each new title whose values are all of that type.
+
+    The other titles become text fields: a number may be a code, and a list of choices would refuse the next value.
+    """
+    existing_names = {field.name for field in existing} | {normalize(field.title) for field in existing}
+    values: dict[str, list[str]] = defaultdict(list)
+    for extra in extras:
+        for title, value in extra.items():
+            values[title].append(str(value))
+    candidates = (
+        ExtraField(name=title, kind=kind)
+        for title, texts in values.items()
+        if len(texts) >= _MIN_VALUES and existing_names.isdisjoint((title, normalize(title)))
+        for kind, pattern in _PATTERNS.items()
+        if all(map(pattern.fullmatch, texts))
+    )
+    return [field for field in candidates if _can_parse(field, set(values[field.name]), today)]
+
+
+def _can_parse(field: ExtraField, texts: Collection[str], today: date) -> bool:
+    try:
+        for text in texts:
+            field.parse(text, today)
+    except UserError:
+        return False
+    return True
