@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
@@ -285,7 +286,11 @@ def add_letter_commands(commands: Any) -> None:
 
 def write_calls(context: CommandContext, arguments: Any) -> None:
     """Print or send the letters that call for a year's dues."""
-    _print_or_send(context, context.app.dues_letters.prepare_calls(arguments.year or context.app.today.year), arguments)
+    _print_or_send(
+        context,
+        context.app.dues_letters.prepare_calls(arguments.year or context.app.association.period().year),
+        arguments,
+    )
 
 
 def write_reminders(context: CommandContext, arguments: Any) -> None:
@@ -298,12 +303,13 @@ def write_reminders(context: CommandContext, arguments: Any) -> None:
 
 def write_receipts(context: CommandContext, arguments: Any) -> None:
     """Print or send receipts for a year's payments, or certificates that the dues are paid."""
-    app, year = context.app, arguments.year or context.app.today.year
+    app, year = context.app, arguments.year or context.app.association.period().year
     is_duplicate = not (arguments.send or arguments.dry_run)  # a receipt printed without sending is a duplicate
     if arguments.certificate:
         _print_or_send(context, app.dues_letters.prepare_certificates(year, again=is_duplicate), arguments)
         return
-    payments = [row.id for row in app.dues.payments() if row.paid_on.year == year]
+    period = app.association.period(date(year, 12, 31))
+    payments = [row.id for row in app.dues.payments() if period.starts_on <= row.paid_on <= period.ends_on]
     _print_or_send(context, app.dues_letters.prepare_receipts(payments, again=is_duplicate), arguments)
 
 

@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.db.statement_cache import find_record_by
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues import queries
 from secretariat.features.dues.documents.letters import (
@@ -73,7 +74,10 @@ class DuesLettersService(LetterServiceBase):
             session, on = unit.session, self._today(unit)
             campaign = find_record_by(session, Campaign.year, year)
             if campaign is None:
-                raise NotFoundError(N_("The dues of {year} were not called yet: call them first."), year=str(year))
+                raise NotFoundError(
+                    N_("The dues of {year} were not called yet: call them first."),
+                    year=load_year_starting_in(unit.session, year).label,
+                )
             called = {due.party_id: due for due in queries.load_year_dues(session, year, on) if not due.is_cancelled}
             earlier = [
                 due for due in queries.load_unpaid_dues(session, on) if due.year < year and due.party_id in called
