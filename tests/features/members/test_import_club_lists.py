@@ -4,18 +4,21 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from decimal import Decimal
+from importlib import import_module
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
-from sqlalchemy import select
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from sqlalchemy import delete, select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.members.importing.rate_matching import UnknownRatesError
 from secretariat.features.members.importing.rows import ImportAnswers, ImportReport, RateAnswer
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import CustomField, Party
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from tests.helpers.club import create_club
@@ -261,3 +264,14 @@ def test_contact_cards_are_persons_even_with_an_employer(app: Application, tmp_p
     (path := tmp_path / "cartes.vcf").write_text(card.format("Eva") + card.format("Paul"))
     app.imports.import_file(path, answers=ALL)
     assert households(app) == [["Eva Roy", "Paul Roy"]]
+
+
+@pytest.mark.both_databases
+def test_migration_turns_the_columns_of_earlier_imports_into_fields(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    run(app, tmp_path, "Nom|Prénom|Pupitre|Car|Parrain\nROY|Eva|Alto|avant|Luc")
+    migration = import_module("secretariat.db.migrations.versions.0031_associations_of_persons")
+    with app.store.engine.begin() as connection, Operations.context(MigrationContext.configure(connection)):
+        connection.execute(delete(CustomField).where(CustomField.name == "Car"))
+        migration._declare_imported_columns()
+    assert [field.name for field in app.members.custom_fields()] == ["Pupitre", "Car"]

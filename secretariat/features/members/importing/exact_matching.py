@@ -81,6 +81,7 @@ def load_previous_matches(session: Session) -> dict[str, int]:
 def hash_draft(draft: MemberImportDraft) -> str:
     """Return a hash of name, postcode and birth date that finds the line in later lists without storing them."""
     parts = (draft.match_key, *(str(draft.values.get(key, "")) for key in ("postcode", "born_on")))
+    parts += ("second",) if draft.is_second else ()
     return hashlib.sha256("\n".join(parts).encode()).hexdigest()[:20]
 
 

@@ -133,7 +133,7 @@ class MemberImporter:
         wanted = {line for line, choice in choices.items() if choice is MemberImportAction.CREATE}
         existing = load_member_identities(unit.session)
         names = {row.folded_name for row in existing}
-        self._member_names = names
+        self._member_names = Counter(row.folded_name for row in existing)
         self._split_proposals: list[ImportProposal] = []
         self._whole_names: dict[int, str] = {}  # by line, for a couple that is split after being imported as one member
         reader = MemberRowParser(
@@ -209,6 +209,7 @@ class MemberImporter:
         self._categories = [] if self._has_only_persons else find_new_categories(unit.session, self._values_to_write)
         self.notes: tuple[str, ...] = ()
         self.payments = 0
+        self._namesake_ids: dict[str, int] = {}
         self.imported_hashes: dict[str, str] = {}
 
     @property
@@ -222,7 +223,7 @@ class MemberImporter:
         decisions |= {
             position: party_id for position, party_id in self._members.items() if position in self._matches.doubts
         }
-        return {
+        return self._namesake_ids | {
             hash_draft(self._drafts[position]): party_id
             for position, party_id in decisions.items()
             if position not in self._matches.party_ids
@@ -248,7 +249,7 @@ class MemberImporter:
         assert draft.couple is not None
         keys = [name_key(name.first_name + name.last_name) for name in draft.couple.names]
         is_one_member = draft.match_key in self._member_names and draft.match_key not in keys
-        if not is_one_member and keys[1] in self._member_names and draft.match_key != keys[1]:
+        if not is_one_member and all(self._member_names[key] >= keys.count(key) for key in keys):
             return True
         first, second = (f"{name.first_name or name.civility} {name.last_name}".strip() for name in draft.couple.names)
         key = f"split:{draft.line}"
@@ -677,6 +678,11 @@ class MemberImporter:
         self.imported_hashes = {
             str(id_): marks for position, id_ in parties.items() if (marks := hash_draft_values(self._drafts[position]))
         }
+        # Nothing but their place on the line tells « M. et Mme DUVAL » apart at the next import.
+        for index, party_id in parties.items():
+            draft = self._drafts[index]
+            if draft.couple and self._get_couple(index) and not any(name.first_name for name in draft.couple.names):
+                self._namesake_ids[hash_draft(draft)] = party_id
         new_ids = {self._refs[index]: party_id for index, party_id in zip(self._created, ids, strict=True)}
         if self._links:
             self._links.write(unit, new_ids)

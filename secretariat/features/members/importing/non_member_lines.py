@@ -97,7 +97,9 @@ class ImportLineClassifier:
         if is_usual and draft.values.get("postcode") and draft.folded_name.partition(" ")[0] not in self._header_words:
             self._above, self._lone = draft if draft.kind is PartyKind.ORGANISATION else None, None
             return
-        is_sum = _is_sum(draft.folded_name)
+        # A full name is rebuilt in another order: « Nouveaux inscrits » is named « inscrits Nouveaux ».
+        written = cells[self._keys.index("listed_name")] if "listed_name" in self._keys else ""
+        is_sum = _is_sum(draft.folded_name) or _is_sum(normalize(written))
         before, self._lone = self._lone, draft if sum(map(bool, cells)) == 1 else None
         if self._is_header_line(draft, cells):
             self._begin_list(draft, cells)
@@ -117,7 +119,7 @@ class ImportLineClassifier:
             draft.reasons, draft.warnings = (_("This line is a remark, not a member."),), ()
             draft.done, draft.may_be_member = _("Title or total"), bool(draft.name)
         elif draft.name and (is_sum or self._is_title(draft)):
-            self._reject_title_or_total(draft, draft.name, is_title=not is_sum)
+            self._reject_title_or_total(draft, written or draft.name, is_title=not is_sum)
         elif not draft.name and (alone := self._get_lone_text(cells)):
             self._reject_title_or_total(draft, alone, is_title=not _is_sum(normalize(alone)))
         elif self._above and not draft.name and _is_contact_only(draft):
