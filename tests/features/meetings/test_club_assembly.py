@@ -10,6 +10,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
+from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.planning.rules import compute_agenda_years
@@ -126,6 +127,19 @@ def test_minor_without_a_guardian_is_pointed_out_and_keeps_the_vote(app: Applica
     assert app.meetings.minors_without_guardian(meeting_id) == {zoe: "Zoé Petit"}
     entry = load_entries(app, meeting_id)[zoe]
     assert (entry.votes, format_reasons(entry.reasons)) == (1, "représentée par son responsable légal")
+
+
+def test_household_rate_gives_both_spouses_a_vote(app: Application) -> None:
+    rate_id = create_club(app)["Couple"]
+    couple = [add_person(app, name, category_id=rate_id) for name in ("Michel Duval", "Annie Duval")]
+    app.members.group_into_household(couple)
+    lines = {"voters": {"who": (True,), "day": ("meeting",)}}
+    app.statutes.record_answer(AnswerQuestion(question="voters", effective_on=date(2020, 1, 1), lines=lines))
+    meeting_id = plan_assembly(app, date(2027, 8, 20))
+    unpaid = load_entries(app, meeting_id).values()
+    assert [(entry.votes, "2026-2027" in format_reasons(entry.reasons)) for entry in unpaid] == [(0, True), (0, True)]
+    app.dues.mark_paid(couple[:1], PaymentMethod.CHEQUE, app.today)
+    assert [entry.votes for entry in load_entries(app, meeting_id).values()] == [1, 1]
 
 
 def test_usual_agenda_names_the_seasons(app: Application, families: Families) -> None:
