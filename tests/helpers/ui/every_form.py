@@ -34,7 +34,6 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
-from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.ui.editor import EventForm, open_duplicate_dialog
 from secretariat.features.events.ui.half_day_attendance_dialog import open_half_day_form
 from secretariat.features.events.ui.registration_and_ticket_forms import (
@@ -178,10 +177,6 @@ def in_scales(window: MainWindow) -> None:
     page.show_subtab("scale")
     settle(window)
     page.scale.new_record()
-
-
-def mark_a_debtor_paid(window: MainWindow) -> None:
-    ask_and_mark_paid(window, window.context, [window.context.opened.dues.debts()[0].party_id])
 
 
 def in_headcounts(window: MainWindow) -> None:
@@ -469,7 +464,6 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, headcounts": [(HeadcountEntryForm, in_headcounts)],
     "dues, scale": [(ScaleView, in_scales)],
     "dues, rate": [(NewRateDialog, lambda window: NewRateDialog(window, window.context, "EUR", None).open())],
-    "dues, paid": [(MarkPaidDialog, mark_a_debtor_paid)],
     "dues, unlocking": [(open_unlock_dialog, unlocking)],
     "events": [(EventForm, lambda window: window.new_record())],
     "events, copy": [(open_duplicate_dialog, duplicate_a_training)],

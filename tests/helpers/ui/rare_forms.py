@@ -24,6 +24,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_follow_up_form,
     build_refund_form,
 )
+from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
@@ -94,6 +95,10 @@ def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
         next(action for action in view.build_row_menu((due,)).actions() if action.text().startswith(verb)).trigger()
 
     return opener
+
+
+def _mark_a_debtor_paid(window: MainWindow) -> None:
+    ask_and_mark_paid(window, window.context, [window.context.opened.dues.debts()[0].party_id])
 
 
 def _make_credit_opener(button: str) -> WindowAction:
@@ -208,6 +213,7 @@ def open_grant_story(window: MainWindow) -> None:
 
 
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
+    "dues, paid": [(MarkPaidDialog, _mark_a_debtor_paid)],
     "dues, rare": [
         (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),
         (build_cancel_due_form, _make_due_opener("Annuler la cotisation")),

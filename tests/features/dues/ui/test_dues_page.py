@@ -48,7 +48,7 @@ def test_the_campaign_shows_its_figures_its_dues_and_the_first_payment_to_type(s
     assert view.card._late._amount.text() == "2\u202f100,00\u00a0€"
     assert view.payment.payer.text() == "Atelier Brume · 0001"
     assert view.payment.amount.value() == Decimal("600.00")
-    assert view.list.footer.left.text().startswith("3 cotisations · appelé 2\u202f100,00\u00a0€")
+    assert view.list.footer.left.text().startswith("3 cotisations · demandé 2\u202f100,00\u00a0€")
 
 
 def test_nothing_is_cut_and_everything_has_a_name(screen: Screen) -> None:
@@ -527,7 +527,7 @@ def test_a_printed_list_says_what_it_leaves_out_and_what_it_adds_up_to(screen: S
     screen.settle()
     assert [note.replace("\u00a0", " ") for note in build_exportable_list(view.list.table).notes] == [
         "Un filtre est actif : En retard, « caillou ».",
-        "appelé 300,00 € · reçu 0,00 € · reste 300,00 €",
+        "demandé 300,00 € · reçu 0,00 € · reste 300,00 €",
     ]
 
 
@@ -565,12 +565,12 @@ def test_the_footer_says_how_many_of_how_many_and_adds_up(screen: Screen) -> Non
     screen.page.campaign.list.search.setText("caillou")
     screen.settle()
     assert "1 cotisation sur 3" in footer_text(footer)
-    assert "appelé 300,00\u00a0€" in footer_text(footer)
+    assert "demandé 300,00\u00a0€" in footer_text(footer)
     screen.page.campaign.list.search.clear()
     screen.page.campaign.list.table.selectAll()
     screen.settle()
     assert "3 cotisations sélectionnées" in footer_text(footer)
-    assert "appelé 2\u202f100,00\u00a0€" in footer_text(footer)
+    assert "demandé 2\u202f100,00\u00a0€" in footer_text(footer)
 
 
 def footer_text(footer: QWidget) -> str:
