@@ -66,21 +66,9 @@ class InitialSetup:
 
         app.association.create_association(self.association)
         if self.rates:
-            self._save_rates(app)
+            app.dues.save_rates(self.rates)
             return
         app.members.save_category(SaveCategory(name=_("Member"), position=1))
         if self.association.member_kind.has_organisations:
             honorary = SaveCategory(name=_("Honorary member"), position=2, is_voting=False, is_honorary=True)
             app.members.save_category(honorary)
-
-    def _save_rates(self, app: Application) -> None:
-        from secretariat.features.dues.commands import SaveScale
-        from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
-        from secretariat.features.members.commands import SaveCategory
-
-        period, lines = app.association.period(), []
-        for position, rate in enumerate(self.rates, start=1):
-            category = SaveCategory(name=rate.name, position=position, is_per_household=rate.is_per_household)
-            lines.append(ScaleLineRow(category_id=app.members.save_category(category), amount=rate.amount))
-        name = _("Rates {year}", year=period.label)
-        app.dues.save_scale(SaveScale(name=name, effective_on=period.starts_on, lines=tuple(lines)))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date, datetime
+from decimal import Decimal
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
@@ -69,19 +70,20 @@ def iter_payment_entries(session: Session, _now: datetime, _today: date) -> Iter
 
 
 def load_overdue_details(app: Application) -> dict[Route, str]:
-    """Load the number of members and the amount that the commands about late dues concern."""
+    """Load the number of members and the amount that the commands about unpaid dues concern.
+
+    A club counts everyone who owes, since its list of unpaid dues does not wait for a deadline.
+    """
     debts = app.dues.debts_detail(app.today)
-    return {
-        route: ngettext(
-            "{count} member, {amount}",
-            "{count} members, {amount}",
-            len(rows),
-            amount=format_money(sum((row.late for row in rows), ZERO), debts.currency),
-        )
-        if rows
-        else empty_text
-        for route, rows, empty_text in (
-            (SendRemindersRoute(), debts.list_debtors_to_remind(is_notice=False), _("Nobody to remind today")),
-            (LateDuesRoute(), [row for row in debts.rows if row.late], _("Nobody is late")),
-        )
-    }
+
+    def describe(amounts: list[Decimal], empty_text: str) -> str:
+        total = format_money(sum(amounts, ZERO), debts.currency)
+        text = ngettext("{count} member, {amount}", "{count} members, {amount}", len(amounts), amount=total)
+        return text if amounts else empty_text
+
+    if app.member_kind.has_organisations:
+        unpaid = describe([row.late for row in debts.rows if row.late], _("Nobody is late"))
+    else:
+        unpaid = describe([row.owed for row in debts.rows], _("Nobody owes dues"))
+    to_remind = [row.late for row in debts.list_debtors_to_remind(is_notice=False)]
+    return {SendRemindersRoute(): describe(to_remind, _("Nobody to remind today")), LateDuesRoute(): unpaid}

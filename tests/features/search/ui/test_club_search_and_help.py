@@ -1,0 +1,63 @@
+"""The global search and the help of an association of persons."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from secretariat import bootstrap
+from secretariat.core.registry import get_features
+from secretariat.features.members.commands import NewMemberData
+from secretariat.features.search.ui.palette_actions import DynamicPaletteActions, collect_palette_actions
+from secretariat.ui.shell.help_and_about_dialogs import PAGES, list_passage_names, read_help_page
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.club import create_club
+from tests.helpers.ui.windows import settle
+
+COMPANY_WORDS = re.compile(
+    r"organisation|représentant(?! légal)|effectif|emploi|siret|raison sociale|salarié|collège|réseau|prospect"
+    r"|entreprise|société|siège|barème",
+    re.IGNORECASE,
+)
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path) -> MainWindow:
+    file = home / "club.secretariat"
+    app = bootstrap.new_association(file, window.settings)
+    rate_id = create_club(app)["Normal"]
+    app.members.add_members_in_bulk(
+        [NewMemberData(name=name, category_id=rate_id, joined_on=app.today) for name in ("Allain", "Bertin")]
+    )
+    app.close_without_backup()
+    window.open_target(str(file))
+    settle(window)
+    return window
+
+
+def test_asking_who_has_not_paid_counts_and_opens_those_who_owe(club: MainWindow) -> None:
+    club.find_everywhere("qui n’a pas payé")
+    settle(club)
+    hit = club.search_palette.results_view.hits[0]
+    assert " ".join(f"{hit.title.text} / {hit.detail.text}".split()) == "Pas payé / 2 adhérents, 80,00 €"
+    club.go_to(hit.target.route)
+    settle(club)
+    assert club.page_key == "dues"
+
+
+def test_the_search_offers_nothing_about_companies(club: MainWindow) -> None:
+    club.find_everywhere("zzzzzz")
+    settle(club)
+    texts = [hit.title.text for hit in club.search_palette.results_view.hits]
+    assert texts
+    actions = collect_palette_actions(club.context, club.menus.list_commands(), DynamicPaletteActions())
+    texts += [f"{action.title} {action.detail}" for action in actions]
+    assert [text for text in texts if COMPANY_WORDS.search(text)] == []
+
+
+def test_the_help_has_no_company_word_whatever_the_features(club: MainWindow) -> None:
+    names = list_passage_names(club.context) | set(get_features())
+    lines = [line for page, _title, _icon in PAGES for line in read_help_page(page, names, "fr").splitlines()]
+    assert [line for line in lines if COMPANY_WORDS.search(line)] == []
