@@ -21,8 +21,15 @@ def load_default_subject(name: str) -> str:
     return next((subject.strip() for kind, _colon, subject in lines if kind == name), "")
 
 
-def load_stock_paragraphs(name: str) -> dict[str, str]:
-    """Load the bundled paragraphs that can be inserted in a letter template, by title."""
+def load_stock_paragraphs(name: str, *, has_organisations: bool = True) -> dict[str, str]:
+    """Load the bundled paragraphs that can be inserted in a letter template, by title.
+
+    A heading lists the templates, then « organisations » if the paragraph is of no use to persons.
+    """
     blocks = (block.strip().partition("\n") for block in load_default_template("paragraphs").split("\n\n"))
     heads = ((*head.partition(" : "), text) for head, _line, text in blocks)
-    return {title: text for title, _colon, kinds, text in heads if name in kinds.split()}
+    return {
+        title: text
+        for title, _colon, kinds, text in heads
+        if name in kinds.split() and (has_organisations or "organisations" not in kinds.split())
+    }

@@ -276,7 +276,7 @@ def build_account_error(account: MailAccount, fault: MailConnectionError) -> Mai
         case MailConnectionFault.PASSWORD if (
             (host and host.wants_sign_in) or "5.7.139" in fault.reply or "5.7.30" in fault.reply
         ):
-            error = _build_field_error("password", N_("Your organisation no longer accepts passwords."))
+            error = _build_field_error("password", N_("Your mail service no longer accepts passwords."))
             error.wants_sign_in = True
         case MailConnectionFault.PASSWORD if host and host.wants_app_password:
             error = _build_field_error(

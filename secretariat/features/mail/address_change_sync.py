@@ -11,19 +11,27 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import QUEUED_STATES
 from secretariat.features.members.models import Contact, Party
+from secretariat.features.members.queries.addressees import load_addressees
 
 
 def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
     """Redirect queued e-mails to a corrected address and yield a notice for each address.
 
-    Nothing is redirected if another record still uses the old address.
+    If another record still uses the old address, only the e-mails that now go to the new one as a whole are redirected,
+    such as those to a child whose record repeats the guardian's old address.
     """
     corrected = [*unit.find_changed_rows(Party, "email").values(), *unit.find_changed_rows(Contact, "email").values()]
     for old, new in {(before.get("email"), after.get("email")) for before, after in corrected}:
-        if not old or not new or any(_is_email_in_use(unit, kind, old) for kind in (Party, Contact)):
+        if not old or not new:
             continue
         waiting = select(Message).where(Message.address == old, Message.state.in_(QUEUED_STATES)).with_for_update()
         messages = unit.session.scalars(waiting).all()
+        if messages and any(_is_email_in_use(unit, kind, old) for kind in (Party, Contact)):
+            party_ids = [message.party_id for message in messages if message.party_id and message.relative_ids]
+            readers = load_addressees(unit.session, unit.now.date(), party_ids=party_ids)
+            moved_ids = {party_id for party_id, reader in readers.items() if reader.email == new}
+            staying = {message.number for message in messages if message.party_id not in moved_ids}
+            messages = [message for message in messages if message.number not in staying]
         for message in messages:
             message.address = new
         unit.session.flush()
@@ -31,7 +39,7 @@ def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
             yield ngettext(
                 "{count} e-mail that had not left yet goes to {address}.",
                 "{count} e-mails that had not left yet go to {address}.",
-                len(messages),
+                len({message.number for message in messages}),
                 address=new,
             )
 

@@ -276,12 +276,13 @@ def send_letters(
     E-mails use this workstation's first mail account. Without an account they are written as drafts, in a folder beside
     ``target`` or in the working directory.
     """
+    from secretariat.features.mail.family_letters import group_addressees
     from secretariat.features.mail.mail_merge import queue_mailing
 
     sender = next((account.address for account in app.accounts()), "")
     channels = {addressee.party_id: (addressee.channel,) for addressee in recipients}
-    count = sum(addressee.channel is Channel.EMAIL for addressee in recipients)
-    pdf_path = target if count < len(recipients) else None
+    pdf_path = target if any(addressee.channel is not Channel.EMAIL for addressee in recipients) else None
+    count = sum(group[0].channel is Channel.EMAIL for group in group_addressees(recipients))
     mailing_id = queue_mailing(
         app,
         letters,

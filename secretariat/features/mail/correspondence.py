@@ -14,10 +14,17 @@ from typing import Any, ClassVar, Self
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import SignatoryRow, Stationery
+from secretariat.features.mail.family_letters import (
+    add_children_note,
+    address_together,
+    combine_letters,
+    group_addressees,
+    number_envelope_letters,
+)
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
@@ -119,6 +126,19 @@ class Correspondence(ABC):
         """Return the possible signatories; those marked as default sign the letters."""
         return ()
 
+    @property
+    def is_quick_message(self) -> bool:
+        """Return whether this is a note from whoever writes it, rather than an official letter."""
+        return False
+
+    def list_signer_choices(self) -> list[tuple[str, str]]:
+        """List the possible signatures as (key for ``with_sole_signer``, label); the empty key is the default."""
+        defaults = [signer for signer in self.signers if signer.is_default]
+        return [
+            ("", format_list([signer.name for signer in defaults]) or _("Nobody")),
+            *((signer.name, f"{signer.name} · {signer.title}") for signer in self.signers if [signer] != defaults),
+        ]
+
     def with_sole_signer(self, name: str) -> Self:
         """Return a copy signed only by the named signatory, or self if the name is unknown."""
         if not any(signer.name == name for signer in self.signers):
@@ -149,6 +169,11 @@ class Correspondence(ABC):
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
         """Return (text, tone) for the composer's header, such as a deadline status or the total requested."""
         return "", ""
+
+    def format_shared_contents(self, keys: Collection[str]) -> str:
+        """Return the words that end « 3 familles recevront un seul e-mail, … », or an empty string."""
+        has_papers = any(enclosure.is_personal and enclosure.key in keys for enclosure in self.enclosures)
+        return _("with each member’s documents") if has_papers else ""
 
     def format_variant_name(self, addressee: Addressee) -> str:
         """Return the name of the text variant that the addressee gets, if passages are conditional."""
@@ -181,6 +206,17 @@ class Correspondence(ABC):
     def prerender_archive_copies(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
         """Render together the individual copies of paper letters that are about to be archived."""
         self.prerender_attachments(addressees, {self.letter_key})
+
+    def build_email_letter(self, group: Sequence[Addressee]) -> Letter:
+        """Build the one e-mail of a group from ``group_addressees``. Raises as ``build_letter`` does."""
+        addressees = address_together(group)
+        letters = [(addressee.name, self.build_letter(addressee, by_email=True)) for addressee in addressees]
+        return add_children_note(combine_letters(letters), addressees[0].family)
+
+    def address_envelope(self, group: Sequence[Addressee], keys: Collection[str]) -> list[Addressee]:
+        """Return the addressees of the letters in one envelope: one if it serves them all, else one for each."""
+        lines = address_together(group)[0].address_lines
+        return [replace(addressee, address_lines=lines) for addressee in group] if len(group) > 1 else list(group)
 
     def format_printed_subject(self, addressee: Addressee) -> str:
         """Return the subject line of the addressee's paper letter."""
@@ -256,11 +292,12 @@ class LetterCorrespondence(Correspondence):
 
     def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Combine the merge values of the association, the recipient and this type of letter."""
+        reader = self.readers[addressee.party_id]
+        if addressee.family is not None and addressee.family is not reader.family:
+            reader = replace(reader, family=addressee.family)
         return {
             **build_association_values(self.stationery.association, self.stationery.on),
-            **build_recipient_values(
-                self.readers[addressee.party_id], self._used_member_fields, is_member=self.is_member(addressee)
-            ),
+            **build_recipient_values(reader, self._used_member_fields, is_member=self.is_member(addressee)),
             **self.build_extra_values(addressee),
         }
 
@@ -277,9 +314,10 @@ class LetterCorrespondence(Correspondence):
         """Render the template for one addressee, with subject, address, references and signatories."""
         stationery, reader = self.stationery, self.readers[addressee.party_id]
         values = {**self.build_merge_values(addressee), "by_email": by_email}
-        if by_email and addressee.email.casefold() in self._shared_addresses:
+        if by_email and addressee.family is None and addressee.email.casefold() in self._shared_addresses:
             values |= build_recipient_values(replace(reader, civility=""), (), is_member=self.is_member(addressee))
         values = guard_empty_values(self.template, values)
+        number = reader.number if addressee.family is None or len(addressee.family.members) == 1 else ""
         return Letter(
             subject=render_subject(self.subject, values),
             subtitle=" · ".join(filter(None, (self.format_subtitle(addressee), addressee.delivery_mention))),
@@ -293,10 +331,23 @@ class LetterCorrespondence(Correspondence):
             address_lines=addressee.address_lines or (addressee.name,),
             reference_lines=(
                 *((_("Handled by {name}", name=stationery.actor),) if stationery.actor else ()),
-                *((_("Member no. {number}", number=reader.number),) if reader.number else ()),
+                *((_("Member no. {number}", number=number),) if number else ()),
+                *filter(None, (addressee.envelope_note,)),
             ),
             sender_lines=(stationery.association.name, *self.head.address_lines),
         )
+
+    def _build_page(self, addressee: Addressee) -> Letter:
+        return add_children_note(self.build_letter(addressee, by_email=False), addressee.family)
+
+    def address_envelope(self, group: Sequence[Addressee], keys: Collection[str]) -> list[Addressee]:
+        """Return one addressee if the letters say the same and are followed by no personal page."""
+        has_own_pages = any(enclosure.page and enclosure.key in keys for enclosure in self.enclosures)
+        if len(group) > 1 and not has_own_pages and not any(addressee.document_number for addressee in group):
+            together = address_together(group)
+            if len({self.build_letter(addressee, by_email=False) for addressee in together}) == 1:
+                return together[:1]
+        return super().address_envelope(group, keys)
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
         """Return the addressee's letter as a PDF attachment, if ``keys`` selects it."""
@@ -314,9 +365,7 @@ class LetterCorrespondence(Correspondence):
         """Render and cache the addressees' letter PDFs in one batch, if ``keys`` selects the letter."""
         if LETTER in keys:
             title = _(self.template.label)
-            pages = build_letter_pdfs(
-                self.head, addressees, lambda addressee: self.build_letter(addressee, by_email=False), title=title
-            )
+            pages = build_letter_pdfs(self.head, addressees, self._build_page, title=title)
             self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
 
     def prerender_archive_copies(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
@@ -327,7 +376,7 @@ class LetterCorrespondence(Correspondence):
         pages = build_letter_pdfs(
             self.head,
             addressees,
-            lambda addressee: self.build_letter(addressee, by_email=False),
+            self._build_page,
             title=_(self.template.label),
             following=following,
         )
@@ -346,21 +395,23 @@ class LetterCorrespondence(Correspondence):
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
-        """Write the letters to one printable PDF, each followed by its selected PDF enclosures."""
+        """Write the letters to one printable PDF; the selected PDF enclosures follow the last one of each envelope."""
         from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
 
         printed_keys = self.filter_printed_keys(keys)
+        printed: list[Addressee] = []
+        enclosures: list[list[tuple[str, bytes]]] = []
+        for rank, group in enumerate(group_addressees(addressees), start=1):
+            letters = number_envelope_letters(self.address_envelope(group, keys), rank)
+            printed += letters
+            if printed_keys:
+                files = (file for addressee in group for file in self.build_attachments(addressee, printed_keys))
+                enclosures += [[] for _letter in letters[1:]]
+                enclosures.append([*dict.fromkeys((file.name, file.content) for file in files if is_pdf(file.content))])
         write_with_enclosures(
             target,
-            lambda file, pages_of: self._write(file, addressees, progress, pages_of, self._build_enclosure_pages(keys)),
-            [
-                [
-                    (file.name, file.content)
-                    for file in self.build_attachments(addressee, printed_keys)
-                    if is_pdf(file.content)
-                ]
-                for addressee in (addressees if printed_keys else ())
-            ],
+            lambda file, pages_of: self._write(file, printed, progress, pages_of, self._build_enclosure_pages(keys)),
+            enclosures,
             on_recto=self.stationery.association.letters_on_recto,
         )
 
@@ -376,7 +427,7 @@ class LetterCorrespondence(Correspondence):
             target,
             self.head,
             addressees,
-            lambda addressee: self.build_letter(addressee, by_email=False),
+            self._build_page,
             title=_(self.template.label),
             on_recto=self.stationery.association.letters_on_recto,
             progress=progress,
@@ -420,6 +471,7 @@ class LetterCorrespondence(Correspondence):
         people = {
             (addressee.email.casefold(), infer_gender(self.readers[addressee.party_id].civility))
             for addressee in self.addressees
+            if addressee.family is None
         }
         counts = Counter(address for address, _gender in people if address)
         return frozenset(address for address, count in counts.items() if count > 1)

@@ -39,7 +39,7 @@ class DraftFiles:
                 folder = find_unused_path(folder / safe_file_name(drafts[0].title))
             ensure_folder(folder)
             for first, *others in self._group_identical_drafts(drafts):
-                file = find_unused_path(folder / f"{safe_file_name(first.name)}.eml")
+                file = find_unused_path(folder / f"{safe_file_name(first.addressed_to or first.name)}.eml")
                 content = replace(first, files=replace(first, also_for=tuple(others)).all_files)
                 write_mail(file, build_outbox_mail(ClaimedEmail(number="", kind="", content=content)))
                 files.append(file)

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import io
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -12,8 +15,9 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_stationery
-from secretariat.features.mail.rows import MessageRow, OutgoingMessage, format_delivery_mention
+from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage, format_delivery_mention
 from secretariat.features.mail.rules import MessageState
+from secretariat.features.members.rules import Channel
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
@@ -33,7 +37,8 @@ def print_resent_letters(app: Application, mailing_id: int, target: Target, prog
 
     Returns the number of letters. Raises ``UserError`` if there is nothing to print.
     """
-    letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED and row.replaces_id]
+    envelopes = _group_by_envelope(row for row in app.outbox.messages(mailing_id) if row.replaces_id)
+    letters = [first for first, *_others in envelopes]
     with app.store.read() as unit:
         letter_stationery = load_stationery(unit.session, app.today, app.store.person)
     explanation = _("This letter came back from another address. Here it is again, as it was written.")
@@ -55,10 +60,25 @@ def print_resent_letters(app: Application, mailing_id: int, target: Target, prog
         head = build_letterhead(letter_stationery.association, letter_stationery.logo)
         write_letters(file, head, letters, build_cover, title=explanation, progress=progress, pages_of=pages_of)
 
-    stored_files = [content.files for content in contents.values()]
+    stored_files = [_load_envelope_files(app, rows) for rows in envelopes]
     attachments = [[(file.name, file.content) for file in files if is_pdf(file.content)] for files in stored_files]
     write_with_enclosures(target, write, attachments, on_recto=letter_stationery.association.letters_on_recto)
     return len(letters)
+
+
+def _group_by_envelope(rows: Iterable[MessageRow]) -> list[list[MessageRow]]:
+    """Group the letters that wait to be posted, so that those of one family come together."""
+    envelopes: defaultdict[int | str, list[MessageRow]] = defaultdict(list)
+    for row in rows:
+        if row.state is MessageState.PRINTED:
+            envelopes[row.address if row.addressed_to and row.channel is Channel.PAPER else row.id].append(row)
+    return list(envelopes.values())
+
+
+def _load_envelope_files(app: Application, rows: Sequence[MessageRow]) -> tuple[MailAttachment, ...]:
+    """Load the stored files of one envelope; a letter that serves several members comes once."""
+    first, *others = (app.outbox.message_content(row.id) for row in rows)
+    return replace(first, also_for=tuple(others)).all_files
 
 
 def _build_email_cover_paragraphs(message: OutgoingMessage) -> tuple[str, ...]:
@@ -80,19 +100,19 @@ def print_letters(app: Application, mailing_id: int, target: Path, progress: Pro
     """
     progress = progress or Progress()
     letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED]
+    envelopes, resent_count = _group_by_envelope(row for row in letters if not row.replaces_id), 0
     pages: list[bytes] = []
     if any(row.replaces_id for row in letters):
         resent_pdf = io.BytesIO()
-        print_resent_letters(app, mailing_id, resent_pdf)
+        resent_count = print_resent_letters(app, mailing_id, resent_pdf)
         pages.append(resent_pdf.getvalue())
-    for count, row in enumerate(letters, start=1):
-        if not row.replaces_id:
-            files = app.outbox.message_content(row.id).files
-            pages += [sanitize_enclosure(file.name, file.content) for file in files if is_pdf(file.content)]
-        progress.update(count, len(letters))
+    for count, rows in enumerate(envelopes, start=1):
+        files = _load_envelope_files(app, rows)
+        pages += [sanitize_enclosure(file.name, file.content) for file in files if is_pdf(file.content)]
+        progress.update(count, len(envelopes))
     if not pages:
         raise UserError(N_("No copy of these letters was kept: write them again."))
     with app.store.read() as unit:
         on_recto = load_stationery(unit.session, app.today, app.store.person).association.letters_on_recto
     concatenate_pdfs(target, pages, on_recto=on_recto)
-    return len(letters)
+    return resent_count + len(envelopes)

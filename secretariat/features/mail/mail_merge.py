@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
+from itertools import cycle
 from mimetypes import guess_type
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -20,6 +21,7 @@ from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_siz
 from secretariat.features.mail.accounts import send_test
 from secretariat.features.mail.commands import QueueMailing
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.family_letters import address_together, group_addressees
 from secretariat.features.mail.rows import Addressee, ClaimedEmail, MailAttachment, OutgoingMessage
 from secretariat.features.mail.rules import SEND_DELAY_S
 from secretariat.features.mail.sender import build_outbox_mail
@@ -47,9 +49,9 @@ class MailMerge:
     def iter_messages(self, progress: Progress) -> Iterator[OutgoingMessage]:
         """Yield the e-mails, then the printed letters, in recipient order."""
         done, total = 0, sum(map(len, self.channels_by_party.values()))
-        by_address: defaultdict[str, list[Addressee]] = defaultdict(list)
+        by_address: defaultdict[tuple[str, bool], list[Addressee]] = defaultdict(list)
         for addressee in self._select_recipients({Channel.EMAIL}):
-            by_address[addressee.email.casefold()].append(addressee)
+            by_address[addressee.email.casefold(), addressee.family is None].append(addressee)
         groups = list(by_address.values())
         for start in range(0, len(groups), _BATCH_SIZE):
             batch = groups[start : start + _BATCH_SIZE]
@@ -64,12 +66,16 @@ class MailMerge:
                 progress.update(done, total)
             yield from emails
             emails.clear()
-        letters = self._select_recipients(_PRINTED_CHANNELS)
-        for start in range(0, len(letters), _BATCH_SIZE):
-            self.text.prerender_archive_copies(letters[start : start + _BATCH_SIZE], self.enclosures)
-            for addressee in letters[start : start + _BATCH_SIZE]:
-                yield self._build_printed_letter(addressee)
-                done += 1
+        envelopes = group_addressees(self._select_recipients(_PRINTED_CHANNELS))
+        for start in range(0, len(envelopes), _BATCH_SIZE):
+            batch = envelopes[start : start + _BATCH_SIZE]
+            contents = [self.text.address_envelope(group, self.enclosures) for group in batch]
+            self.text.prerender_archive_copies([letter for letters in contents for letter in letters], self.enclosures)
+            for group, letters in zip(batch, contents, strict=True):
+                # If one letter serves the whole group, each member's record gets a copy of it.
+                copies = cycle([self._build_printed_letter(letter) for letter in letters])
+                yield from map(_assign_to, copies, address_together(group))
+                done += len(group)
                 progress.update(done, total)
 
     def write_pages(self, target: Path, progress: Progress) -> None:
@@ -88,31 +94,34 @@ class MailMerge:
     def _build_shared_address_emails(self, recipients: Sequence[Addressee]) -> Iterator[OutgoingMessage]:
         """Yield the e-mails for recipients who share an address.
 
-        Identical texts become one message; otherwise each subject gets its recipient's name.
+        Persons get one message, and so do organisations with identical texts; otherwise each subject gets a name.
         """
-        emails = [self.build_email(recipient) for recipient in recipients]
+        emails = [email for group in group_addressees(recipients) for email in self.build_emails(group)]
         if len({(email.subject, email.text) for email in emails}) == 1:
             yield replace(emails[0], also_for=tuple(emails[1:]))
         else:
             yield from (replace(email, subject=f"{email.subject} – {email.name}") for email in emails)
 
-    def build_email(self, recipient: Addressee) -> OutgoingMessage:
-        """Build the e-mail for one recipient, with its attachments."""
-        letter = self.text.build_letter(recipient, by_email=True)
-        files = self.text.build_attachments(recipient, self.enclosures)
-        return OutgoingMessage(
-            party_id=recipient.party_id,
-            name=recipient.name,
-            channel=Channel.EMAIL,
-            address=recipient.email,
-            subject=letter.subject,
-            text=render_letter_text(letter),
-            page=render_letter_html(letter),
-            files=files,
-            paper=recipient.document_number,
-            digest=_compute_digest(files) if self.text.letter_key in self.enclosures else "",
-            contact_id=recipient.contact_id,
-        )
+    def build_emails(self, group: Sequence[Addressee]) -> Iterator[OutgoingMessage]:
+        """Yield each member's part of the one e-mail of a group: the common text, with their own attachments."""
+        letter = self.text.build_email_letter(group)
+        text, page = render_letter_text(letter), render_letter_html(letter)
+        for recipient, together in zip(group, address_together(group), strict=True):
+            files = self.text.build_attachments(recipient, self.enclosures)
+            email = OutgoingMessage(
+                party_id=recipient.party_id,
+                name=recipient.name,
+                channel=Channel.EMAIL,
+                address=recipient.email,
+                subject=letter.subject,
+                text=text,
+                page=page,
+                files=files,
+                paper=recipient.document_number,
+                digest=_compute_digest(files) if self.text.letter_key in self.enclosures else "",
+                contact_id=recipient.contact_id,
+            )
+            yield _assign_to(email, together)
 
     def _build_printed_letter(self, recipient: Addressee) -> OutgoingMessage:
         (document,) = self.text.build_enclosures(recipient, {self.text.letter_key})
@@ -138,6 +147,16 @@ class MailMerge:
             paper=recipient.document_number,
             contact_id=recipient.contact_id,
         )
+
+
+def _assign_to(message: OutgoingMessage, member: Addressee) -> OutgoingMessage:
+    """Return a family's message as it is recorded for one member."""
+    if member.family is None:
+        return message
+    relative_ids = sorted(member.family.party_ids - {member.party_id}) or None
+    return replace(
+        message, party_id=member.party_id, name=member.name, addressed_to=member.addressed_to, relative_ids=relative_ids
+    )
 
 
 def _compute_digest(files: Sequence[MailAttachment]) -> str:
@@ -185,15 +204,16 @@ def queue_mailing(
 
 
 def send_test_email(
-    app: Application, text: Correspondence, recipient: Addressee, *, enclosures: Collection[str], sender: str
+    app: Application, text: Correspondence, *group: Addressee, enclosures: Collection[str], sender: str
 ) -> str:
-    """Send a recipient's e-mail to the sender's own address, bypassing the outbox; return that address."""
+    """Send the e-mail of a recipient or a family to the sender's own address, bypassing the outbox; return it."""
     account = next((candidate for candidate in app.accounts() if candidate.address == sender), None)
     if account is None:
         raise UserError(N_("Choose an address to send from first."))
-    email = MailMerge(text=text, channels_by_party={}, enclosures=enclosures).build_email(
-        replace(recipient, channel=Channel.EMAIL)
+    email, *others = MailMerge(text=text, channels_by_party={}, enclosures=enclosures).build_emails(
+        [replace(recipient, channel=Channel.EMAIL) for recipient in group]
     )
+    email = replace(email, files=replace(email, also_for=tuple(others)).all_files)
     trial = replace(email, address=account.address, subject=_("Trial: {subject}", subject=email.subject))
     due = ClaimedEmail(number=generate_message_id(account.address), kind=text.kind, content=trial)
     with account.create_smtp_connection() as connection:

@@ -48,7 +48,8 @@ class Message(Record):
 
     ``sent_on`` is the date confirmed by a server or a user. ``reply`` is the server's reply or the tracking number of a
     registered letter. ``number`` is the ``Message-ID``. ``digest`` is the hash of the recipient's personal document and
-    ``paper`` its number, if any, such as an invoice number.
+    ``paper`` its number, if any, such as an invoice number. Each member of a family has a row for their one e-mail or
+    envelope: ``addressed_to`` then names the adults, and ``relative_ids`` lists the other parties whom the mail shows.
     """
 
     __tablename__ = "message"
@@ -74,6 +75,8 @@ class Message(Record):
     returned_on: Mapped[date | None] = mapped_column(default=None)
     return_reason: Mapped[str] = mapped_column(default="")
     replaces_id: Mapped[int | None] = mapped_column(ForeignKey("message.id"), default=None, index=True)
+    addressed_to: Mapped[str] = mapped_column(default="")
+    relative_ids: Mapped[list[int] | None] = mapped_column(Json, default=None)
 
 
 class MessageFile(Record):
@@ -104,6 +107,8 @@ PERSONAL_DATA_SPECS = (
             erased_column(Message.subject),
             kept_column(Message.name),
             erased_column(Message.reply),
+            erased_column(Message.addressed_to),
+            erased_column(Message.relative_ids),
             kept_column(Message.number),
             kept_column(Message.digest),
             kept_column(Message.paper),

@@ -40,10 +40,12 @@ from secretariat.features.members.queries.addressees import (
     LETTER_RECIPIENT_ROLES,
     load_addressees,
 )
+from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel, ContactRoleKind
 
 TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE = "text/plain", "text/html"
 _MAX_RESULTS = 50
+_SHARED_CHANNELS = (Channel.EMAIL, Channel.PAPER)
 _TRANSIENT_BOUNCES = frozenset({BounceReason.FULL, BounceReason.OTHER})
 _FILE = MessageFile.__table__.c
 _PARTS = (
@@ -72,6 +74,10 @@ def load_mailings(session: Session, search: str = "", mailing_id: int | None = N
     for row_mailing_id, channel, state, count in session.execute(by_state.group_by(*by_state.selected_columns[:3])):
         state_counts = counts[row_mailing_id][channel is Channel.EMAIL]
         state_counts[state] = state_counts.get(state, 0) + count
+    shared = by_state.where(Message.addressed_to != "", Message.address != "", Message.channel.in_(_SHARED_CHANNELS))
+    shared = shared.group_by(*by_state.selected_columns[:3], func.lower(Message.address))
+    for row_mailing_id, channel, state, count in session.execute(shared):
+        counts[row_mailing_id][channel is Channel.EMAIL][state] -= count - 1
     reader = func.coalesce(Message.party_id, -Message.id)
     readers = select(Message.mailing_id, func.min(Message.name), func.count(distinct(reader))).where(counted)
     recipients = {row[0]: row[1:] for row in session.execute(readers.group_by(Message.mailing_id))}
@@ -251,7 +257,7 @@ def load_current_addresses(
         for message in group:
             reader = recipients.get(message.party_id or 0)
             if by_post:
-                addresses[message.id] = "\n".join(reader.address_lines) if reader is not None else ""
+                addresses[message.id] = _format_envelope(message, reader) if reader is not None else ""
             elif message.party_id is None or (reader is not None and reader.contact_id != contact_id):
                 # A guest, or a contact who has left: do not redirect the message to a colleague.
                 addresses[message.id] = message.address
@@ -259,9 +265,31 @@ def load_current_addresses(
                 addresses[message.id] = session.get_one(Party, message.party_id).email
             else:
                 addresses[message.id] = (
-                    reader.email if message.channel is Channel.EMAIL else "\n".join(reader.address_lines)
+                    reader.email if message.channel is Channel.EMAIL else _format_envelope(message, reader)
                 )
     return addresses
+
+
+def _format_envelope(message: Message, reader: MemberAddressee) -> str:
+    """Return a recipient's postal address, under the message's names as long as these adults read the mail."""
+    lines, family = reader.address_lines, reader.family
+    if lines and family and message.addressed_to and not has_other_readers(reader, message.relative_ids):
+        lines = (message.addressed_to, *family.street_lines)
+    return "\n".join(lines)
+
+
+def has_other_readers(reader: MemberAddressee, relative_ids: Collection[int] | None) -> bool:
+    """Return whether a member's mail now goes to an adult who is not among the relatives of an earlier message."""
+    adults = reader.family.adults if reader.family else ()
+    return not {adult.party_id for adult in adults} <= {reader.party_id, *(relative_ids or ())}
+
+
+def load_companion_messages(session: Session, message: Message) -> Sequence[Message]:
+    """Load the other members' messages that are in the same state and in the same family e-mail or envelope."""
+    if not message.addressed_to or not message.address or message.channel not in _SHARED_CHANNELS:
+        return ()
+    same = {name: getattr(message, name) for name in ("mailing_id", "channel", "address", "addressed_to", "state")}
+    return session.scalars(select(Message).filter_by(**same).where(Message.id != message.id)).all()
 
 
 def load_message_files(session: Session, message: Message) -> Sequence[Any]:

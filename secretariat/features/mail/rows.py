@@ -14,6 +14,7 @@ from secretariat.core.text_normalization import sort_name
 from secretariat.features.mail.rules import BounceReason, MessageState, SendingHaltReason
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.name_parsing import split_full_name
 
 
@@ -40,6 +41,13 @@ class Addressee:
     may_be_included: bool = True
     contact_id: int | None = None
     has_bounced: bool = False  # gets a paper letter because the e-mail address bounced
+    family: FamilyMail | None = None
+    envelope_note: str = ""  # printed on the letters that share an envelope
+
+    @property
+    def addressed_to(self) -> str:
+        """Return the adults' names if the mail is for a child or for several members, else an empty string."""
+        return "" if self.family is None or self.family.is_for_one_adult else self.family.name
 
     @property
     def delivery_mention(self) -> str:
@@ -103,6 +111,7 @@ def build_addressee(
         detail=detail,
         exclusion_reason=exclusion_reason,
         contact_id=reader.contact_id,
+        family=reader.family,
         may_be_included=not is_out_of_reach,
     )
 
@@ -150,7 +159,7 @@ class OutgoingMessage:
 
     ``address`` is an e-mail address or the lines of an envelope. ``text`` and ``page`` (HTML) are the bodies of an
     e-mail; a letter's PDF is in ``files``. ``also_for`` holds the messages of other members with the same address and
-    text, which are sent in the same e-mail.
+    text, which are sent in the same e-mail. ``addressed_to`` and ``relative_ids`` are as in ``Message``.
     """
 
     party_id: int
@@ -165,6 +174,8 @@ class OutgoingMessage:
     paper: str = ""
     contact_id: int | None = None
     replaces_id: int | None = None
+    addressed_to: str = ""
+    relative_ids: list[int] | None = None
     also_for: tuple[OutgoingMessage, ...] = ()
 
     @property
@@ -201,7 +212,8 @@ class DeliveryResult:
 class MailingRow:
     """Hold one line of « Envois », with message counts by channel and state.
 
-    A resent message counts once. ``reader`` names the first of ``reader_count`` recipients.
+    A resent message counts once, and so does the e-mail or envelope of a family. ``reader`` names the first of
+    ``reader_count`` recipients.
     """
 
     id: int
@@ -253,6 +265,7 @@ class MessageRow:
     return_reason: str
     replaces_id: int | None
     paper: str = ""
+    addressed_to: str = ""
     trouble: BounceReason | None = None
     present_address: str = ""
     is_ready: bool = False

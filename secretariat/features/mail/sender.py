@@ -238,7 +238,7 @@ def build_outbox_mail(
         due.kind == COPY_MAILING_KIND and f"subject={quote(unsubscribe_subject)}" in content.page
     )
     return ComposedMail(
-        name=content.name,
+        name=content.addressed_to or content.name,
         email=content.address,
         subject=content.subject,
         text=content.text,

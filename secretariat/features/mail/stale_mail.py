@@ -11,10 +11,11 @@ from secretariat.core.text_normalization import is_named_in, split_words
 from secretariat.db.change_journal import journal_change, journal_entry, load_row_changes
 from secretariat.features.mail.hookspecs import find_mailing_kinds
 from secretariat.features.mail.models import Mailing, Message
-from secretariat.features.mail.queries import PendingMessage, load_message_content
+from secretariat.features.mail.queries import PendingMessage, has_other_readers, load_message_content
 from secretariat.features.mail.rules import StaleReason
-from secretariat.features.members.models import Contact, Membership, Party
+from secretariat.features.members.models import Contact, Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.queries import is_absorbed
+from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.rules import ENDED, State
 
 DEATH_RECORDED = N_("Death of {person} recorded")
@@ -34,8 +35,18 @@ _QUEUING_ENTRY = select(_change.entry_id).where(
     _change.first_id == bindparam("mailing_id"),
     _change.operation == "insert",
 )
+_FIRST_QUEUING_ENTRY = _QUEUING_ENTRY.order_by(_change.entry_id).limit(1).correlate(None).scalar_subquery()
+_RELATIVE_IDS = select(Message.__table__.c.relative_ids).where(Message.__table__.c.id == bindparam("message_id"))
+_FAMILY_CHANGE_SINCE_QUEUING = (
+    select(_change.id)
+    .where(
+        _change.entry_id > _FIRST_QUEUING_ENTRY,
+        _change.table_name.in_((Guardianship.__tablename__, HouseholdMember.__tablename__)),
+    )
+    .limit(1)
+)
 _DEATHS_SINCE_QUEUING = select(journal_entry.c.id).where(
-    journal_entry.c.id > _QUEUING_ENTRY.order_by(_change.entry_id).limit(1).scalar_subquery(),
+    journal_entry.c.id > _FIRST_QUEUING_ENTRY,
     journal_entry.c.message == DEATH_RECORDED,
     journal_entry.c.kind == "do",
     journal_entry.c.undone_by.is_(None),
@@ -43,9 +54,9 @@ _DEATHS_SINCE_QUEUING = select(journal_entry.c.id).where(
 
 
 def is_for_deceased(message: PendingMessage) -> bool:
-    """Return whether one of the recipients has died, be it a member or the contact addressed at an organisation."""
+    """Return whether a reader has died, be it a member, a relative or the contact addressed at an organisation."""
     execute = message.session.connection().execute
-    for party_id in message.party_ids:
+    for party_id in {*message.party_ids, *_load_relative_ids(message)}:
         values = {"party_id": party_id, "queued_on": message.mailing.created_at.date()}
         if execute(_STATE_OF_PARTY, values).scalar() is State.DECEASED:
             return True
@@ -57,6 +68,24 @@ def is_for_deceased(message: PendingMessage) -> bool:
         person_id in message.party_ids
         or ((is_for_guest or organisation_id in message.party_ids) and _is_addressed_to(message, person_id, email))
         for organisation_id, person_id, email in _find_deceased_contacts(message)
+    )
+
+
+def _load_relative_ids(message: PendingMessage) -> list[int]:
+    return message.session.connection().scalar(_RELATIVE_IDS, {"message_id": message.message_id}) or []
+
+
+def has_family_changed(message: PendingMessage) -> bool:
+    """Return whether a change of guardian or household since the queuing gives the mail to somebody else."""
+    session = message.session
+    if session.connection().scalar(_FAMILY_CHANGE_SINCE_QUEUING, {"mailing_id": message.mailing.id}) is None:
+        return False
+    relative_ids = _load_relative_ids(message)
+    is_shared_email = bool(relative_ids) and "@" in message.address
+    return any(
+        has_other_readers(reader, (*relative_ids, *message.party_ids))
+        or (is_shared_email and reader.email.casefold() != message.address.casefold())
+        for reader in load_addressees(session, message.at.date(), party_ids=message.party_ids).values()
     )
 
 
@@ -116,5 +145,7 @@ def find_stale_reason(message: PendingMessage) -> StaleReason | None:
         return StaleReason.MERGED
     if is_for_deceased(message):
         return StaleReason.DECEASED
+    if has_family_changed(message):
+        return StaleReason.FAMILY
     checks = (check for kind in find_mailing_kinds(message.mailing.kind) for check in kind.stale_checks.items())
     return next((reason for applies, reason in checks if applies(message)), None)

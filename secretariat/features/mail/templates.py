@@ -51,6 +51,13 @@ _FICTIONAL_MEMBER = MemberAddressee(
     address_lines=("Caillou & Fils", "Mme Claire CAILLOU", "1 PLACE DU MARCHE", "79200 PREVERT"),
     address_problem=None,
 )
+_FICTIONAL_PERSON = replace(
+    _FICTIONAL_MEMBER,
+    name="Claire Caillou",
+    is_organisation=False,
+    representative="",
+    address_lines=_FICTIONAL_MEMBER.address_lines[1:],
+)
 
 
 def _iter_member_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
@@ -144,12 +151,13 @@ def _build_fictional_sample(app: Application, template: TemplateType) -> Corresp
     """Build a sample letter to a fictional recipient on the association's letterhead."""
     with app.store.read() as unit:
         stationery = load_stationery(unit.session, app.today, app.store.person)
+    reader = _FICTIONAL_MEMBER if stationery.association.member_kind.has_organisations else _FICTIONAL_PERSON
     return _FictionalLetters(
         template=template,
         subject=app.association.subject(template.name),
         body=app.association.template(template.name),
         title=_(template.label),
         stationery=stationery,
-        readers={_FICTIONAL_MEMBER.party_id: _FICTIONAL_MEMBER},
-        addressees=(build_addressee(_FICTIONAL_MEMBER),),
+        readers={reader.party_id: reader},
+        addressees=(build_addressee(reader),),
     )

@@ -28,6 +28,7 @@ from secretariat.features.meetings.rules import (
 )
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.family_mail import FamilyMail
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -269,13 +270,15 @@ class RecipientRow:
     organisation: str = ""
     counts_without_vote: bool = False
     facts: tuple[Any, ...] = ()  # values of the optional member merge fields
+    family: FamilyMail | None = None
 
 
 def group_by_envelope(rows: Sequence[RecipientRow]) -> tuple[tuple[RecipientRow, ...], ...]:
-    """Group recipients into one envelope per organisation, in order of first appearance."""
+    """Group recipients into one envelope per organisation or household, in order of first appearance."""
     envelopes: dict[tuple[str, int], list[RecipientRow]] = {}
     for row in rows:
         key = ("organisation", row.organisation_id) if row.organisation_id is not None else ("party", row.id)
+        key = key if row.family is None else ("home", row.family.home_key)
         envelopes.setdefault(key, []).append(row)
     return tuple(tuple(envelope) for envelope in envelopes.values())
 

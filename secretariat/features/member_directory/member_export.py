@@ -16,6 +16,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.association.queries import load_member_kind
+from secretariat.features.mail.text.merge_fields import format_civility_call
 from secretariat.features.member_directory import queries
 from secretariat.features.member_directory.rows import ORGANISATION_FIELDS, MemberRow
 from secretariat.features.members.importing.cell_parsers import format_consent_cells
@@ -35,7 +36,7 @@ from secretariat.features.members.importing.importable_fields import (
 from secretariat.features.members.importing.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
 from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.rows import ContactRow
-from secretariat.features.members.rules import PartyKind, format_civility_salutation, get_category_title
+from secretariat.features.members.rules import PartyKind, get_category_title
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, get_extra_title
 from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, Value, write_table
 from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
@@ -143,7 +144,7 @@ def export_members(
     recipients = load_addressees(session, on, party_ids=ids if len(ids) <= MAX_IDS_IN_QUERY else None)
     for member, row in zip(members, cells, strict=True):
         reader = recipients[member.party_id]
-        row += (format_civility_salutation(reader.civility), "\n".join(reader.address_lines) or None)
+        row += (format_civility_call(reader), "\n".join(reader.address_lines) or None)
     write_table(target, headers, cells, title=_("Members"), progress=progress)
     max_length = CELL_LIMIT if target.suffix.lower() == ".xlsx" else None
     return MemberExportResult(

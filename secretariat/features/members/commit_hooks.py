@@ -10,12 +10,14 @@ from sqlalchemy import select
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.members.models import Contact, ContactRole, Membership, MembershipState, Party
+from secretariat.features.members.models import Contact, ContactRole, Guardianship, Membership, MembershipState, Party
+from secretariat.features.members.queries.households import load_guardian
 from secretariat.features.members.rules import ENDED, ContactRoleKind, State
+from secretariat.features.members.rules.age import is_minor
 
 
 def build_members_notices(unit: WriteUnit) -> Iterator[str]:
-    """Yield notices about persons deleted with their organisation, and organisations left unrepresented."""
+    """Yield notices about persons deleted with a member, and those left without a guardian or a representative."""
     deleted_member_ids = {change.before["party_id"] for change in unit.find_deleted_rows(Membership)}
     if (
         count := sum(change.first_id not in deleted_member_ids for change in unit.find_deleted_rows(Party))
@@ -27,6 +29,12 @@ def build_members_notices(unit: WriteUnit) -> Iterator[str]:
             "{count} people whom nobody else knew are deleted too.",
             count,
         )
+    for change in unit.find_deleted_rows(Guardianship):
+        child = unit.session.get(Party, change.before["minor_id"])
+        if child is None or child.is_archived or not is_minor(child.born_on, unit.now.date()):
+            continue
+        if load_guardian(unit.session, child.id, unit.now.date()) is None:
+            yield _("{name} has no legal guardian any more.", name=child.name)
     changed_roles = [unit.get(ContactRole, id_) for id_ in unit.find_changed_rows(ContactRole, "until")]
     ended = [(role.role, role.contact_id) for role in changed_roles if role.until is not None]
     ended += [(change.before["role"], change.before["contact_id"]) for change in unit.find_deleted_rows(ContactRole)]

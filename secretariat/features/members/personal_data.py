@@ -90,7 +90,7 @@ PERSONAL_DATA_SPECS = (
         N_("Memberships"),
         (
             kept_column(Membership.number, N_("Number")),
-            kept_column(Membership.category_id, N_("Category")),
+            kept_column(Membership.category_id, N_("Rate or category")),
             kept_column(Membership.joined_on, N_("Since")),
             kept_column(Membership.left_on, N_("Until")),
             kept_column(Membership.college_id, N_("College")),

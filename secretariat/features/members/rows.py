@@ -12,6 +12,7 @@ from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import ExtraField, format_extra_value
+from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, PartyFacts, PersonFacts
 from secretariat.features.members.rules.filter_criteria import Criterion
 
@@ -248,6 +249,7 @@ class MemberAddressee:
     address_problem: Reason | None
     facts: tuple[Any, ...] = ()
     contact_id: int | None = None  # set if the user chose this contact
+    family: FamilyMail | None = None  # set for a person who is written to at home
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -53,6 +53,7 @@ from secretariat.features.members.mutations.edit_member import (
     update_name_references,
     update_party_names,
 )
+from secretariat.features.members.mutations.households import merge_family_links
 from secretariat.features.members.queries import load_former_names
 from secretariat.features.members.rules import ENDED, AddressKind, ContactRoleKind, State
 from secretariat.features.merge.policies import belongs_to_final_meeting, get_merge_policies
@@ -210,6 +211,7 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     membership = _merge_memberships(unit, kept, absorbed, taken_keys, on)
     _move_money(unit, absorbed.id, kept.id, membership)
     merge_roll_lines(unit, kept, absorbed.id, membership, on)
+    merge_family_links(unit, kept.id, absorbed.id)
     moved = set(_move_rows(unit, absorbed.id, kept.id))
     deduplicate_moved_rows(unit, kept.id, moved, on)
     _break_parent_cycle(unit, kept)

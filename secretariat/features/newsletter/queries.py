@@ -30,7 +30,12 @@ from secretariat.features.meetings.queries.members_to_convene import load_conven
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.models import CompetenceDomain, Consent, Contact, Membership, Party, PartyDomain
 from secretariat.features.members.queries import select_joined_members
-from secretariat.features.members.queries.addressees import MemberEmailResolver, build_addressee, load_addressees
+from secretariat.features.members.queries.addressees import (
+    FamilyDirectory,
+    MemberEmailResolver,
+    build_addressee,
+    load_addressees,
+)
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import ContactRoleKind, Purpose, State
 from secretariat.features.newsletter.models import Issue, IssueBlock, Tender
@@ -104,7 +109,10 @@ def load_newsletter_audience(session: Session, on: date) -> Audience:
         session.scalars(select_joined_members(on, Membership.party_id).where(Membership.state == State.ACTIVE))
     )
     consent_states = load_consent_states(session, Purpose.NEWSLETTER)
-    refusing = frozenset(party_id for party_id in members if consent_states.get(party_id) is False)
+    opted_out = {party_id for party_id, agrees in consent_states.items() if not agrees}
+    if opted_out:  # an address that unsubscribed gets no newsletter for a spouse or a child either
+        opted_out |= FamilyDirectory(session, on).find_mailbox_borrowers(opted_out)
+    refusing = members & opted_out
     agreed = {party_id for party_id, agrees in consent_states.items() if agrees} - members
     works_for = select(Contact.person_id, Contact.organisation_id).where(
         Contact.person_id.in_(agreed), Contact.until.is_(None) | (Contact.until >= on)

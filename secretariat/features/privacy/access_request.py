@@ -31,6 +31,7 @@ from secretariat.features.members.importing.existing_member_values import format
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.models import Consent, Party, PartyAddress
 from secretariat.features.members.queries.addressees import build_addressee
+from secretariat.features.members.queries.households import load_housemates
 from secretariat.features.members.rows import ConsentRow, MemberAddressee
 from secretariat.features.members.rules import Purpose
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
@@ -67,6 +68,7 @@ def build_dossier(
     builder = _DossierBuilder(scan, facts)
     parts = (
         builder.build_identity_section(),
+        builder.build_household_section(),
         *(
             builder.build_table_section(spec)
             for spec in PERSONAL_DATA_SPECS
@@ -108,6 +110,17 @@ class _DossierBuilder:
             titles=(_("Field"), _("Value")),
             rows=tuple(lines),
             data=_serialize_rows(rows),
+        )
+
+    def build_household_section(self) -> DossierSection:
+        """Name the other persons of the household."""
+        names = [row.name for row in load_housemates(self._session, self._person.id, self._scan.today)]
+        return DossierSection(
+            key="household",
+            title=_("Household"),
+            titles=(_("Name"),),
+            rows=tuple((name,) for name in names),
+            data=tuple({"name": name} for name in names),
         )
 
     def build_table_section(self, spec: PersonalDataSpec) -> DossierSection:

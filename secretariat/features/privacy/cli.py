@@ -251,10 +251,18 @@ def _echo_people(rows: Sequence[DataSubjectRow], arguments: Any) -> None:
     if arguments.json:
         echo_json_rows(rows, _PERSON_JSON_KEYS)
         return
+    organisation = [_("Organisation")] if any(row.organisation for row in rows) else []
     echo_table(
-        ("#", _("Name"), _("E-mail"), _("Organisation"), _("Who"), _("Kept until")),
+        ("#", _("Name"), _("E-mail"), *organisation, _("Who"), _("Kept until")),
         [
-            (row.id, row.name, row.email, row.organisation, row.standing, row.until and format_short_date(row.until))
+            (
+                row.id,
+                row.name,
+                row.email,
+                *([row.organisation] if organisation else []),
+                row.standing,
+                row.until and format_short_date(row.until),
+            )
             for row in rows
         ],
     )

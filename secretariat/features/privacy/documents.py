@@ -90,7 +90,7 @@ def _build_table(part: DossierSection) -> sectioned_summary.SummarySection:
 def _iter_rights_notices(dossier: PersonalDataDossier, stationery: Stationery) -> Iterator[str]:
     """Yield the information that must accompany the data (GDPR, art. 15)."""
     yield _(
-        "These data come from you, from your organisation, or from the site on which you registered or paid. They "
+        "These data come from you, from whoever registered you, or from the site on which you registered or paid. They "
         "serve to manage the memberships, the dues, the meetings and the events of the association, and are read by "
         "those who do so, and by its accountant for what is about money."
     )

@@ -31,7 +31,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.models import AccountantExport, BankStatement
 from secretariat.features.dues.models import Invoice
 from secretariat.features.mail.models import Message, MessageFile
-from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.models import Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import State
 from secretariat.features.privacy.models import DataRequest, Erasure
 from secretariat.features.privacy.queries.data_subjects import load_selected_subjects
@@ -77,6 +77,8 @@ class RowAnonymizer:
         owner = self.scan.owners[spec.name].get(row_id)
         related = self.scan.related_people[spec.name].get(row_id, ())
         cleaned = {name: self._anonymize_value(spec, name, value, owner, related) for name, value in values.items()}
+        if spec.kind is Message and row_id in self.scan.relatives_message_ids and "name" in values:
+            cleaned["name"] = values["name"]  # a relative keeps the family name that they share
         if owner is None and cleaned.get("folded_name") and cleaned.get("name") != values.get("name"):
             # has no word boundaries, so the search cannot find a name in it
             cleaned["folded_name"] = name_key(cleaned["name"])
@@ -204,7 +206,7 @@ class _JournalAnonymizer:
 
     def _rewrite_change(self, spec: PersonalDataSpec, row: Any) -> None:
         owner = self._scan.owners[spec.name].get(row.first_id) if row.first_id == row.last_id else None
-        if owner is not None:
+        if owner is not None and not (spec.kind is Message and row.first_id in self._scan.relatives_message_ids):
             self._owners[row.entry_id].add(owner)
         images: dict[str, bytes | None] = {}
         for side, packed in (("before", row.before), ("after", row.after)):
@@ -371,6 +373,7 @@ def anonymise(
     eraser.rewrite_rows()
     _close_requests(eraser, today)
     remove_rows_and_files(eraser, file_mentions, with_documents=with_documents)
+    _dissolve_households_of_one(eraser)
     anonymize_history(eraser, progress)
     unit.is_undoable = unit.merges_with_open_editors = False
     if len(pseudonyms) == 1:
@@ -378,6 +381,15 @@ def anonymise(
     else:
         unit.label(N_("Personal data of {count} people erased"), count=len(pseudonyms))
     return tuple(pseudonyms.values()), scan.traces
+
+
+def _dissolve_households_of_one(eraser: RowAnonymizer) -> None:
+    session = eraser.unit.session
+    for household_id in {row["household_id"] for row in eraser.scan.rows[HouseholdMember.__tablename__].values()}:
+        link_ids = session.scalars(select(HouseholdMember.id).filter_by(household_id=household_id)).all()
+        if len(link_ids) <= 1:
+            eraser.remove(get_data_spec(HouseholdMember), link_ids)
+            eraser.remove(get_data_spec(Household), [household_id])
 
 
 def _close_requests(eraser: RowAnonymizer, today: date) -> None:

@@ -21,6 +21,7 @@ def upgrade() -> None:
     _add_households_and_guardians()
     _add_dues_without_a_call()
     _declare_imported_columns()
+    _add_family_mail()
 
 
 def _add_member_kind() -> None:
@@ -77,6 +78,11 @@ def _declare_imported_columns() -> None:
     insert = "INSERT INTO own_field (version, name, kind, choices, position) VALUES (1, :name, 'text', '[]', :position)"
     for position, name in enumerate(missing, start=max(positions.values(), default=0) + 1):
         bind.execute(sa.text(insert), {"name": name, "position": position})
+
+
+def _add_family_mail() -> None:
+    op.add_column("message", sa.Column("addressed_to", sa.String(), nullable=False, server_default=""))
+    op.add_column("message", sa.Column("relative_ids", sa.Text(), nullable=True))
 
 
 def _create_table(name: str, *items: sa.schema.SchemaItem) -> None:

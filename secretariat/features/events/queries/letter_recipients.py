@@ -14,7 +14,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_association_detail
 from secretariat.features.events.models import Registration
 from secretariat.features.members.models import Party
-from secretariat.features.members.queries.addressees import MemberEmailResolver, build_addressee
+from secretariat.features.members.queries.addressees import FamilyDirectory, MemberEmailResolver, build_addressee
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import Channel
 from secretariat.features.members.rules.name_parsing import split_full_name
@@ -33,7 +33,7 @@ def load_participant_recipients(session: Session, event_id: int, on: date) -> di
         .outerjoin(organisation, organisation.id == Registration.organisation_id)
         .where(Registration.event_id == event_id)
     )
-    return {
+    recipients = {
         row.id: build_guest_recipient(-row.id, row.name, row.email, row.organisation_name)
         if person is None
         else build_addressee(
@@ -49,6 +49,8 @@ def load_participant_recipients(session: Session, event_id: int, on: date) -> di
         )
         for row, person, employer in session.execute(query)
     }
+    families = FamilyDirectory(session, on)
+    return {key: families.route(reader) if reader.party_id > 0 else reader for key, reader in recipients.items()}
 
 
 def build_guest_recipient(key: int, full_name: str, email: str, organisation: str = "") -> MemberAddressee:

@@ -80,6 +80,7 @@ class StaleReason(TextChoices):
     ANSWERED = "answered", N_("Not sent: the answer has come since")
     LEFT = "left", N_("Not sent: the membership has ended since")
     DECEASED = "deceased", N_("Not sent: the recipient has died")
+    FAMILY = "family", N_("Not sent: the household or the legal guardian has changed since")
     TEXT = "text", N_("Not sent: the text has changed since")
     SIGNATURE = "signature", N_("Not sent: the signature no longer holds")
     RELEASE = "release", N_("Not sent: no longer accepts such releases")

@@ -182,9 +182,10 @@ class DeliveryTrackingActions(OutboxBase):
             unit.label(N_("Letter to {name} returned"), name=message.name)
             if message.state not in SENT_STATES:
                 raise MessageStateError(N_("Only what was sent can come back."))
-            message.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
-            message.state_at, message.returned_on = unit.now, self._resolve_past_date(unit, on)
-            message.return_reason = reason.strip()
+            for returned in (message, *queries.load_companion_messages(unit.session, message)):
+                returned.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
+                returned.state_at, returned.returned_on = unit.now, self._resolve_past_date(unit, on)
+                returned.return_reason = reason.strip()
 
     def stop_retrying(self, message_id: int) -> None:
         """Mark a deferred e-mail as refused, so that another channel can be used.

@@ -18,7 +18,7 @@ _FIELDS = add_common_fields(
             if_so=N_("the day of joining is known"),
             if_not=N_("the day of joining is not known"),
         ),
-        "category": MergeField(label=N_("Category of the member"), is_personal=True),
+        "category": MergeField(label=N_("Rate or category"), is_personal=True),
     },
     MergeFieldOrigin.MEMBER,
 )

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, Protocol
 
 from secretariat.core.i18n import N_, _, pgettext
-from secretariat.core.locale_formatting import format_date, format_phone
+from secretariat.core.locale_formatting import format_date, format_list, format_phone
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.rows import AssociationDetail
@@ -16,12 +16,27 @@ from secretariat.features.mail.text.template_engine import MergeField, MergeFiel
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.rules import Gender, format_civility_salutation, infer_gender
+from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
 
 MEMBER_FACT_FIELDS: Mapping[str, str] = {f"member_{name}": name for name in TEMPLATE_FACTS}
 """Member attribute by merge field name; the attributes are declared with the member's fields."""
 
+_ORGANISATION_FACTS = (
+    "short_name",
+    "legal_form",
+    "siret",
+    "ridet",
+    "vat_number",
+    "ape",
+    "founded_on",
+    "turnover_bracket",
+)
+ORGANISATION_FIELDS = frozenset({*(f"member_{name}" for name in _ORGANISATION_FACTS), "headcount", "counted_on"})
+"""Merge fields that an association of persons is not offered."""
+
 RECIPIENT_FIELDS: Mapping[str, MergeField] = {
+    "greeting": MergeField(label=N_("Hello First name,"), is_personal=True),
     "salutation": MergeField(label=N_("Salutation"), is_personal=True),
     "civility_call": MergeField(label=N_("Madam, Sir"), is_personal=True),
     "e": MergeField(label=N_("Feminine ending"), sign="e", is_personal=True),
@@ -47,7 +62,7 @@ RECIPIENT_FIELDS: Mapping[str, MergeField] = {
     ),
     "by_email": MergeField(if_so=N_("it goes by e-mail"), if_not=N_("it is printed")),
     "represents": MergeField(
-        is_personal=True, if_so=N_("the member is an organisation"), if_not=N_("the member is a person")
+        is_personal=True, if_so=N_("the member is a legal entity"), if_not=N_("the member is a person")
     ),
 }
 
@@ -117,17 +132,55 @@ class LetterRecipientData(Protocol):
     def address(self) -> PostalAddress: ...
     @property
     def facts(self) -> tuple[Any, ...]: ...
+    @property
+    def family(self) -> FamilyMail | None: ...
+
+
+def format_civility_call(recipient: LetterRecipientData) -> str:
+    """Return « Madame », « Messieurs », « Madame, Monsieur », etc. for those who read a recipient's mail."""
+    civilities = _list_civilities(recipient)
+    if len(civilities) == 1:
+        return format_civility_salutation(civilities[0])
+    calls = {Gender.WOMAN: _("Ladies"), Gender.MAN: _("Gentlemen"), Gender.NONE: _("Madam, Sir")}
+    return calls[_find_common_gender(civilities)]
+
+
+def format_gender_ending(civilities: Sequence[str]) -> str:
+    """Return the French ending of an adjective about the people with these civilities, such as « e » or « s »."""
+    gender = _find_common_gender(civilities)
+    if len(civilities) > 1:
+        return "es" if gender is Gender.WOMAN else "s"
+    return {Gender.WOMAN: "e", Gender.MAN: "", Gender.NONE: "(e)"}[gender]
+
+
+def _list_civilities(recipient: LetterRecipientData) -> list[str]:
+    family = recipient.family
+    return [recipient.civility] if family is None else [adult.civility for adult in family.adults]
+
+
+def _find_common_gender(civilities: Sequence[str]) -> Gender:
+    genders = {*map(infer_gender, civilities)}
+    return genders.pop() if len(genders) == 1 else Gender.NONE
 
 
 def build_recipient_values(
     recipient: LetterRecipientData, facts: Collection[str] = MEMBER_FACT_FIELDS, *, is_member: bool = True
 ) -> dict[str, Any]:
-    """Return a recipient's merge field values; ``facts`` selects the member attributes to include."""
-    call = format_civility_salutation(recipient.civility)
-    ending = {Gender.WOMAN: "e", Gender.MAN: "", Gender.NONE: "(e)"}[infer_gender(recipient.civility)]
+    """Return a recipient's merge field values; ``facts`` selects the member attributes to include.
+
+    The greetings, the first name and the ending are those of the adults who read the mail.
+    """
+    family, call = recipient.family, format_civility_call(recipient)
+    ending = format_gender_ending(_list_civilities(recipient))
+    first_names = [recipient.first_name] if family is None else [adult.first_name for adult in family.adults]
+    first_name = format_list(first_names) if all(first_names) else ""
     salutation = _("{civility}, dear member,", civility=call)
-    if not is_member:
+    if not is_member or (family is not None and not (family.adults and {*family.adults} <= {*family.members})):
         salutation = f"{call},"
+    elif ending == "es":
+        salutation = pgettext("women", "{civility}, dear members,", civility=call)
+    elif ending == "s":
+        salutation = _("{civility}, dear members,", civility=call)
     elif ending == "e":  # also for a representative: « Madame, cher adhérent » looks like a mistake
         salutation = pgettext("woman", "{civility}, dear member,", civility=call)
     address, fact_values = recipient.address, dict(zip(TEMPLATE_FACTS, recipient.facts, strict=False))
@@ -137,10 +190,11 @@ def build_recipient_values(
             field: format_field_value(MEMBER_FACT_FIELDS[field], fact_values.get(MEMBER_FACT_FIELDS[field]))
             for field in facts
         },
+        "greeting": _("Hello {name},", name=first_name) if first_name else _("Hello,"),
         "salutation": salutation,
         "civility_call": call,
         "e": ending,
-        "first_name": recipient.first_name,
+        "first_name": first_name,
         "member": recipient.name,
         "giver": " ".join(part for part in (recipient.first_name, recipient.last_name.upper()) if part)
         or recipient.representative,

@@ -23,10 +23,12 @@ from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES, BlankProxyPolicy, QuorumBase, Statutes
+from secretariat.features.mail.family_letters import format_children_note
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     build_association_values,
     build_recipient_values,
+    format_gender_ending,
 )
 from secretariat.features.mail.text.template_engine import compile_template
 from secretariat.features.meetings.pdf.convocation_content import Convocation, ConvocationRecipient, LetterListItem
@@ -54,6 +56,7 @@ from secretariat.features.meetings.text import (
     spell_out_number,
 )
 from secretariat.features.meetings.text.letter_templates import CONVOCATION, PROXY
+from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
@@ -137,7 +140,7 @@ class ConvocationBuilder:
         self._letter = compile_template(CONVOCATION, texts["convocation"])
         self._proxy = compile_template(PROXY, texts["proxy"])
         self._allows_proxies = draft.meeting.kind in ASSEMBLIES and draft.meeting.statutes.proxies_allowed
-        self._is_erratum = options.is_erratum
+        self._is_erratum, self._by_email = options.is_erratum, options.by_email
         # An e-mail has the proxy form as an attachment.
         self._has_codes = self._allows_proxies and not options.by_email
         self._common = build_common_values(draft, options, allows_proxies=self._allows_proxies)
@@ -193,7 +196,10 @@ class ConvocationBuilder:
         votes = format_vote_count(row.votes)
         number = _("No. {number}", number=row.number) if row.number else ""
         opening = self._letter.render_part("opening", values)
+        if not self._by_email and (children_note := format_children_note(row.family)):
+            opening = (*opening[:1], children_note, *opening[1:])
         closing = self._letter.render_part("closing", values)
+        values = {**values, "e": format_gender_ending([row.civility])}  # the member signs the proxy form
         if (note := find_guardian_note(row.reasons)) is not None:
             guardian = note[1].get("name") or _DOTTED_LINE
             signer = _("{guardian}, legal guardian of {child}", guardian=guardian, child=row.name)
@@ -427,6 +433,7 @@ class _BlankRecipient:
     reasons: tuple[Any, ...] = ()
     address: PostalAddress = field(default_factory=PostalAddress)
     facts: tuple[Any, ...] = ()
+    family: FamilyMail | None = None
 
 
 _BLANK_RECIPIENT = _BlankRecipient()

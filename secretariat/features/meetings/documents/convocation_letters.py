@@ -18,6 +18,7 @@ from secretariat.core.progress import Progress
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.correspondence import Correspondence, LetterCorrespondence, ObstacleSource
+from secretariat.features.mail.family_letters import number_envelope_letters
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
 from secretariat.features.mail.text.template_engine import render_subject
 from secretariat.features.meetings.documents import ConvocationBuilder, ConvocationOptions, build_meeting_values
@@ -115,6 +116,9 @@ class ConvocationLetters(Correspondence):
             return _("Short notice"), "warn"
         return ngettext("Too late by {count} day", "Too late by {count} days", days), "warn"
 
+    def format_shared_contents(self, keys: Collection[str]) -> str:
+        return _("with each member’s convocation") if _CONVOCATION_KEY in keys else ""
+
     def format_variant_name(self, addressee: Addressee) -> str:
         """Label the addressee as a voter or non-voter for an assembly; return "" for other meetings."""
         if self.draft.meeting.kind not in ASSEMBLIES:
@@ -131,10 +135,11 @@ class ConvocationLetters(Correspondence):
         """Build one convocation; the e-mail version gets its own subject and any video link."""
         letters, meeting = self._get_builder(by_email=by_email), self.draft.meeting
         shared = letters.shared_content
-        letter = build_convocation_letter(shared, letters.build_letter(self._rows[addressee.party_id]))
+        row = self._address_row(addressee)
+        letter = build_convocation_letter(shared, letters.build_letter(row))
         if not by_email:
             return letter
-        subject = render_subject(self.subject, letters.build_values(self._rows[addressee.party_id]))
+        subject = render_subject(self.subject, letters.build_values(row))
         link = (
             (LetterLink(label=_("Join the meeting by video"), address=meeting.video_link),)
             if meeting.video_link
@@ -162,7 +167,7 @@ class ConvocationLetters(Correspondence):
         if _CONVOCATION_KEY in keys:
             letters = self._get_builder(by_email=False)
             recipients = [
-                letters.build_letter(self._rows[addressee.party_id], addressee.delivery_mention)
+                letters.build_letter(self._address_row(addressee), addressee.delivery_mention)
                 for addressee in addressees
             ]
             pages = build_convocation_pdfs(letters.shared_content, recipients)
@@ -171,7 +176,7 @@ class ConvocationLetters(Correspondence):
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
-        """Write the convocations to one PDF, grouped in one envelope per organisation.
+        """Write the convocations to one PDF, grouped in one envelope per organisation or household.
 
         The documents follow the last letter of each envelope. Hand-delivered letters come last, with the list of
         receipts to sign (AG-9).
@@ -179,6 +184,7 @@ class ConvocationLetters(Correspondence):
         from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
 
         letters, on_recto = self._get_builder(by_email=False), self.draft.association.letters_on_recto
+        by_id = {addressee.party_id: addressee for addressee in addressees}
         by_hand = {addressee.party_id: addressee.channel is Channel.HAND for addressee in addressees}
         mentions = {addressee.party_id: addressee.delivery_mention for addressee in addressees}
         rows = [row for row in self.draft.recipients if row.id in by_hand]
@@ -193,15 +199,12 @@ class ConvocationLetters(Correspondence):
         ]
         recipients, attachments_per_letter = [], []
         for rank, envelope in enumerate((*group_by_envelope(posted), *registered, *group_by_envelope(handed)), start=1):
-            count = len(envelope)
-            for position, row in enumerate(envelope, start=1):
-                note = (
-                    _("Envelope {rank}: letter {at} of {count}", rank=rank, at=position, count=count)
-                    if count > 1
-                    else ""
-                )
-                recipients.append(letters.build_letter(row, mentions[row.id], note))
-                attachments_per_letter.append(attachments if position == count else [])
+            group = [by_id[row.id] for row in envelope]
+            group = group if envelope[0].family is None else self.address_envelope(group, keys)
+            for addressee in number_envelope_letters(group, rank):
+                row = self._address_row(addressee)
+                recipients.append(letters.build_letter(row, mentions[row.id], addressee.envelope_note))
+                attachments_per_letter.append(attachments if row.id == envelope[-1].id else [])
         if handed:
             receipts = io.BytesIO()
             write_attendance_sheet(receipts, letters.build_receipt_list(handed))
@@ -213,6 +216,13 @@ class ConvocationLetters(Correspondence):
             ),
             attachments_per_letter,
             on_recto=on_recto,
+        )
+
+    def _address_row(self, addressee: Addressee) -> RecipientRow:
+        """Return a member's row, addressed and greeted as in this e-mail or envelope."""
+        row = self._rows[addressee.party_id]
+        return (
+            row if row.family is None else replace(row, family=addressee.family, address_lines=addressee.address_lines)
         )
 
     @cached_property
@@ -333,6 +343,7 @@ def _build_addressee(row: RecipientRow, is_erratum: bool) -> Addressee:
         email=row.email,
         address_lines=row.address_lines,
         channel=row.channel,
+        family=row.family,
         exclusion_reason=exclusion_reason,
         may_be_included=row.address_problem is None,
     )

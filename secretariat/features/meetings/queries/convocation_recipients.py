@@ -31,6 +31,7 @@ from secretariat.features.meetings.rules import Reason, RollEntry
 from secretariat.features.members.models import Membership, Party, PartyAddress
 from secretariat.features.members.queries.addressees import (
     ContactInfo,
+    FamilyDirectory,
     MemberEmailResolver,
     build_addressee,
     load_role_holders,
@@ -60,6 +61,7 @@ def load_convocation_recipients(
     }
     entries = {entry.party_id: entry for entry in roll.entries}
     home_country = get_address_country(load_association_detail(session).address)
+    families = FamilyDirectory(session, today)
     rows = [
         _build_recipient(
             party,
@@ -75,6 +77,7 @@ def load_convocation_recipients(
             postal=postal.get(organisation.id if organisation else party.id),
             organisation=organisation,
             home_country=home_country,
+            families=families,
             is_candidate=is_candidate,
             issued_on=issued.get(party.id),
             sent_on=sent.get(party.id),
@@ -156,10 +159,12 @@ def _build_recipient(
     issued_on: date | None,
     sent_on: date | None,
     home_country: str,
+    families: FamilyDirectory,
 ) -> RecipientRow:
     reader = build_addressee(
         party, number=number, email=email, people=people, postal=postal, home=home_country, organisation=organisation
     )
+    reader = families.route(reader)
     if is_candidate:
         reasons: tuple[Reason, ...] = ((N_("candidate, not yet a member"), {}),)
     else:

@@ -11,13 +11,18 @@ from typing import Any, Self
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import format_date
+from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.text_normalization import name_key
 from secretariat.features.association.queries import load_customised_template_names
+from secretariat.features.association.rows import SignatoryRow, Stationery
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment, build_addressee
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.mail.text.member_templates import (
     CERTIFICATE,
+    CUSTOM_TEMPLATE_PREFIX,
     DATA_ANSWER,
     LETTER,
     TEMPLATES,
@@ -40,6 +45,23 @@ from secretariat.features.reports.year_summary import build_year_summary_enclosu
 
 DATA_PDF_KEY, DATA_JSON_KEY = "data", "portable"
 """Enclosure keys of a recipient's personal data, as a document and in machine-readable form."""
+_USUAL_SIGNERS, _NO_SIGNER = "*", "-"
+
+
+def _build_signatory(name: str, title: str = "", *, is_default: bool = True) -> SignatoryRow:
+    return SignatoryRow(id=0, version=0, name=name, title=title, position=0, is_default=is_default, signature=None)
+
+
+def _load_officers(session: Session, stationery: Stationery) -> tuple[SignatoryRow, ...]:
+    """Load the signatories, and the president in office if not among them."""
+    officers = {name_key(signatory.name): signatory for signatory in stationery.signatories}
+    for mandate in load_mandate_rows(session, stationery.on):
+        is_governing = mandate.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
+        if mandate.is_sitting and is_governing and mandate.function is MandateFunction.PRESIDENT:
+            officers.setdefault(
+                name_key(mandate.person), _build_signatory(mandate.person, mandate.title, is_default=False)
+            )
+    return tuple(officers.values())
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -52,12 +74,40 @@ class MemberLetters(LetterCorrespondence):
         strangers: Ids of non-members and former members, who are not greeted as members.
         dossier: Loader of one recipient's personal data. It scans the whole database, so it is called only when the
             enclosures are generated.
+        officers: Those who may sign a quick message instead of its writer; None for an official letter.
     """
 
     since: Mapping[int, tuple[date | None, str]]
     extras: Mapping[int, Mapping[str, Any]] = field(default_factory=dict)
     strangers: frozenset[int] = frozenset()
     dossier: Callable[[int], PersonalDataDossier] | None = None
+    officers: tuple[SignatoryRow, ...] | None = None
+
+    @property
+    def is_quick_message(self) -> bool:
+        return self.officers is not None
+
+    def list_signer_choices(self) -> list[tuple[str, str]]:
+        """For a quick message, list its writer, each officer, the usual signatories together, and nobody."""
+        if self.officers is None:
+            return super().list_signer_choices()
+        writer, usual_names = self.stationery.actor, [officer.name for officer in self.officers if officer.is_default]
+        return [
+            ("", _("Me ({name})", name=writer) if writer else _("Nobody")),
+            *((officer.name, f"{officer.title} ({officer.name})") for officer in self.officers),
+            *([(_USUAL_SIGNERS, format_list(usual_names))] if len(usual_names) > 1 else []),
+            *([(_NO_SIGNER, _("Nobody"))] if writer else []),
+        ]
+
+    def with_sole_signer(self, name: str) -> Self:
+        if self.officers is None:
+            return super().with_sole_signer(name)
+        if name == _USUAL_SIGNERS:
+            return self.with_signers(self.officers)
+        signers = [replace(officer, is_default=True) for officer in self.officers if officer.name == name]
+        if not signers and name != _NO_SIGNER and self.stationery.actor:
+            signers = [_build_signatory(self.stationery.actor)]
+        return self.with_signers(tuple(signers))
 
     def with_body(self, body: str) -> Self:
         """Return a copy with this body, blocked while it still contains the template's hint."""
@@ -121,6 +171,7 @@ class MemberLettersService(LetterServiceBase):
                 (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES),
                 party_ids,
                 contact_ids=contact_ids,
+                is_private=template == DATA_ANSWER,
             )
             since = queries.load_joining_details(session, recipients)
             answer: dict[str, Any] = {}
@@ -141,6 +192,9 @@ class MemberLettersService(LetterServiceBase):
                     for reader in sorted(recipients.values(), key=lambda reader: reader.sort_key)
                 ),
             )
+            # A saved text that opens with « Bonjour Prénom » was written as a quick message.
+            if kind == LETTER.name or (kind.startswith(CUSTOM_TEMPLATE_PREFIX) and "{{ greeting }}" in letters.body):
+                letters = replace(letters, officers=_load_officers(session, letters.stationery)).with_sole_signer("")
             return letters.with_body(letters.body)
 
     def _prepare_data_answer(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -21,6 +22,7 @@ from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.address_label_pdf import AddressLabel, write_labels
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules import AddressKind, ContactRoleKind
+from secretariat.features.members.rules.family_mail import FamilyMail, join_family_mail
 from secretariat.features.members.ui.shared.label_printing_dialog_base import (
     MAX_PREVIEW_CELLS,
     LabelPlacement,
@@ -89,20 +91,31 @@ class AddressLabelsDialog(LabelSheetDialog):
 
 
 def load_address_labels(app: Application, party_ids: Sequence[int], progress: Progress) -> AddressLabelsDraft:
-    """Load the address labels of the members. Do not call from the GUI thread."""
+    """Load the members' address labels, one for each household. Do not call from the GUI thread."""
     association = app.association.detail()
     home = get_address_country(association.address)
-    labels, missing = [], []
+    addressees = app.members.addressees(party_ids)
+    families = {party_id: addressee.family for party_id, addressee in addressees.items() if addressee.family}
+    by_home: defaultdict[int, list[FamilyMail]] = defaultdict(list)
+    for member_family in families.values():
+        by_home[member_family.home_key].append(member_family)
+    labels: dict[tuple[str, int], AddressLabel] = {}
+    missing = []
     for done, party_id in enumerate(party_ids, start=1):
         detail = app.members.member(party_id)
         address = build_member_postal_address(detail)
-        if find_address_error(address) is None:
-            labels.append(AddressLabel(lines=format_address_lines(address, home)))
+        key, lines = ("party", party_id), () if find_address_error(address) else format_address_lines(address, home)
+        if party_id in families:
+            family = join_family_mail(by_home[families[party_id].home_key])
+            if not (lines and family.is_for_one_adult):
+                key, lines = ("home", family.home_key), family.address_lines
+        if lines:
+            labels[key] = AddressLabel(lines=lines)
         else:
             missing.append(detail.name)
         progress.update(done, len(party_ids))
     return AddressLabelsDraft(
-        labels=tuple(labels),
+        labels=tuple(labels.values()),
         missing=tuple(missing),
         author=association.name,
         is_demonstration=association.is_demonstration,

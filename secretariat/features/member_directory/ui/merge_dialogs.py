@@ -533,7 +533,9 @@ class MergeTargetPicker(ModalDialog):
         )
         self.model = RowTableModel(columns, parent=self)
         self.view = RowTableView(self.model, name=_("Members"))
-        self.search = SearchField(_("Name, SIRET, town…"))
+        self.search = SearchField(
+            _("Name, SIRET, town…") if page.context.member_kind.has_organisations else _("Name, town…")
+        )
         self.search.connect_table(self.view)
         self.search.entered.connect(self.compare)
         self.problems = FormErrorSummary()

@@ -30,6 +30,7 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.mutations.bulk_insert import check_number, get_or_create_domain_ids
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
+from secretariat.features.members.mutations.households import unlink_person
 from secretariat.features.members.rules import (
     ContactRoleKind,
     PartyKind,
@@ -105,6 +106,7 @@ def toggle_party_kind(unit: WriteUnit, party: Party) -> None:
     if contacts.first() is not None:
         raise InUseError(N_("“{name}” has contacts, or is one: remove them first."), name=party.name)
     if party.kind is PartyKind.PERSON:
+        unlink_person(unit, party.id)
         party.kind = PartyKind.ORGANISATION
         party.civility = party.first_name = party.last_name = ""
     else:

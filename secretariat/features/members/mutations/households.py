@@ -16,7 +16,7 @@ from secretariat.features.members.commands import NewContact, NewGuardian
 from secretariat.features.members.models import Guardianship, Household, HouseholdMember, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_person_values
 from secretariat.features.members.queries import select_absorbed_ids
-from secretariat.features.members.queries.households import load_guardian
+from secretariat.features.members.queries.households import load_guardian, load_housemates
 from secretariat.features.members.queries.references import find_referenced_ids
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.age import is_adult, is_minor
@@ -81,6 +81,36 @@ def set_guardian(unit: WriteUnit, minor_id: int, guardian: int | NewGuardian | N
     if former_id is not None and former_id != guardian_id:
         _delete_if_unreferenced(unit, former_id)
     return guardian_id
+
+
+def unlink_person(unit: WriteUnit, party_id: int) -> set[int]:
+    """End a person's household and guardianships, as child and as guardian; return the ids of their relatives."""
+    relative_ids = {row.party_id for row in load_housemates(unit.session, party_id, unit.now.date())}
+    remove_from_household(unit, party_id)
+    for link in unit.session.scalars(select(Guardianship).filter_by(minor_id=party_id)).all():
+        relative_ids.add(link.guardian_id)
+        unit.delete(link)
+    end_guardianships(unit, party_id)
+    return relative_ids
+
+
+def end_guardianships(unit: WriteUnit, guardian_id: int) -> None:
+    """Leave without a guardian the children for whom a person acted."""
+    for link in unit.session.scalars(select(Guardianship).filter_by(guardian_id=guardian_id)).all():
+        unit.delete(link)
+
+
+def merge_family_links(unit: WriteUnit, kept_id: int, absorbed_id: int) -> None:
+    """Prepare a merge: join two households, and drop the guardianships that would be reflexive or double."""
+    session, both = unit.session, (kept_id, absorbed_id)
+    if len(session.scalars(select(HouseholdMember).where(HouseholdMember.party_id.in_(both))).all()) == len(both):
+        group_into_household(unit, both)
+        remove_from_household(unit, absorbed_id)
+    links = session.scalars(select(Guardianship).where(Guardianship.minor_id.in_(both))).all()
+    valid = sorted((link for link in links if link.guardian_id not in both), key=lambda link: link.minor_id != kept_id)
+    for link in links:
+        if link not in valid[:1]:
+            unit.delete(link)
 
 
 def _find_or_add_guardian(unit: WriteUnit, guardian: NewGuardian) -> int:

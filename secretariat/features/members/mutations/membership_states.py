@@ -61,6 +61,10 @@ def change_membership_state(
     entered = unit.add(
         MembershipState(membership_id=membership.id, state=state, since=since, decided_by=decided_by, reason=reason)
     )
+    if state is State.DECEASED:
+        from secretariat.features.members.mutations.households import end_guardianships  # not needed at start
+
+        end_guardianships(unit, membership.party_id)
     if state in ENDED:
         # Set at once: a member leaving on 31 December must get no dues call for next year, nor be on its rolls.
         membership.left_on = since

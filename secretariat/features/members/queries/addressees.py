@@ -7,10 +7,12 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from operator import attrgetter
+from typing import NamedTuple
 
 from sqlalchemy import Select, and_, case, func, or_, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.identifier_validation import has_ascii_local_part
 from secretariat.core.postal_addresses import (
@@ -22,15 +24,27 @@ from secretariat.core.postal_addresses import (
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.queries import NoAssociationError, load_association_detail
-from secretariat.features.members.models import Contact, ContactRole, Membership, Party, PartyAddress
+from secretariat.features.members.models import (
+    Contact,
+    ContactRole,
+    Guardianship,
+    HouseholdMember,
+    Membership,
+    Party,
+    PartyAddress,
+)
 from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids, select_deceased_ids
 from secretariat.features.members.rows import MemberAddressee, PayerRow
 from secretariat.features.members.rules import ENDED, AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_adult, is_minor
+from secretariat.features.members.rules.family_mail import FamilyMail, NamedPerson, sort_persons
 from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
 
 LETTER_RECIPIENT_ROLES = (ContactRoleKind.CONVOCATIONS, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
 """Contact roles that receive an organisation's letters, in order of preference."""
 
+_MIN_PARENT_AGE = 16
 _People = list[tuple[int, ContactRoleKind | None, str]]
 
 
@@ -111,12 +125,14 @@ def load_addressees(
     party_ids: Collection[int] | None = None,
     *,
     contact_ids: Collection[int] = (),
+    is_private: bool = False,
 ) -> dict[int, MemberAddressee]:
     """Load the addressee of all members, or of ``party_ids``, on a date, by party id.
 
     Args:
         roles: Contact roles in order of preference. With the invoicing role, a billing address takes precedence.
         contact_ids: Contacts to use for their organisations unless they have left, at their own e-mail address or none.
+        is_private: Write to each adult alone, and never at a relative's address.
     """
     people, emails = load_role_holders(session, on, party_ids), MemberEmailResolver(session, on, party_ids)
     chosen = {}
@@ -131,10 +147,7 @@ def load_addressees(
         for kind in kinds
         for address in session.scalars(select(PartyAddress).where(PartyAddress.kind == kind))
     }
-    try:
-        home = get_address_country(load_association_detail(session).address)
-    except NoAssociationError:  # members can be imported and exported before the association is set up
-        home = "FR"
+    home = _load_home_country(session)
     query = select_current_memberships(Party, Membership.number).join(Party, Party.id == Membership.party_id)
     if party_ids is not None:
         query = query.where(Party.id.in_(party_ids))
@@ -156,10 +169,147 @@ def load_addressees(
         )
         for party, number in session.execute(query)
     }
+    persons = [addressee for addressee in addressees.values() if not addressee.is_organisation]
+    for routed in map(FamilyDirectory(session, on).route, persons) if persons else ():
+        if not is_private or (routed.family is not None and routed.family.children):
+            addressees[routed.party_id] = routed
     return addressees | {
         party_id: replace(addressees[party_id], contact_id=chosen[party_id][0])
         for party_id in chosen.keys() & addressees
     }
+
+
+def _load_home_country(session: Session) -> str:
+    try:
+        return get_address_country(load_association_detail(session).address)
+    except NoAssociationError:  # members can be imported and exported before the association is set up
+        return "FR"
+
+
+class _Relative(NamedTuple):
+    """Hold what a person's own record says; ``email`` and ``street_lines`` are empty if they cannot be used."""
+
+    person: NamedPerson
+    born_on: date | None
+    is_archived: bool
+    channel: Channel
+    email: str
+    address: PostalAddress
+    street_lines: tuple[str, ...]
+
+
+class FamilyDirectory:
+    """Decide, for every kind of mail, who reads a person's mail on a date and at which address (decision 070)."""
+
+    def __init__(self, session: Session, on: date) -> None:
+        self._on, self._home = on, _load_home_country(session)
+        self._household_ids, self._guardian_ids = load_household_ids(session), load_guardian_ids(session)
+        is_concerned = or_(
+            Party.born_on > add_months(on, -12 * AGE_OF_MAJORITY - 1),
+            *(
+                Party.id.in_(select(column))
+                for column in (HouseholdMember.party_id, Guardianship.minor_id, Guardianship.guardian_id)
+            ),
+        )
+        query = (
+            select(Party, PartyAddress)
+            .outerjoin(PartyAddress, (PartyAddress.party_id == Party.id) & (PartyAddress.kind == AddressKind.POSTAL))
+            .where(Party.kind == PartyKind.PERSON, is_concerned, Party.id.not_in(select_deceased_ids()))
+        )
+        self._living: dict[int, _Relative] = {}
+        for party, postal in session.execute(query.order_by(Party.sort_key, Party.id)):
+            address = _build_address(party, postal, "")
+            self._living[party.id] = _Relative(
+                NamedPerson(party.id, party.civility, party.first_name, party.last_name or party.name),
+                party.born_on,
+                party.is_archived,
+                party.channel,
+                _find_first_usable((party.email,)),
+                address,
+                () if find_address_error(address) else format_address_lines(replace(address, name=""), self._home),
+            )
+        self._adults_by_household: defaultdict[int, list[_Relative]] = defaultdict(list)
+        for party_id, relative in self._living.items():
+            if party_id in self._household_ids and not relative.is_archived and not self._is_child(relative):
+                self._adults_by_household[self._household_ids[party_id]].append(relative)
+
+    def route(self, addressee: MemberAddressee) -> MemberAddressee:
+        """Return the addressee with its ``family``, and with a relative's addresses where they apply.
+
+        An organisation, and a person who is written to at one, is returned unchanged.
+        """
+        if addressee.is_organisation or addressee.representative:
+            return addressee
+        person = NamedPerson(addressee.party_id, addressee.civility, addressee.first_name, addressee.last_name)
+        own = self._living.get(person.party_id)
+        if own is None:
+            lines = addressee.address_lines[1:]
+            alone = FamilyMail(home_key=-person.party_id, members=(person,), adults=(person,), street_lines=lines)
+            return replace(addressee, family=alone)
+        own = own._replace(email=addressee.email)
+        readers, sources = self._find_readers(own)
+        head = (readers or [own])[0]
+        channel = head.channel if own.channel is Channel.EMAIL else own.channel
+        mailbox, home = _find_mailbox(sources), next((one for one in (*sources, own) if one.street_lines), own)
+        head_id = head.person.party_id
+        family = FamilyMail(
+            home_key=self._household_ids.get(head_id, -head_id),
+            members=(own.person,),
+            adults=sort_persons(reader.person for reader in readers),
+            street_lines=home.street_lines,
+            mailbox_owner_id=None if mailbox is None or mailbox is own else mailbox.person.party_id,
+        )
+        channel = Channel.PAPER if channel is Channel.EMAIL and mailbox is None else channel
+        is_unchanged = family.is_for_one_adult and home is own
+        error = find_address_error(home.address) if channel.is_posted else None
+        return replace(
+            addressee,
+            family=family,
+            channel=channel,
+            email=mailbox.email if mailbox else "",
+            address=addressee.address if home is own else home.address,
+            address_lines=addressee.address_lines if is_unchanged else family.address_lines,
+            address_problem=(error.message, dict(error.values)) if error else None,
+        )
+
+    def find_mailbox_borrowers(self, owner_ids: Collection[int]) -> set[int]:
+        """Return the ids of the persons whose e-mails go to the address of one of these parties."""
+        mailboxes = {id_: _find_mailbox(self._find_readers(own)[1]) for id_, own in self._living.items()}
+        return {id_ for id_, mailbox in mailboxes.items() if mailbox and mailbox.person.party_id in owner_ids}
+
+    def _find_readers(self, own: _Relative) -> tuple[list[_Relative], list[_Relative]]:
+        """Return (the adults who read a person's mail, the persons whose addresses may be used, best first)."""
+        guardian = self._living.get(self._guardian_ids.get(own.person.party_id, 0))
+        if not self._is_child(own):
+            has_no_address = not own.email and not own.street_lines
+            return [own], [own, *self._list_adults_with(own), *([guardian] if guardian and has_no_address else [])]
+        if guardian is not None:
+            return [guardian], [guardian, *self._list_adults_with(guardian)]
+        adults = self._list_adults_with(own)
+        parents = [adult for adult in adults if _may_be_parent(adult.born_on, own.born_on)] or adults
+        # A list often gives a child the e-mail address of the parent to write to.
+        parents.sort(key=lambda parent: (not parent.email, parent.email.casefold() != own.email.casefold()))
+        return parents, [*parents, *adults] or [own]
+
+    def _list_adults_with(self, relative: _Relative) -> list[_Relative]:
+        """List the other adults of a person's household."""
+        adults = self._adults_by_household.get(self._household_ids.get(relative.person.party_id, 0), ())
+        return [adult for adult in adults if adult.person != relative.person]
+
+    def _is_child(self, relative: _Relative) -> bool:
+        if relative.person.party_id in self._guardian_ids:
+            return not is_adult(relative.born_on, self._on)
+        return is_minor(relative.born_on, self._on)
+
+
+def _find_mailbox(sources: Sequence[_Relative]) -> _Relative | None:
+    """Return the first person with an e-mail address. One who asked for paper reads no e-mail for the others."""
+    return next((one for one in sources if one.email and (one is sources[0] or one.channel is Channel.EMAIL)), None)
+
+
+def _may_be_parent(born_on: date | None, child_born_on: date | None) -> bool:
+    """Return False for an adult who is too young to be anything but the child's brother or sister."""
+    return born_on is None or child_born_on is None or child_born_on.year - born_on.year >= _MIN_PARENT_AGE
 
 
 def find_contact_ids_by_name(session: Session, on: date, names: Mapping[int, str]) -> list[int]:

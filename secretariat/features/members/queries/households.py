@@ -10,6 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.members.models import Guardianship, HouseholdMember, Membership, Party
 from secretariat.features.members.rows import RelativeRow
+from secretariat.features.members.rules import State
 from secretariat.features.members.rules.age import is_adult, is_minor
 
 
@@ -23,11 +24,18 @@ def load_guardian_ids(session: Session) -> dict[int, int]:
     return dict(session.execute(select(Guardianship.minor_id, Guardianship.guardian_id)).all())
 
 
+def select_deceased_ids() -> Select[Any]:
+    """Build a SELECT of the members who have died. They stay in their household, whose dues they may have paid."""
+    return select(Membership.party_id).where(Membership.state == State.DECEASED).correlate(None)
+
+
 def load_housemates(session: Session, party_id: int, on: date) -> tuple[RelativeRow, ...]:
-    """Load the other persons of a person's household, those who are adults on a date first."""
+    """Load the other living persons of a person's household, those who are adults on a date first."""
     household = select(HouseholdMember.household_id).where(HouseholdMember.party_id == party_id)
     others = select(HouseholdMember.party_id).where(
-        HouseholdMember.household_id.in_(household), HouseholdMember.party_id != party_id
+        HouseholdMember.household_id.in_(household),
+        HouseholdMember.party_id != party_id,
+        HouseholdMember.party_id.not_in(select_deceased_ids()),
     )
     return tuple(sorted(_load_relatives(session, others, on), key=lambda row: row.is_minor))
 

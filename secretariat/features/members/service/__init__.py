@@ -35,7 +35,7 @@ from secretariat.features.members.mutations.edit_member import (
     toggle_party_kind,
 )
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
-from secretariat.features.members.queries.addressees import load_active_member_ids, load_payer_rows
+from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
@@ -43,7 +43,7 @@ from secretariat.features.members.queries.duplicates import (
 )
 from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
-from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
+from secretariat.features.members.rows import AdmissionSummary, BulkSummary, MemberAddressee, MemberDetail, SimilarRow
 from secretariat.features.members.rules import (
     ENDED,
     NUMBER_SERIES,
@@ -90,6 +90,11 @@ class MembersService(
         """Return a member's full record, with contact roles as of ``on`` (default: today)."""
         with self._store.read() as unit:
             return queries.load_member_detail(unit.session, party_id, on or self._today(unit))
+
+    def addressees(self, party_ids: Sequence[int]) -> dict[int, MemberAddressee]:
+        """Return the name and addresses to which each of these members' mail goes today, by party id."""
+        with self._store.read() as unit:
+            return load_addressees(unit.session, self._today(unit), party_ids=party_ids)
 
     def coverage(self) -> MembershipHistoryCoverage:
         """Return the periods for which the list of members is complete."""

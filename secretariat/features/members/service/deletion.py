@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import chain
 
 from secretariat.core.i18n import N_
 from secretariat.db.model_base import Base, Record
@@ -22,6 +23,8 @@ from secretariat.features.members.models import (
     PartyDomain,
     PartyName,
 )
+from secretariat.features.members.mutations.households import unlink_person
+from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
 from secretariat.features.members.queries.references import find_referenced_ids
 from secretariat.features.members.rules.errors import InUseError
 
@@ -51,7 +54,7 @@ def check_row_unreferenced(unit: WriteUnit, kind: type[Record], row_id: int, nam
 
 
 def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
-    """Delete members with all their member data, and the persons who were only their contacts.
+    """Delete members with all their member data, and the persons who were only their contacts or relatives.
 
     Raises ``InUseError`` for the first one referenced by dues, payments, events, committees or meetings.
     """
@@ -60,6 +63,8 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
     owner = {membership.id: membership.party_id for membership in memberships}
     for release in BEFORE_DELETION.all():
         release(unit, ids)
+    linked_ids = {*load_household_ids(unit.session), *chain(*load_guardian_ids(unit.session).items())}
+    relative_ids = {id_ for party_id in ids if party_id in linked_ids for id_ in unlink_person(unit, party_id)}
     _delete_dependent_rows(unit, ids)
     used = find_referenced_ids(unit, Party, ids, ignored_tables=_MEMBER_TABLES)
     used |= {owner[id_] for id_ in find_referenced_ids(unit, Membership, list(owner), ignored_tables=_MEMBER_TABLES)}
@@ -80,7 +85,7 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
         .order_by(Contact.id)
         .all()
     )
-    persons = {contact.person_id for contact in contacts} - set(ids)
+    persons = {*relative_ids, *(contact.person_id for contact in contacts)} - set(ids)
     _delete(unit, ContactRole, "contact_id", [contact.id for contact in contacts])
     for contact in contacts:
         unit.session.delete(contact)

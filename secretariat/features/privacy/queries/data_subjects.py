@@ -28,9 +28,11 @@ from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import parse_companion_host
-from secretariat.features.members.models import Consent, Contact, Membership, Party, PartyMerge
+from secretariat.features.members.models import Consent, Contact, Guardianship, Membership, Party, PartyMerge
 from secretariat.features.members.queries import resolve_merged_party_id, select_current_memberships
+from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.rules import ENDED, PartyKind, Purpose, State, is_sole_trader
+from secretariat.features.members.rules.age import AGE_OF_MAJORITY
 from secretariat.features.members.rules.name_parsing import split_full_name
 from secretariat.features.privacy.models import Erasure, RetentionExtension
 from secretariat.features.privacy.queries import load_retention_years
@@ -113,6 +115,7 @@ class _DataSubjectLoader:
     def load_rows(self) -> tuple[DataSubjectRow, ...]:
         self._collect_parties()
         self._collect_memberships()
+        self._collect_relatives()
         self._collect_mandates()
         self._collect_registrations()
         self._collect_external_people()
@@ -199,13 +202,42 @@ class _DataSubjectLoader:
                 message = N_("{name} is still a contact of {firm}: remove this contact from its record first.")
                 person.add_active_role(N_("Contact"), message, firm=name)
 
+    def _collect_relatives(self) -> None:
+        """Keep a guardian or a housemate as long as the member for whose sake they are known."""
+        query = select_current_memberships(Membership.party_id, Membership.state, Membership.left_on)
+        ends = {
+            row.party_id: row.left_on or self._today if row.state in ENDED else None
+            for row in self._session.execute(query)
+        }
+        wards = select(Guardianship.guardian_id, Party.id, Party.name, Party.born_on).join(
+            Party, Party.id == Guardianship.minor_id
+        )
+        for guardian, child in self._iter_person_rows(wards):
+            adult_on = years_after(child.born_on, AGE_OF_MAJORITY) if child.born_on else None
+            ended_on = min(filter(None, (adult_on, ends.get(child.id))), default=date.max)
+            if ended_on > self._today:
+                message = N_("{name} is still the legal guardian of {child}. Name another guardian first.")
+                guardian.add_active_role(N_("Legal guardian"), message, child=child.name)
+            elif not guardian.number:
+                guardian.add_past_role(RetentionCategory.CONTACT, ended_on)
+        household_ids = load_household_ids(self._session)
+        last_days: dict[int, date] = {}
+        for party_id in household_ids.keys() & ends.keys():
+            home = household_ids[party_id]
+            last_days[home] = max(last_days.get(home, date.min), ends[party_id] or date.max)
+        for party_id in household_ids.keys() & self._by_party.keys() - ends.keys():
+            if (last_day := last_days.get(household_ids[party_id])) == date.max:
+                self._by_party[party_id].add_active_role(N_("Lives with a member"))
+            else:
+                self._by_party[party_id].add_past_role(RetentionCategory.CONTACT, last_day)
+
     def _collect_mandates(self) -> None:
         query = select(Mandate.person_id, Mandate.planned_end_on, Mandate.ended_on, Committee.kind, Committee.name)
         for person, row in self._iter_person_rows(query.join(Committee, Committee.id == Mandate.body_id)):
             person.is_officer = person.is_officer or row.kind in _GOVERNING_KINDS
             if (last := get_mandate_end(row.planned_end_on, row.ended_on)) is None or last > self._today:
-                message = N_("{name} still sits in “{body}”: end this mandate first.")
-                person.add_active_role(N_("Sits in a body"), message, body=row.name)
+                message = N_("{name} is still a member of “{body}”. End this mandate first.")
+                person.add_active_role(N_("Holds a mandate"), message, body=row.name)
             else:
                 person.add_past_role(RetentionCategory.CONTACT, last)
 

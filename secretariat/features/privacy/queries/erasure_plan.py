@@ -275,7 +275,7 @@ def _describe_shared_traces(scan: PersonalDataScan) -> Iterator[str]:
     if same_surname := [name for name in scan.traces.list_shared(TraceKind.POLITE) if name not in names]:
         yield _(
             "Others bear the family name of {names}: after a mere “Mr” or “Ms” it stays in free texts. Read the notes "
-            "and tasks of their organisation again.",
+            "and tasks that concern them again.",
             names=_format_short_list(same_surname),
         )
     if values := scan.traces.list_shared(TraceKind.VALUE):

@@ -88,6 +88,7 @@ class PersonalDataScan:
         for person in people:
             for table, row_id in person.other_rows:
                 self.owners[table][row_id] = person.id
+        self.relatives_message_ids = self._claim_family_messages()
         for spec in _IDENTIFYING_SPECS:
             self._find_owned_rows(spec)
         self._gather_traces()
@@ -133,6 +134,16 @@ class PersonalDataScan:
     def get_affected_rows(self, spec: PersonalDataSpec) -> dict[int, Values]:
         """Return, by id, the rows of a table that belong to or mention the people."""
         return self.rows[spec.name] | self.mentions[spec.name]
+
+    def _claim_family_messages(self) -> set[int]:
+        """Count as the people's own the mail recorded for a relative that greets or names them; return its ids."""
+        parties, message_ids = self.owners[Party.__tablename__], set()
+        query = select(Message.id, Message.party_id, Message.relative_ids).where(Message.relative_ids.is_not(None))
+        for message_id, party_id, relative_ids in self.session.execute(query):
+            if party_id not in parties and (named_ids := parties.keys() & (relative_ids or ())):
+                self.owners[Message.__tablename__][message_id] = parties[min(named_ids)]
+                message_ids.add(message_id)
+        return message_ids
 
     def _load_deleted_rows(self, spec: PersonalDataSpec) -> dict[int, Values]:
         if spec.name not in self._deleted:

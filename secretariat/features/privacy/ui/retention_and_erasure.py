@@ -275,7 +275,8 @@ class RetentionPeriodsSection(FormSection):
         self._categories = [
             category
             for category in DEFAULT_RETENTION_YEARS
-            if category is not RetentionCategory.OUTSIDER or EXTERNAL_PEOPLE.enabled(context.features)
+            if (category is not RetentionCategory.OUTSIDER or EXTERNAL_PEOPLE.enabled(context.features))
+            and (category is not RetentionCategory.PROSPECT or context.member_kind.has_organisations)
         ]
         for category in self._categories:
             years = DEFAULT_RETENTION_YEARS[category]

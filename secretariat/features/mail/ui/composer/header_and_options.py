@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Sequence
+from itertools import islice
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QFrame, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.core.locale_formatting import format_list
-from secretariat.features.association.rows import SignatoryRow
-from secretariat.features.mail.rows import Enclosure
+from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.features.mail.ui.composer.recipients_panel import format_channels
 from secretariat.features.mail.ui.shared.composer_page import MailValidationResult
 from secretariat.features.mail.ui.shared.recipients import DeliveryChannels
@@ -33,7 +33,7 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, Sectio
 _HEADER_HEIGHT = 56
 _STATUS_SIGNS = {"ok": "done", "warn": "act"}
 OPTIONS_WIDTH = 304
-_MAX_NAMES = 4
+_MAX_NAMES, _MAX_TOOLTIP_LINES = 4, 20
 _SIGNS = {"ok": "checkcircle", "wait": "clock", "warn": "alert"}
 
 
@@ -119,8 +119,8 @@ class ComposerOptionsPanel(QFrame):
         self.duplicates_check, self.fields_check, self.test_check, self.bounces_check, self.pages_check = (
             SendChecklistItem() for _index in range(5)
         )
-        self.show_shared_addresses(())
-        proof = SectionTitle(_("Before it leaves"), link=_("Proof"), on_link=self.proof_requested.emit, icon="printer")
+        self.show_deliveries((), ())
+        proof = SectionTitle(_("Checks before sending"), link=_("Preview"), on_link=self.proof_requested.emit)
         if proof.link is not None:
             proof.link.setToolTip(_("All letters on paper, to read over; nothing is recorded as sent"))
         body = Panel("surface", margins=(16, 12, 16, 12), spacing=10)
@@ -157,14 +157,11 @@ class ComposerOptionsPanel(QFrame):
         self.senders.set_options(senders)
         self.senders.set_value(sender)
 
-    def show_signers(self, signers: Sequence[SignatoryRow], name: str) -> None:
-        """List the signatories if there is a choice; an empty ``name`` selects the default ones."""
-        defaults = [signer for signer in signers if signer.is_default]
-        others = [signer for signer in signers if [signer] != defaults]
-        text = format_list([signer.name for signer in defaults]) or _("Nobody")
-        self.signers.set_options([("", text), *((signer.name, f"{signer.name} · {signer.title}") for signer in others)])
-        self.signers.set_value(name if any(signer.name == name for signer in others) else "")
-        self._signers.setVisible(bool(others))
+    def show_signers(self, choices: Sequence[tuple[str, str]], key: str) -> None:
+        """List the possible signatures as (key, label) pairs if there are several, and select ``key``."""
+        self.signers.set_options(choices)
+        self.signers.set_value(key if key in dict(choices) else "")
+        self._signers.setVisible(len(choices) > 1)
 
     def show_channels(self, options: Sequence[DeliveryChannels], chosen: DeliveryChannels) -> None:
         """List the delivery channels of a sole recipient; hide the field if there are no options."""
@@ -202,17 +199,32 @@ class ComposerOptionsPanel(QFrame):
         """Return the keys of the ticked enclosures."""
         return tuple(key for key, box in self._boxes.items() if box.isChecked())
 
-    def show_shared_addresses(self, addresses: Sequence[str]) -> None:
-        """Show in the checklist whether some e-mail addresses serve several recipients."""
-        self.duplicates_check.setToolTip("\n".join(addresses[:20]))
-        if not addresses:
-            self.duplicates_check.set_status(
-                "ok", _("One message for each person"), _("No duplicate, nobody sees other addresses.")
+    def show_deliveries(
+        self, emails: Sequence[Sequence[Addressee]], envelopes: Sequence[Sequence[Addressee]], contents: str = ""
+    ) -> None:
+        """Tell in the checklist who shares an e-mail or an envelope, and with what ``contents``."""
+        shared_emails, shared_envelopes = (
+            [group for group in groups if len(group) > 1] for groups in (emails, envelopes)
+        )
+        family_count = sum(group[0].family is not None for group in shared_emails)
+        repeated_count = sum(count > 1 for count in Counter(group[0].email.casefold() for group in emails).values())
+        sentences = [
+            format_count(count)
+            for format_count, count in (
+                (_format_family_emails, family_count),
+                (_format_family_envelopes, len(shared_envelopes)),
+                (_format_shared_addresses, len(shared_emails) - family_count),
+                (_format_repeated_addresses, repeated_count),
             )
-            return
-        count = len(addresses)
-        text = ngettext("{count} address gets several messages", "{count} addresses get several messages", count)
-        self.duplicates_check.set_status("warn", text, _("One for each person who has it. Untick those who need none."))
+            if count
+        ]
+        names = (", ".join(addressee.name for addressee in group) for group in (*shared_emails, *shared_envelopes))
+        self.duplicates_check.setToolTip("\n".join(islice(names, _MAX_TOOLTIP_LINES)))
+        if not sentences:
+            sentences = [_("One message for each person"), _("No duplicate, nobody sees other addresses.")]
+        elif contents and (shared_emails or shared_envelopes):
+            sentences[0] = f"{sentences[0].removesuffix('.')}, {contents}"
+        self.duplicates_check.set_status("ok", sentences[0].removesuffix("."), " ".join(sentences[1:]))
 
     def show_validation(self, checked: MailValidationResult | None, count: int, test_sent_at: str) -> None:
         """Show the validation result for ``count`` recipients (None while running) and the test e-mail status."""
@@ -238,7 +250,7 @@ class ComposerOptionsPanel(QFrame):
         text = ngettext("{count} refused address: on paper", "{count} refused addresses: on paper", len(bounced))
         self.bounces_check.set_status("warn", text, _format_names(bounced))
         set_shown(self.bounces_check, bool(bounced))
-        detail = _format_names(longer) or _("See the proof before folding them.")
+        detail = _format_names(longer) or _("Look at the preview before folding them.")
         self.pages_check.set_status("warn", _("Some letters have more pages"), detail)
         set_shown(self.pages_check, bool(letters and pages % letters))
 
@@ -253,3 +265,25 @@ class ComposerOptionsPanel(QFrame):
 
 def _format_names(names: Sequence[str]) -> str:
     return ", ".join(names[:_MAX_NAMES]) + ("…" if len(names) > _MAX_NAMES else "")
+
+
+def _format_family_emails(count: int) -> str:
+    return ngettext("{count} family will get a single e-mail.", "{count} families will get a single e-mail.", count)
+
+
+def _format_family_envelopes(count: int) -> str:
+    return ngettext("{count} family will get a single envelope.", "{count} families will get a single envelope.", count)
+
+
+def _format_shared_addresses(count: int) -> str:
+    return ngettext(
+        "{count} shared address will get a single e-mail.", "{count} shared addresses will get a single e-mail.", count
+    )
+
+
+def _format_repeated_addresses(count: int) -> str:
+    return ngettext(
+        "{count} address will get one e-mail for each member.",
+        "{count} addresses will get one e-mail for each member.",
+        count,
+    )

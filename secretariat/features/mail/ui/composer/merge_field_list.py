@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem,
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.default_letter_texts import load_stock_paragraphs
-from secretariat.features.mail.text.merge_fields import MEMBER_FACT_FIELDS
+from secretariat.features.mail.text.merge_fields import MEMBER_FACT_FIELDS, ORGANISATION_FIELDS
 from secretariat.features.mail.text.template_engine import TemplateType, find_custom_merge_fields
 from secretariat.features.mail.text.template_parser import TemplateFieldNode
 from secretariat.features.mail.ui.composer.paragraph_editor import ParagraphEditor, describe_tile, draw_tile, tile_width
@@ -68,9 +68,10 @@ class MergeFieldList(TextList):
         if not is_second:
             super().mouseReleaseEvent(event)
 
-    def set_template_type(self, kind: TemplateType) -> None:
-        """List the merge fields and predefined paragraphs of a template type."""
-        fields = {name: field for name, field in kind.fields.items() if field.label}
+    def set_template_type(self, kind: TemplateType, *, has_organisations: bool = True) -> None:
+        """List the merge fields and predefined paragraphs of a template type that suit the members."""
+        hidden = () if has_organisations else ORGANISATION_FIELDS
+        fields = {name: field for name, field in kind.fields.items() if field.label and name not in hidden}
         personal = [name for name, field in fields.items() if field.is_personal]
         member_fields = [name for name in personal if find_custom_merge_fields(name)] + [
             name for name in personal if name in MEMBER_FACT_FIELDS
@@ -80,7 +81,8 @@ class MergeFieldList(TextList):
             by_label = {_(fields[name].label): name for name in names}
             return [_FieldListRow(text, name) for text, name in by_label.items()]
 
-        paragraphs = [_FieldListRow(text, paragraph=body) for text, body in load_stock_paragraphs(kind.name).items()]
+        stock = load_stock_paragraphs(kind.name, has_organisations=has_organisations)
+        paragraphs = [_FieldListRow(text, paragraph=body) for text, body in stock.items()]
         self.rows, self.hints = [], {}
         for title, choices in (
             (_("Different for each"), build_rows(name for name in personal if name not in member_fields)),

@@ -88,7 +88,7 @@ class MailComposerPage(BaseComposerPage):
         self._loader: CorrespondenceLoader = load_correspondence
         # member id -> name of the contact by which the member was found
         self.added: Mapping[int, str] = {}
-        self._test_sent_at = self._previous_page = ""
+        self._test_sent_at = self._previous_page = self._quick_signer = ""
         self.header = ComposerHeader()
         self.list = RecipientsPanel(self.recipients)
         self.options = ComposerOptionsPanel()
@@ -221,7 +221,7 @@ class MailComposerPage(BaseComposerPage):
             self.leave()
 
     def _on_loaded(self, loaded: ComposerData) -> None:
-        text = self.apply_saved_signer(loaded.text)
+        text = loaded.text
         drafts, before = self.context.drafts, self.correspondence
         restore_withdrawn_drafts(drafts, loaded.withdrawn_ids)
         draft = drafts.get(build_draft_key(self.route, text)) or {}
@@ -229,7 +229,9 @@ class MailComposerPage(BaseComposerPage):
             self.added = {party_id: draft.get("people", {}).get(str(party_id), "") for party_id in draft["added"]}
             self.reload()
             return
-        self.correspondence = text
+        if before is None:
+            self._quick_signer = draft.get("signer", "")
+        self.correspondence = text = self.apply_saved_signer(text)
         if before is None or before.kind != text.kind:
             self.editing.restore(text, draft.get("text", ()))
         if before is None:
@@ -281,6 +283,7 @@ class MailComposerPage(BaseComposerPage):
             return
         files = [path for name, path in self.files.items() if ticks.get(name)]
         draft = {**self.recipients.to_draft(), "ticks": ticks, "files": files, "text": self.editing.to_draft()}
+        draft |= {"signer": self._quick_signer} if self._quick_signer else {}
         if isinstance(self.route, WriteToMembersRoute):
             names = [recipient.addressee.name for recipient in self.recipients.selected()]
             audience = names[0] if len(names) == 1 else ngettext("{count} reader", "{count} readers", len(names))
@@ -344,7 +347,7 @@ class MailComposerPage(BaseComposerPage):
         )
         if not self.editing.is_open:
             self.header.show_status(*text.format_status([recipient.addressee for recipient in chosen]))
-        self.options.show_shared_addresses(self.recipients.shared_addresses())
+        self.options.show_deliveries(*self.group_deliveries(), text.format_shared_contents(self.enclosure_keys()))
         self.options.show_validation(self.validation, len(chosen), self._test_sent_at)
         super().refresh_summary()
 
@@ -352,8 +355,10 @@ class MailComposerPage(BaseComposerPage):
         super()._update_footer()
         printed = [recipient for recipient in self.recipients.selected() if self.recipients.gets_letter(recipient)]
         bounced_names = [recipient.addressee.name for recipient in printed if recipient.addressee.has_bounced]
+        # The envelopes of families are expected to be thicker.
+        letter_count = len(printed) if len(printed) == len(self.recipients.group_deliveries()[1]) else 0
         self.options.show_letter_warnings(
-            bounced_names, len(printed), self.page_counter.pages, self.page_counter.longer
+            bounced_names, letter_count, self.page_counter.pages, self.page_counter.longer
         )
 
     def current_recipient(self) -> ComposerRecipient | None:
@@ -407,14 +412,21 @@ class MailComposerPage(BaseComposerPage):
         self.refresh_summary()
 
     def apply_saved_signer(self, text: Correspondence) -> Correspondence:
-        """Return the text with the signatory last chosen for its kind at this workstation, and show that choice."""
-        name = self.context.settings.ui.get(_SIGNERS, {}).get(text.kind, "")
-        self.options.show_signers(text.signers, name)
+        """Return the text with the signatory last chosen for its kind at this workstation, and show that choice.
+
+        The choice made for a quick message holds for that message only.
+        """
+        saved_name = self.context.settings.ui.get(_SIGNERS, {}).get(text.kind, "")
+        name = self._quick_signer if text.is_quick_message else saved_name
+        self.options.show_signers(text.list_signer_choices(), name)
         return text.with_sole_signer(name)
 
     def _choose_signer(self, name: str) -> None:
         settings = self.context.settings
-        if self.correspondence is not None:
+        if self.correspondence is not None and self.correspondence.is_quick_message:
+            self._quick_signer = name
+            self.reload()
+        elif self.correspondence is not None:
             settings.ui[_SIGNERS] = {**settings.ui.get(_SIGNERS, {}), self.correspondence.kind: name}
             settings.save()
             self.reload()
@@ -705,6 +717,7 @@ class ComposerEditMode(QObject):
             str(draft.get("text", text.body)),
             {**text.build_merge_values(reader.addressee), "by_email": self.is_email_only} if reader is not None else {},
             people,
+            has_organisations=self._context.member_kind.has_organisations,
         )
         self.editor.configure_save_option(
             as_new_template=text.kind == LETTER.name, is_optional=not composer.is_template_mode

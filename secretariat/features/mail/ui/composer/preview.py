@@ -31,6 +31,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.routes import PreviousPageRoute
 from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute
 from secretariat.features.mail.correspondence import Correspondence, ObstacleSource
+from secretariat.features.mail.family_letters import address_together
 from secretariat.features.mail.rows import Addressee, Enclosure
 from secretariat.pdf.letter_content import (
     Letter,
@@ -96,10 +97,14 @@ _REMEDIES = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MailPreviewRequest:
-    """Specify the message to preview: its addressee, channels and enclosure keys."""
+    """Specify the message to preview: its addressee, channels and enclosure keys.
+
+    ``group`` lists all those who share the e-mail or the envelope, the addressee included.
+    """
 
     text: Correspondence
     addressee: Addressee
+    group: Sequence[Addressee]
     by_email: bool
     on_paper: bool
     keys: Collection[str]
@@ -121,6 +126,7 @@ class AttachmentPreview:
     """Hold an e-mail attachment for display; ``page_count`` is 0 if it is not a readable PDF."""
 
     label: str
+    owner: str  # the person whose paper it is, or empty
     is_personal: bool
     name: str
     pages: bytes
@@ -131,9 +137,7 @@ def render_mail_preview(request: MailPreviewRequest) -> RenderedMailPreview:
     """Render one recipient's e-mail or letter; a ``UserError`` is returned in ``fault``."""
     try:
         if request.by_email:
-            return RenderedMailPreview(
-                request=request, letter=request.text.build_letter(request.addressee, by_email=True)
-            )
+            return RenderedMailPreview(request=request, letter=request.text.build_email_letter(request.group))
         return RenderedMailPreview(request=request, pages=render_letter_pdf(request))
     except UserError as error:
         return RenderedMailPreview(request=request, fault=str(error))
@@ -142,7 +146,7 @@ def render_mail_preview(request: MailPreviewRequest) -> RenderedMailPreview:
 def render_letter_pdf(request: MailPreviewRequest) -> bytes:
     """Render one recipient's paper letter and its enclosures as a PDF."""
     target = io.BytesIO()
-    request.text.write_pages(target, (request.addressee,), request.keys)
+    request.text.write_pages(target, request.group, request.keys)
     return target.getvalue()
 
 
@@ -166,13 +170,19 @@ def build_attachment_previews(request: MailPreviewRequest) -> tuple[AttachmentPr
     previews = []
     for enclosure in list_enclosures(request.text):
         if enclosure.key in request.keys:
-            for file in request.text.build_attachments(request.addressee, (enclosure.key,)):
+            files = {
+                file.content: (file, addressee.name if enclosure.is_personal and addressee.family else "")
+                for addressee in request.group
+                for file in request.text.build_attachments(addressee, (enclosure.key,))
+            }
+            for file, owner in files.values():
                 pages = (
                     b"" if not file.is_pdf else file.content if enclosure.is_personal else sanitize_pdf(file.content)
                 )
                 previews.append(
                     AttachmentPreview(
                         label=enclosure.label,
+                        owner=owner,
                         is_personal=enclosure.is_personal,
                         name=file.name,
                         pages=pages,
@@ -251,7 +261,8 @@ class EmailBodyView(QTextBrowser):
             self._insert_part(cursor, part)
         for signatory in self._letter.signatories:
             self._insert_paragraph(cursor, signatory.name, strong=True, gap=0)
-            self._insert_paragraph(cursor, signatory.role)
+            if signatory.role:
+                self._insert_paragraph(cursor, signatory.role)
         for coupon in coupons:
             self._insert_part(cursor, coupon)
         self._fit_height()
@@ -372,7 +383,9 @@ class MailAttachmentTile(QPushButton):
         self.setAutoDefault(False)
         self.setSizePolicy(QSizePolicy.Policy.Maximum, QSizePolicy.Policy.Fixed)
         pages = ngettext("{count} page", "{count} pages", attachment.page_count) if attachment.page_count else ""
-        if attachment.page_count and attachment.is_personal:
+        if attachment.owner:
+            pages = ", ".join(filter(None, (attachment.owner, pages)))
+        elif attachment.page_count and attachment.is_personal:
             pages = _("{pages} in his name", pages=pages)
         labels = column(
             ElidedLabel(attachment.label, "medium"), ElidedLabel(pages or attachment.name, "small"), spacing=0
@@ -440,7 +453,7 @@ class EmailPreview(ScrollColumn):
         """Show a recipient's e-mail from the top, or scroll to the first change if only the body changed."""
         previous_header, before = (self._to.whole_text(), self.subject.text()), self.text.toPlainText()
         self.subject.setText(letter.subject)
-        self._reader.setText(addressee.person or addressee.name)
+        self._reader.setText(addressee.addressed_to or addressee.person or addressee.name)
         self._to.setText(addressee.email)
         self.text.show_letter(letter)
         if previous_header != (addressee.email, letter.subject):
@@ -679,7 +692,7 @@ class MailPreviewPane(QFrame):
             return
         self.fault.set_result("bad" if preview.fault else "warn", preview.fault or self._obstacle)
         if preview.letter is not None:
-            self.mail.show_letter(preview.letter, preview.request.addressee)
+            self.mail.show_letter(preview.letter, address_together(preview.request.group)[0])
             self._switch_view(_MAIL)
             act(
                 self._context,

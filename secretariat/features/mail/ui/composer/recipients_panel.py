@@ -8,6 +8,7 @@ from PySide6.QtCore import QModelIndex, QPoint, QTimer, Signal
 from PySide6.QtWidgets import QFrame
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.ui.shared.delivery_status_text import CHANNEL_ICONS
 from secretariat.features.mail.ui.shared.recipients import (
     EMAIL_AND_PAPER,
@@ -58,6 +59,10 @@ def _format_channels_short(channels: DeliveryChannels) -> str:
     return _("In person") if Channel.HAND in channels else "".join(_(channel.label) for channel in channels)
 
 
+def _format_reader(addressee: Addressee) -> str:
+    return _("Addressed to {name}", name=addressee.addressed_to) if addressee.addressed_to else addressee.person
+
+
 def build_recipient_columns(recipients: RecipientSelection, detail_title: str) -> tuple[TableColumn, ...]:
     """Build the checkbox, name and channel columns, and a detail column if it has a title."""
     name = TableColumn(
@@ -67,7 +72,7 @@ def build_recipient_columns(recipients: RecipientSelection, detail_title: str) -
         kind="two_lines",
         width=150,
         stretch=1,
-        second=lambda row: row.addressee.person,
+        second=lambda row: _format_reader(row.addressee),
         sort=lambda row: row.addressee.sort_key,
     )
     detail = TableColumn(

@@ -177,13 +177,15 @@ class ComposerTextEditor(QFrame):
         body: str,
         values: Mapping[str, Any],
         people: Sequence[Mapping[str, Any]],
+        *,
+        has_organisations: bool = True,
     ) -> None:
         """Load a subject and body, shown with one recipient's merge ``values``; ``people`` has everyone's."""
         self.show_error("")
         self.conflict_strip.clear_conflict()
         self.channel_warning.hide()
         self._head.setVisible(kind.has_subject)
-        self.fields.set_template_type(kind)
+        self.fields.set_template_type(kind, has_organisations=has_organisations)
         self.fields.set_hints(
             {
                 name: ngettext("{count} without", "{count} without", count)
@@ -191,7 +193,7 @@ class ComposerTextEditor(QFrame):
                 if field.is_personal and not field.sign and (count := sum(person.get(name) == "" for person in people))
             }
         )
-        self.body_editor.set_template_type(kind)
+        self.body_editor.set_template_type(kind, has_organisations=has_organisations)
         self.body_editor.set_merge_values(values, people)
         self.body_editor.set_template(body)
         self._values = values

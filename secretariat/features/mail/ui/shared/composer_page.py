@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -22,6 +22,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.mail.accounts import MailAccount
 from secretariat.features.mail.correspondence import Correspondence
+from secretariat.features.mail.family_letters import group_addressees
 from secretariat.features.mail.mail_merge import queue_mailing, send_test_email
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules import SEND_DELAY_S
@@ -60,12 +61,14 @@ NARROW_COMPOSER_WIDTH = 1100
 class MailValidationResult:
     """Hold the result of rendering a text for all recipients.
 
-    ``errors`` and ``versions`` (variant names) are keyed by party id; ``fault`` is an error common to all recipients.
+    ``errors``, ``versions`` (variant names) and ``text_hashes`` are keyed by party id; ``fault`` is an error common to
+    all recipients.
     """
 
     text: Correspondence
     errors: Mapping[int, Reason] = field(default_factory=dict)
     versions: Mapping[int, str] = field(default_factory=dict)
+    text_hashes: Mapping[int, int] = field(default_factory=dict)
     fault: str = ""
 
 
@@ -75,18 +78,20 @@ def validate_correspondence(
     """Render the text for every addressee and collect the errors and variant names."""
     errors: dict[int, Reason] = {}
     versions: dict[int, str] = {}
+    text_hashes: dict[int, int] = {}
     for done, addressee in enumerate(addressees):
         progress.update(done, len(addressees))
         try:
-            text.build_letter(addressee, by_email=bool(addressee.email))
+            letter = text.build_letter(addressee, by_email=bool(addressee.email))
         except UserError as error:
             errors[addressee.party_id] = (error.message, error.values)
         else:
             versions[addressee.party_id] = text.format_variant_name(addressee)
+            text_hashes[addressee.party_id] = hash((letter.subject, letter.parts))
     if not versions and len({message for message, _values in errors.values()}) == 1:
         message, values = next(iter(errors.values()))
         return MailValidationResult(text=text, fault=_(message, **values))
-    return MailValidationResult(text=text, errors=errors, versions=versions)
+    return MailValidationResult(text=text, errors=errors, versions=versions, text_hashes=text_hashes)
 
 
 class MailValidator(QObject):
@@ -303,10 +308,23 @@ class BaseComposerPage(Page):
 
     # Selected recipients and preview
 
+    def group_deliveries(self) -> tuple[list[list[Addressee]], list[list[Addressee]]]:
+        """Return the addressees of each e-mail and of each envelope, as ``MailMerge`` will group them."""
+        groups, envelopes = self.recipients.group_deliveries()
+        emails = [group for group in groups if group[0].family is not None]
+        by_address: defaultdict[str, list[Addressee]] = defaultdict(list)
+        for addressee in (group[0] for group in groups if group[0].family is None):
+            by_address[addressee.email.casefold()].append(addressee)
+        hashes = self.validation.text_hashes if self.validation is not None else {}
+        for addressees in by_address.values():
+            is_one_text = len({hashes.get(addressee.party_id) for addressee in addressees}) == 1
+            emails += [addressees] if is_one_text else [[addressee] for addressee in addressees]
+        return emails, envelopes
+
     def count_messages(self) -> tuple[int, int]:
-        """Return the numbers of (e-mails, letters) to send."""
-        selected = self.recipients.selected()
-        return sum(map(self.recipients.gets_email, selected)), sum(map(self.recipients.gets_letter, selected))
+        """Return the numbers of (e-mails, envelopes) to send."""
+        emails, envelopes = self.group_deliveries()
+        return len(emails), len(envelopes)
 
     def refresh_summary(self) -> None:
         """Update the variants, counts and preview after the recipients or options changed."""
@@ -316,7 +334,7 @@ class BaseComposerPage(Page):
         versions = self.validation.versions if self.validation is not None else {}
         counts = Counter(versions[recipient.id] for recipient in selected if recipient.id in versions)
         self.message.versions.show_variants(self.order_variants(counts), text.versions_title)
-        postal_addressees = [recipient.addressee for recipient in selected if self.recipients.gets_letter(recipient)]
+        postal_addressees = [addressee for group in self.recipients.group_deliveries()[1] for addressee in group]
         self.page_counter.schedule(
             text, postal_addressees if self.validation is not None else (), self.enclosure_keys()
         )
@@ -364,10 +382,12 @@ class BaseComposerPage(Page):
 
     def build_preview_request(self, text: Correspondence, reader: ComposerRecipient) -> MailPreviewRequest:
         """Build the request to preview a recipient's message with the selected channels and enclosures."""
+        by_email = self.recipients.gets_email(reader)
         return MailPreviewRequest(
             text=text,
             addressee=self.recipients.build_addressee(reader),
-            by_email=self.recipients.gets_email(reader),
+            group=self.recipients.list_sharing(reader, by_email=by_email),
+            by_email=by_email,
             on_paper=self.recipients.gets_letter(reader),
             keys=self.enclosure_keys(),
         )
@@ -419,8 +439,9 @@ class ComposerSendActions(QObject):
         if text is None or reader is None or self._job is not None or not self._ensure_sender(self.send_test):
             return
         app, keys, sender = self._context.opened, page.enclosure_keys(), page.senders.sender().key
+        group = page.recipients.list_sharing(reader, by_email=True)
         self._start_job(
-            lambda _p: send_test_email(app, text, reader.addressee, enclosures=keys, sender=sender), self._on_test_sent
+            lambda _p: send_test_email(app, text, *group, enclosures=keys, sender=sender), self._on_test_sent
         )
 
     def _on_test_sent(self, address: str) -> None:
@@ -437,7 +458,9 @@ class ComposerSendActions(QObject):
                 self._context,
                 page,
                 lambda target, progress: text.write_pages(target, addressees, keys, progress),
-                title=ngettext("Proof of {count} letter", "Proof of {count} letters", len(addressees)),
+                title=ngettext(
+                    "Proof of {count} letter", "Proof of {count} letters", len(group_addressees(addressees))
+                ),
                 file_name=_("Proof") + f" {text.mailing_title}.pdf",
                 progress_title=_("Writing the messages"),
             )

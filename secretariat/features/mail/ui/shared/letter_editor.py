@@ -261,9 +261,9 @@ class LetterTemplateEditor(ScrollColumn):
         field_list.chosen.connect(self.insert_field)
         field_list.paragraph_chosen.connect(self.insert_paragraph)
 
-    def set_template_type(self, kind: TemplateType) -> None:
+    def set_template_type(self, kind: TemplateType, *, has_organisations: bool = True) -> None:
         """Set the template type, which determines the fields of the « / » menu and the hint text."""
-        self.menu.set_template_type(kind)
+        self.menu.set_template_type(kind, has_organisations=has_organisations)
         self._hints = (_EMPTY, kind.hint)
 
     def set_merge_values(self, values: Mapping[str, Any], people: Sequence[Mapping[str, Any]] = ()) -> None:

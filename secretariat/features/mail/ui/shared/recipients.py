@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import N_, Reason, TextChoices, _, ngettext
 from secretariat.core.text_normalization import capitalise_first, search_key
+from secretariat.features.mail.family_letters import group_addressees
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.members.rules import Channel
 from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, row, set_shown, wrap_layout
@@ -233,12 +234,21 @@ class RecipientSelection:
     def gets_email(self, recipient: ComposerRecipient) -> bool:
         return Channel.EMAIL in self.get_channels(recipient)
 
-    def shared_addresses(self) -> list[str]:
-        """Return the e-mail addresses used by more than one selected recipient."""
-        counts = Counter(
-            recipient.addressee.email.lower() for recipient in self.selected() if self.gets_email(recipient)
-        )
-        return [address for address, count in counts.items() if count > 1]
+    def group_deliveries(self) -> tuple[list[list[Addressee]], list[list[Addressee]]]:
+        """Return the selected addressees grouped as they are sent: (by e-mail, by envelope)."""
+        emails, letters = list[Addressee](), list[Addressee]()
+        for recipient in self.selected():
+            addressee = recipient.addressee
+            for channel in self.get_channels(recipient):
+                with_channel = addressee if channel is addressee.channel else replace(addressee, channel=channel)
+                (emails if channel is Channel.EMAIL else letters).append(with_channel)
+        return group_addressees(emails), group_addressees(letters)
+
+    def list_sharing(self, recipient: ComposerRecipient, *, by_email: bool) -> list[Addressee]:
+        """List the addressees of a recipient's e-mail or envelope, the recipient included."""
+        groups = self.group_deliveries()[not by_email] if recipient.addressee.family is not None else ()
+        shared = (group for group in groups if len(group) > 1 and any(one.party_id == recipient.id for one in group))
+        return next(shared, [self.build_addressee(recipient)])
 
     def gets_letter(self, recipient: ComposerRecipient) -> bool:
         return any(channel is not Channel.EMAIL for channel in self.get_channels(recipient))

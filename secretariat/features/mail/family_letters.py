@@ -1,0 +1,125 @@
+"""Decide who shares an e-mail or an envelope, and combine their texts (decision 070)."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Sequence
+from dataclasses import replace
+from html import escape
+from itertools import takewhile
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.family_mail import FamilyMail, format_joint_names, join_family_mail
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
+
+
+def group_addressees(addressees: Iterable[Addressee]) -> list[list[Addressee]]:
+    """Group the addressees who get one e-mail or one envelope by their ``channel``, in order of first appearance.
+
+    Persons share an e-mail if it goes to the same address, and an envelope if they live together. An organisation, and
+    anybody who signs for a letter, stays alone.
+    """
+    groups: defaultdict[Hashable, list[Addressee]] = defaultdict(list)
+    for rank, addressee in enumerate(addressees):
+        key: Hashable = rank
+        if addressee.family is not None and addressee.channel is Channel.EMAIL and addressee.email:
+            key = addressee.email.casefold()
+        elif addressee.family is not None and addressee.channel is Channel.PAPER:
+            key = Channel.PAPER, addressee.family.home_key
+        groups[key].append(addressee)
+    return list(groups.values())
+
+
+def address_together(group: Sequence[Addressee]) -> list[Addressee]:
+    """Return the addressees of one e-mail or envelope, each addressed and greeted as the whole group."""
+    if len(group) == 1:
+        return list(group)
+    family = join_family_mail([addressee.family for addressee in group if addressee.family is not None])
+    return [replace(addressee, family=family, address_lines=family.address_lines) for addressee in group]
+
+
+def number_envelope_letters(letters: Sequence[Addressee], rank: int) -> list[Addressee]:
+    """Return the letters of envelope ``rank``; several are numbered, and only the first shows the address."""
+    if len(letters) == 1:
+        return list(letters)
+    return [
+        replace(
+            letter,
+            address_lines=letter.address_lines if position == 1 else (letter.name,),
+            envelope_note=_("Envelope {rank}: letter {at} of {count}", rank=rank, at=position, count=len(letters)),
+        )
+        for position, letter in enumerate(letters, start=1)
+    ]
+
+
+def format_children_note(family: FamilyMail | None) -> str:
+    """Return the paragraph that tells adults which children the mail concerns, or an empty string."""
+    if family is None or not family.children:
+        return ""
+    names = escape(format_joint_names(family.children), quote=False)
+    if len(family.children) < len(family.members):
+        return _("This message also concerns {names}.", names=names)
+    return _("This message concerns {names}.", names=names)
+
+
+def add_children_note(letter: Letter, family: FamilyMail | None) -> Letter:
+    """Name the children whom a letter concerns, below its greeting if it has one."""
+    if not (note := format_children_note(family)):
+        return letter
+    parts = _split_paragraphs(letter.parts)
+    has_greeting = any(isinstance(part, LetterParagraphs) and part.paragraphs[0].endswith(",") for part in parts[:1])
+    parts.insert(int(has_greeting), LetterParagraphs(paragraphs=(note,)))
+    return replace(letter, parts=_join_paragraphs(parts))
+
+
+def combine_letters(letters: Sequence[tuple[str, Letter]]) -> Letter:
+    """Combine letters, given as (member's name, letter): what they share comes once, the rest under each name."""
+    first = letters[0][1]
+    if len(letters) == 1:
+        return first
+    texts = [_split_paragraphs(letter.parts) for _name, letter in letters]
+    opening = _find_common_start(texts)
+    texts = [parts[len(opening) :] for parts in texts]
+    closing = _find_common_start([parts[::-1] for parts in texts])[::-1]
+    names_by_passage: defaultdict[tuple[LetterPart, ...], list[str]] = defaultdict(list)
+    for (name, _letter), parts in zip(letters, texts, strict=True):
+        if passage := tuple(parts[: len(parts) - len(closing)]):
+            names_by_passage[passage].append(escape(name, quote=False))
+    middle: list[LetterPart] = []
+    for passage, names in names_by_passage.items():
+        heading, (start, *rest) = f"<b>{_('For {names}:', names=format_list(names))}</b>", passage
+        # In one paragraph, so that the common text below does not seem to concern these members alone.
+        if isinstance(start, LetterParagraphs) and not rest:
+            middle.append(replace(start, paragraphs=(f"{heading} {start.paragraphs[0]}",)))
+        else:
+            middle += (LetterParagraphs(paragraphs=(heading,)), *passage)
+    subject = " / ".join(dict.fromkeys(letter.subject for _name, letter in letters))
+    return replace(first, subject=subject, parts=_join_paragraphs([*opening, *middle, *closing]))
+
+
+def _find_common_start(texts: Sequence[Sequence[LetterPart]]) -> list[LetterPart]:
+    return [parts[0] for parts in takewhile(lambda parts: len(set(parts)) == 1, zip(*texts, strict=False))]
+
+
+def _split_paragraphs(parts: Iterable[LetterPart]) -> list[LetterPart]:
+    single_parts: list[LetterPart] = []
+    for part in parts:
+        if isinstance(part, LetterParagraphs):
+            single_parts += (replace(part, paragraphs=(paragraph,)) for paragraph in part.paragraphs)
+        else:
+            single_parts.append(part)
+    return single_parts
+
+
+def _join_paragraphs(parts: Iterable[LetterPart]) -> tuple[LetterPart, ...]:
+    joined: list[LetterPart] = []
+    for part in parts:
+        last = joined[-1] if joined else None
+        if isinstance(part, LetterParagraphs) and isinstance(last, LetterParagraphs) and last.is_boxed == part.is_boxed:
+            joined[-1] = replace(last, paragraphs=(*last.paragraphs, *part.paragraphs))
+        else:
+            joined.append(part)
+    return tuple(joined)
