@@ -1,12 +1,18 @@
-"""Add persons and families to an association."""
+"""Add persons and families to an association, and write to them."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
 from secretariat.application import Application
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.mail.rows import OutgoingMessage
+from secretariat.features.mail.rules import MessageState
 from secretariat.features.members.commands import AddMember, NewGuardian
 from secretariat.features.members.rules import PartyKind
+
+SENDER = "chorale@example.org"
 
 
 def add_person(app: Application, name: str, **fields: Any) -> int:
@@ -42,3 +48,20 @@ def add_families(app: Application) -> Families:
     assert mother is not None
     app.members.set_guardian(lea, guardian)
     return Families(jean_pierre, monique, hugo, lea, mother)
+
+
+def write_to(app: Application, party_ids: Collection[int], kind: str = "letter") -> int:
+    """Queue a letter with its usual enclosures, by each member's usual channel, and return the mailing id."""
+    letters = app.member_letters.build_letters(party_ids, kind)
+    channels = {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}
+    keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
+    return queue_mailing(app, letters, channels, enclosures=keys, sender=SENDER, held_s=0)
+
+
+def send_emails(app: Application) -> list[OutgoingMessage]:
+    """Empty the outbox as a server that accepts everything would, and return the e-mails sent."""
+    emails = []
+    while (due := app.outbox.claim_next_email(SENDER)) is not None:
+        app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
+        emails.append(due.content)
+    return emails

@@ -150,7 +150,7 @@ def test_who_would_read_a_gap_is_told_with_what_is_missing(app: Application, mem
 def test_readers_of_the_same_passages_have_the_same_version(app: Application, members: dict[str, int]) -> None:
     text = app.member_letters.build_letters(members.values(), "welcome")
     versions = [text.format_variant_name(addressee) for addressee in text.addressees]
-    assert versions == ["L’adhérent est une organisation"] * 2 + ["L’adhérent est une personne"] + versions[:1]
+    assert versions == ["L’adhérent est une personne morale"] * 2 + ["L’adhérent est une personne"] + versions[:1]
     free = app.member_letters.build_letters(members.values())
     assert {free.format_variant_name(addressee) for addressee in free.addressees} == {""}
 

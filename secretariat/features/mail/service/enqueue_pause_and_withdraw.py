@@ -92,7 +92,7 @@ class EnqueueActions(OutboxBase):
                 return mailing.id
 
     def withdraw(self, mailing_id: int) -> str:
-        """Undo the queueing of a mailing (« Retenir ») and return the label of the undone action.
+        """Undo the queueing of a mailing and return the label of the undone action.
 
         Raises ``AlreadySentError``.
         """

@@ -151,10 +151,7 @@ class AccountTestPanel(Panel):
         self._set_page(
             _("Microsoft no longer accepts passwords"),
             label(
-                _(
-                    "Your organisation may allow them again: ask who looks after its mailboxes for “authenticated "
-                    "SMTP”."
-                ),
+                _("The person who manages your mailbox can allow them again. Ask for “authenticated SMTP”."),
                 wrap=True,
             ),
             label(_("Until then Secrétariat prepares the messages, and Outlook sends them."), wrap=True),

@@ -115,7 +115,7 @@ class MailingActions(QObject):
                 Notice(
                     text=text_at(SEND_DELAY_S),
                     is_undoable=True,
-                    action=_("Hold back"),
+                    action=_("Cancel sending"),
                     seconds=SEND_DELAY_S,
                     text_at=text_at,
                     on_action=lambda: self._run(lambda app: app.undo(entry_id)),

@@ -14,6 +14,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_day_month, format_short_day_month, format_time
+from secretariat.core.member_kind import MemberKind
 from secretariat.features.mail.text.template_engine import TemplateType
 from secretariat.features.mail.ui.shared.letter_editor import LetterTemplateEditor
 from secretariat.features.newsletter.commands import SaveTender
@@ -280,9 +281,9 @@ class NewsletterTextField(QFrame):
         if is_read_only:
             self._set_focused(False)
 
-    def set_template(self, kind: TemplateType, text: str, values: Mapping[str, Any]) -> None:
+    def set_template(self, kind: TemplateType, text: str, values: Mapping[str, Any], member_kind: MemberKind) -> None:
         """Show a template text with its placeholders filled from one reader's values."""
-        self.editor.set_template_type(kind)
+        self.editor.set_template_type(kind, has_organisations=member_kind.has_organisations)
         self.editor.set_merge_values(values)
         self.editor.set_template(text)
 

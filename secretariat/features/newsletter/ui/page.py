@@ -492,7 +492,7 @@ class NewsletterBlockEditor(QObject):
         text, has_cursor = typed.get(block.id, block.text), field.has_cursor
         is_typed = has_cursor and (field.is_typing or block.id in typed)
         if field.is_new or (field.text() != text and not is_typed):
-            field.set_template(letters.template, text, values)
+            field.set_template(letters.template, text, values, letters.stationery.association.member_kind)
             if has_cursor:
                 field.focus_at_end(on_last_sentence=False)
 

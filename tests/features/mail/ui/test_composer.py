@@ -500,7 +500,10 @@ def test_who_signs_is_chosen_once_for_a_kind_of_letter(opened: MainWindow, hands
     app = opened.context.opened
     app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier", is_default=False))
     for is_chosen in (False, True):
-        composer = write_to(opened, hands, 2)
+        opened.go_to(WriteToMembersRoute(app.members.active_ids()[:2], "welcome"))
+        hands.wait(200)
+        composer = opened.current_page()
+        assert isinstance(composer, MailComposerPage)
         if not is_chosen:
             composer.options.signer_chosen.emit("Olivier Lucas")
             hands.wait(200)

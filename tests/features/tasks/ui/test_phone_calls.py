@@ -171,7 +171,7 @@ def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> Non
     ]
 
 
-def test_an_address_that_would_get_two_messages_is_told(opened: MainWindow) -> None:
+def test_checks_tell_that_a_shared_address_gets_one_email(opened: MainWindow) -> None:
     app = get_app(opened)
     ids = tuple(
         app.members.add_member(
@@ -184,7 +184,7 @@ def test_an_address_that_would_get_two_messages_is_told(opened: MainWindow) -> N
         )
         for name in ("Zinc", "Plomb")
     )
-    for chosen, expected in ((ids, "1 adresse reçoit plusieurs messages"), (ids[:1], "Un message par personne")):
+    for chosen, expected in ((ids, "1 adresse commune recevra un seul e-mail"), (ids[:1], "Un message par personne")):
         opened.go_to(WriteToMembersRoute(chosen))
         settle(opened)
         assert opened.current_page().options.duplicates_check.text.text() == expected

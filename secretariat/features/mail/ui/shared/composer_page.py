@@ -459,9 +459,9 @@ class ComposerSendActions(QObject):
                 page,
                 lambda target, progress: text.write_pages(target, addressees, keys, progress),
                 title=ngettext(
-                    "Proof of {count} letter", "Proof of {count} letters", len(group_addressees(addressees))
+                    "Preview of {count} letter", "Preview of {count} letters", len(group_addressees(addressees))
                 ),
-                file_name=_("Proof") + f" {text.mailing_title}.pdf",
+                file_name=_("Preview") + f" {text.mailing_title}.pdf",
                 progress_title=_("Writing the messages"),
             )
 
@@ -552,7 +552,7 @@ class ComposerSendActions(QObject):
             Notice(
                 text=text_at(SEND_DELAY_S),
                 is_undoable=True,
-                action=_("Hold back"),
+                action=_("Cancel sending"),
                 seconds=SEND_DELAY_S,
                 text_at=text_at,
                 written=drafts[0].with_name(safe_file_name(title)) if drafts else None,

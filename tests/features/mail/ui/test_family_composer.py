@@ -1,0 +1,94 @@
+"""Test the composer in an association of persons: families, and who signs a quick message."""
+
+from datetime import date, time, timedelta
+from pathlib import Path
+
+import pytest
+
+from secretariat import bootstrap
+from secretariat.features.association.commands import SaveSignatory
+from secretariat.features.mail.routes import WriteToMembersRoute
+from secretariat.features.mail.ui.composer.page import MailComposerPage
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.routes import 
+from secretariat.features.members.rules import Channel
+from secretariat.core.routes import Route
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.club import create_club
+from tests.helpers.families import add_families, add_person
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+pytestmark = pytest.mark.leaves_home
+
+
+@pytest.fixture
+def opened(window: MainWindow, home: Path) -> MainWindow:
+    app = bootstrap.new_association(home / "club.secretariat", window.settings)
+    create_club(app)
+    families = add_families(app)
+    child = add_person(app, "Tom Barbier", born_on=date(app.today.year - 9, 1, 1))
+    app.members.group_into_household([child, families.monique])
+    app.members.delete_members([families.hugo, families.lea])
+    app.members.group_into_household([add_person(app, "Patrick Lemoine"), add_person(app, "Brigitte Morel")])
+    app.association.save_signatory(SaveSignatory(name="Françoise Allain", title="La présidente"))
+    app.store.close()
+    window.settings.ui["sender"] = "drafts"
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    return window
+
+
+def compose(opened: MainWindow, hands: SimulatedUser, route: Route) -> MailComposerPage:
+    opened.go_to(route)
+    hands.wait(400)
+    composer = opened.current_page()
+    assert isinstance(composer, MailComposerPage)
+    return composer
+
+
+def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWindow, hands: SimulatedUser) -> None:
+    app = opened.context.opened
+    held_on = app.today + timedelta(days=40)
+    meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True)
+    composer = compose(opened, hands, (app.meetings.save_meeting(meeting)))
+    check = composer.options.duplicates_check
+    assert check.text.text() == "1 famille recevra un seul e-mail, avec la convocation de chacun"
+    assert (composer.count_messages(), len(composer.recipients.selected())) == ((1, 1), 5)
+    text = composer.message.mail.text.toPlainText()
+    assert text.startswith("Madame, Monsieur, chers adhérents,\nCe message concerne aussi Tom Barbier.")
+    assert "Vous êtes convoqués" in text
+    tiles = [tile.accessibleName() for tile in composer.message.mail.attachment_tiles()]
+    assert [sum(name in tile for tile in tiles) for name in ("Jean-Pierre", "Monique", "Tom", "agenda")] == [1] * 4
+    SHOT(opened,"conv")
+    composer.correspondence.write_pages(Path("/tmp/w/homes/conv.pdf"), composer.group_deliveries()[1][0], composer.enclosure_keys())  # SHOT
+
+
+def test_quick_message_is_signed_by_its_writer_unless_she_chooses(opened: MainWindow, hands: SimulatedUser) -> None:
+    party_ids = opened.context.opened.members.active_ids()
+    composer = compose(opened, hands, WriteToMembersRoute(party_ids))
+    signers = composer.options.signers
+    labels = [signers.itemText(index) for index in range(signers.count())]
+    assert labels == ["Moi (Camille Morel)", "La présidente (Françoise Allain)", "Personne"]
+    SHOT(opened,"quick")
+    composer.correspondence.write_pages(Path("/tmp/w/homes/quick.pdf"), composer.group_deliveries()[1][0], ())  # SHOT
+    for index, ending in enumerate(("message.\nCamille Morel", "Françoise Allain\nLa présidente", "message.")):
+        signers.setCurrentIndex(index)
+        signers.activated.emit(index)
+        hands.wait(400)
+        assert composer.message.mail.text.toPlainText().endswith(ending)
+    signers = compose(opened, hands, WriteToMembersRoute(party_ids[:2])).options.signers
+    assert signers.currentText() == "Moi (Camille Morel)"
+
+
+def test_persons_are_offered_no_merge_field_of_a_company(opened: MainWindow, hands: SimulatedUser) -> None:
+    composer = compose(opened, hands, WriteToMembersRoute(opened.context.opened.members.active_ids()))
+    composer.editing.open()
+    hands.wait(400)
+    SHOT(opened,"edit")
+    labels = {row.text for row in composer.editing.editor.fields.rows}
+    print(labels)  # SHOT
+    assert "Bonjour Prénom," in labels
+    assert "SIRET" not in labels
+def SHOT(w,n): w.grab().save(f"/tmp/w/homes/{n}.png")
