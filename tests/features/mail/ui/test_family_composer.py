@@ -11,7 +11,7 @@ from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.association.rules import MeetingKind
-from secretariat.features.meetings.routes import 
+from secretariat.features.meetings.routes import SendConvocationRoute
 from secretariat.features.members.rules import Channel
 from secretariat.core.routes import Route
 from secretariat.ui.shell.main_window import MainWindow
@@ -52,7 +52,7 @@ def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWind
     app = opened.context.opened
     held_on = app.today + timedelta(days=40)
     meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True)
-    composer = compose(opened, hands, (app.meetings.save_meeting(meeting)))
+    composer = compose(opened, hands, SendConvocationRoute(app.meetings.save_meeting(meeting)))
     check = composer.options.duplicates_check
     assert check.text.text() == "1 famille recevra un seul e-mail, avec la convocation de chacun"
     assert (composer.count_messages(), len(composer.recipients.selected())) == ((1, 1), 5)
