@@ -51,11 +51,10 @@ def add_families(app: Application) -> Families:
 
 
 def write_to(app: Application, party_ids: Collection[int], kind: str = "letter") -> int:
-    """Queue a letter with its usual enclosures, by each member's usual channel, and return the mailing id."""
+    """Queue a letter, also attached as a PDF, by each member's usual channel, and return the mailing id."""
     letters = app.member_letters.build_letters(party_ids, kind)
     channels = {addressee.party_id: (addressee.channel,) for addressee in letters.addressees}
-    keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]
-    return queue_mailing(app, letters, channels, enclosures=keys, sender=SENDER, held_s=0)
+    return queue_mailing(app, letters, channels, enclosures=("letter",), sender=SENDER, held_s=0)
 
 
 def send_emails(app: Application) -> list[OutgoingMessage]:

@@ -90,7 +90,8 @@ def combine_letters(letters: Sequence[tuple[str, Letter]]) -> Letter:
             names_by_passage[passage].append(escape(name, quote=False))
     middle: list[LetterPart] = []
     for passage, names in names_by_passage.items():
-        heading, (start, *rest) = f"<b>{_('For {names}:', names=format_list(names))}</b>", passage
+        title, (start, *rest) = _("For {names}:", names=format_list(names)), passage
+        heading = f"<b>{title}</b>"
         # In one paragraph, so that the common text below does not seem to concern these members alone.
         if isinstance(start, LetterParagraphs) and not rest:
             middle.append(replace(start, paragraphs=(f"{heading} {start.paragraphs[0]}",)))

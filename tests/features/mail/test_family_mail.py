@@ -76,7 +76,7 @@ def test_spouse_who_asked_for_paper_gets_paper(app: Application, families: Famil
 
 def test_adult_with_another_address_gets_only_her_own_papers(app: Application, families: Families) -> None:
     edit(app, families.monique, email="monique@example.org")
-    emails = send(app, [families.jean_pierre, families.monique], "membership_certificate")
+    emails = send(app, [families.jean_pierre, families.monique], "welcome")
     assert {email.address: [file.name.rpartition(" - ")[2] for file in email.files] for email in emails} == {
         "barbier@example.org": ["Jean-Pierre Barbier.pdf"],
         "monique@example.org": ["Monique Barbier.pdf"],
@@ -99,7 +99,7 @@ def test_children_of_one_guardian_give_one_email_to_her(app: Application, famili
 
 
 def test_child_gets_her_own_mail_from_her_birthday(app: Application, families: Families, clock: FixedClock) -> None:
-    clock.advance(timedelta(days=30))
+    clock.instant += timedelta(days=30)
     (email,) = send(app, [families.lea])
     assert (email.address, email.text.partition("\n")[0]) == ("lea@example.org", "Bonjour Léa,")
 

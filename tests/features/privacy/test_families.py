@@ -139,12 +139,12 @@ def test_guardian_is_proposed_for_erasure_after_the_last_child(
 ) -> None:
     write_to(app, [families.hugo])
     send_emails(app)
-    clock.advance(timedelta(days=800))
+    clock.instant += timedelta(days=800)
     assert app.privacy.expired_people() == ()
     with pytest.raises(UserError, match="Hugo Chevalier"):
         app.privacy.anonymise([families.mother])
     resign(app, families.hugo)
-    clock.advance(timedelta(days=370))
+    clock.instant += timedelta(days=370)
     assert [person.id for person in app.privacy.expired_people()] == [families.mother]
     app.privacy.anonymise([families.mother])
     assert "sophie" not in read_stored_mail(app, families.hugo).lower()
