@@ -30,6 +30,7 @@ from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     build_association_values,
     build_recipient_values,
+    format_place_and_date,
 )
 from secretariat.features.mail.text.template_engine import (
     BOX,
@@ -327,7 +328,7 @@ class LetterCorrespondence(Correspondence):
                 for signatory in stationery.signatories
                 if signatory.is_default
             ),
-            place_and_date=_("{city}, {date}", city=stationery.association.city, date=format_date(stationery.on)),
+            place_and_date=format_place_and_date(stationery.association.city, stationery.on),
             address_lines=addressee.address_lines or (addressee.name,),
             reference_lines=(
                 *((_("Handled by {name}", name=stationery.actor),) if stationery.actor else ()),

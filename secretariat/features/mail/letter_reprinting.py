@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_stationery
 from secretariat.features.mail.rows import MailAttachment, MessageRow, OutgoingMessage, format_delivery_mention
 from secretariat.features.mail.rules import MessageState
+from secretariat.features.mail.text.merge_fields import format_place_and_date
 from secretariat.features.members.rules import Channel
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import write_letters
@@ -50,9 +50,7 @@ def print_resent_letters(app: Application, mailing_id: int, target: Target, prog
             subject=row.subject,
             subtitle=format_delivery_mention(row.channel),
             parts=(LetterParagraphs(paragraphs=_build_email_cover_paragraphs(contents[row.id]) or (explanation,)),),
-            place_and_date=_(
-                "{city}, {date}", city=letter_stationery.association.city, date=format_date(letter_stationery.on)
-            ),
+            place_and_date=format_place_and_date(letter_stationery.association.city, letter_stationery.on),
             address_lines=tuple(row.address.splitlines()),
         )
 

@@ -13,6 +13,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee, MailAttachment
+from secretariat.features.mail.text.merge_fields import format_place_and_date
 from secretariat.features.mail.text.template_engine import compile_template, render_subject
 from secretariat.features.members.rules import Channel, Gender, Purpose, infer_gender
 from secretariat.features.newsletter.rows import BlockRow, IssueDetail, NewsletterProgrammeLine, TenderRow
@@ -87,9 +88,7 @@ class NewsletterLetters(LetterCorrespondence):
                 *(part for parts in blocks for part in parts),
                 self._build_unsubscribe_part(addressee, by_email=by_email),
             ),
-            place_and_date=_(
-                "{city}, {date}", city=stationery.association.city, date=locale_formatting.format_date(stationery.on)
-            ),
+            place_and_date=format_place_and_date(stationery.association.city, stationery.on),
             address_lines=addressee.address_lines or (addressee.name,),
             sender_lines=(stationery.association.name, *self.head.address_lines) if by_email else (),
         )

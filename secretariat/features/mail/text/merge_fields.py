@@ -215,3 +215,8 @@ def build_association_values(association: AssociationDetail, on: date, *, by_ema
         "in_two_weeks": format_date(on + timedelta(days=15)),
         "by_email": by_email,
     }
+
+
+def format_place_and_date(city: str, on: date) -> str:
+    """Return the line that dates a letter; a small association may have entered no town."""
+    return _("{city}, {date}", city=city, date=format_date(on)) if city else format_date(on)

@@ -6,14 +6,13 @@ from pathlib import Path
 import pytest
 
 from secretariat import bootstrap
+from secretariat.core.routes import Route
 from secretariat.features.association.commands import SaveSignatory
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.routes import SendConvocationRoute
-from secretariat.features.members.rules import Channel
-from secretariat.core.routes import Route
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.families import add_families, add_person
@@ -51,7 +50,9 @@ def compose(opened: MainWindow, hands: SimulatedUser, route: Route) -> MailCompo
 def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWindow, hands: SimulatedUser) -> None:
     app = opened.context.opened
     held_on = app.today + timedelta(days=40)
-    meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True)
+    meeting = SaveMeeting(
+        kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18), room="Salle", with_typical_agenda=True
+    )
     composer = compose(opened, hands, SendConvocationRoute(app.meetings.save_meeting(meeting)))
     check = composer.options.duplicates_check
     assert check.text.text() == "1 famille recevra un seul e-mail, avec la convocation de chacun"
@@ -61,8 +62,6 @@ def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWind
     assert "Vous êtes convoqués" in text
     tiles = [tile.accessibleName() for tile in composer.message.mail.attachment_tiles()]
     assert [sum(name in tile for tile in tiles) for name in ("Jean-Pierre", "Monique", "Tom", "agenda")] == [1] * 4
-    SHOT(opened,"conv")
-    composer.correspondence.write_pages(Path("/tmp/w/homes/conv.pdf"), composer.group_deliveries()[1][0], composer.enclosure_keys())  # SHOT
 
 
 def test_quick_message_is_signed_by_its_writer_unless_she_chooses(opened: MainWindow, hands: SimulatedUser) -> None:
@@ -71,8 +70,6 @@ def test_quick_message_is_signed_by_its_writer_unless_she_chooses(opened: MainWi
     signers = composer.options.signers
     labels = [signers.itemText(index) for index in range(signers.count())]
     assert labels == ["Moi (Camille Morel)", "La présidente (Françoise Allain)", "Personne"]
-    SHOT(opened,"quick")
-    composer.correspondence.write_pages(Path("/tmp/w/homes/quick.pdf"), composer.group_deliveries()[1][0], ())  # SHOT
     for index, ending in enumerate(("message.\nCamille Morel", "Françoise Allain\nLa présidente", "message.")):
         signers.setCurrentIndex(index)
         signers.activated.emit(index)
@@ -86,9 +83,6 @@ def test_persons_are_offered_no_merge_field_of_a_company(opened: MainWindow, han
     composer = compose(opened, hands, WriteToMembersRoute(opened.context.opened.members.active_ids()))
     composer.editing.open()
     hands.wait(400)
-    SHOT(opened,"edit")
     labels = {row.text for row in composer.editing.editor.fields.rows}
-    print(labels)  # SHOT
     assert "Bonjour Prénom," in labels
     assert "SIRET" not in labels
-def SHOT(w,n): w.grab().save(f"/tmp/w/homes/{n}.png")
