@@ -94,7 +94,8 @@ def combine_letters(letters: Sequence[tuple[str, Letter]]) -> Letter:
         heading = f"<b>{title}</b>"
         # In one paragraph, so that the common text below does not seem to concern these members alone.
         if isinstance(start, LetterParagraphs) and not rest:
-            middle.append(replace(start, paragraphs=(f"{heading} {start.paragraphs[0]}",)))
+            (text,) = start.paragraphs
+            middle.append(start if names[0] in text else replace(start, paragraphs=(f"{heading} {text}",)))
         else:
             middle += (LetterParagraphs(paragraphs=(heading,)), *passage)
     subject = " / ".join(dict.fromkeys(letter.subject for _name, letter in letters))
