@@ -454,7 +454,7 @@ def test_the_columns_that_are_not_imported_are_told(app: Application, tmp_path: 
     )
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     of_dues, note = report.notes
-    assert "appelez" in of_dues.lower()
+    assert "ne sont pas importés" in of_dues
     assert "Langue" in note
     assert "Photo (" in note
     assert "4" in note

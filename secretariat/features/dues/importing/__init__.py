@@ -136,6 +136,7 @@ _OWED = re.compile(r"impaye|\b(?:non|pas|pas encore) (?:paye|regle)|\ba (?:payer
 _MONTH = re.compile(r"[^\W\d_]{3,}\.? 20\d\d")
 _THOUSANDS = re.compile(r"(?<=\d)\.(?=\d{3}(?!\d))")  # no money has three decimals
 _AMOUNT_AND_TEXT = re.compile(r"(\D*?)(\d{1,4}(?:[.,]\d\d?)?) ?(?:€|euros?)?(\D*?)(?: (?:le |du )?(\d\d?/[\d/]+))?")
+_AMOUNT_REMARK = re.compile(r"[ ,(]*\b(?:acompte\b\)?|(?:reste|sur|dont) \d.*)", re.IGNORECASE)  # « 20 (reste 20) »
 _PAID_BY_ANOTHER = re.compile(r"(?:avec|voir|cf)\b")
 _EARLY_RENEWAL = timedelta(days=122)  # clubs take the next season's dues from the spring on
 _ZEROS = re.compile(r"(?<=[.,]\d\d)00+$")  # « 30.00000000 », as databases write it
@@ -581,7 +582,7 @@ class DuesColumns:
         parts = [self._parse_flag_or_amount(part.strip()) for part in cell.split("+")]
         if all(isinstance(part, Decimal) for part in parts):
             return sum((part for part in parts if isinstance(part, Decimal)), ZERO)
-        if (match := _AMOUNT_AND_TEXT.fullmatch(cell)) is None:
+        if (match := _AMOUNT_AND_TEXT.fullmatch(_AMOUNT_REMARK.sub("", cell))) is None:
             return None
         words = [word for word in split_header_words(f"{match[1]} {match[3]}") if word not in ("en", "par", "le")]
         text = " ".join(word for word in words if word not in _YES)

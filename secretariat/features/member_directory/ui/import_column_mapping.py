@@ -23,12 +23,18 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import normalize
 from secretariat.features.members.importing.club_columns import COLUMN_ROLE_LABELS, COMPANY_KEYS, ColumnRole
 from secretariat.features.members.importing.column_mapping import MemberColumnMapping, get_column_title
-from secretariat.features.members.importing.importable_fields import BY_KEY, FIELDS, KEPT_AS_EXTRA, OFFERED_CONTACTS
+from secretariat.features.members.importing.importable_fields import (
+    BY_KEY,
+    FIELDS,
+    KEPT_AS_EXTRA,
+    MEMBERSHIP,
+    OFFERED_CONTACTS,
+)
 from secretariat.features.members.importing.rows import MemberImportSource
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.ui import theme
@@ -125,6 +131,8 @@ def _build_field_choices(
         if field.key in COMPANY_KEYS and not member_kind.has_organisations:
             continue
         title = _(field.group, number=field.number) if field.number else _(field.group)
+        if field.group is MEMBERSHIP and not member_kind.has_organisations:
+            title = pgettext("of a person", "Membership")
         if title != group:
             group = title
             add(title, None)

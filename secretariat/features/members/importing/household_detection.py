@@ -14,7 +14,7 @@ from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_t
 
 _MAX_HOUSEHOLD_SIZE = 8
 _MAX_NAMES_AT_ADDRESS = 2  # more family names at one number make a block of flats
-_MAX_NAMES_WITH_EMAIL = 3  # more share the address of whoever registered them
+_MAX_NAMES_IN_FAMILY = 3  # more people with one e-mail share that of whoever registered them
 _MIN_PARENT_AGE = 16
 _SHARED_BUILDING = re.compile(r"\b(?:res|residence|ehpad|foyer|bat|batiment|immeuble|cite|hlm|tour|maison de)\b")
 _FLAT = re.compile(r"\b(?:appt?|apt|appart|appartement|porte)\W*\d")
@@ -69,7 +69,7 @@ class PersonGroups:
 def iter_probable_households(residents: Sequence[Resident]) -> Iterator[list[int]]:
     """Yield the references of persons who probably live together. The groups may overlap."""
     groups = [
-        *(group for group in _group_by(residents, _get_email) if _count_names(group) <= _MAX_NAMES_WITH_EMAIL),
+        *(group for group in _group_by(residents, _get_email) if _count_names(group) <= _MAX_NAMES_IN_FAMILY),
         *_group_by(residents, lambda person: person.phone and (person.phone, _get_family_key(person))),
     ]
     for neighbours in _group_by(residents, _build_address_key):
@@ -91,7 +91,10 @@ def _split_neighbours(neighbours: list[Resident]) -> list[list[Resident]]:
     with_relatives = {person.ref for group in groups for person in group}
     others = [person for person in neighbours if is_one_home or person.ref not in with_relatives]
     for sharers in _group_by(others, lambda person: person.household_rate):
-        if _count_names(sharers) == 2 and len(_group_by(sharers, _get_family_key)) < 2:
+        if (
+            _count_names(sharers) <= (_MAX_NAMES_IN_FAMILY if is_one_home else 2)
+            and len(_group_by(sharers, _get_family_key)) < 2
+        ):
             groups.append(sharers)
     return groups + _group_by(neighbours, lambda person: person.phone)
 

@@ -45,7 +45,13 @@ class RateMatcher:
         self._counts: Counter[str] = Counter()
 
     def _find(self, text: str) -> str | None:
-        return self._by_exact_key.get(group_key(text)) or self._by_key.get(build_rate_key(text))
+        if name := self._by_exact_key.get(group_key(text)) or self._by_key.get(build_rate_key(text)):
+            return name
+        # « étud. » stands for the only rate that begins so.
+        names = [
+            name for key, name in self._by_exact_key.items() if text[-1:] == "." and key.startswith(group_key(text))
+        ]
+        return names[0] if len(names) == 1 else None
 
     def resolve(self, cell: str, *, asks: bool) -> str:
         """Return the name of the rate that a cell stands for. With ``asks``, an unknown one becomes a question."""
