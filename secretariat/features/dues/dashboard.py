@@ -18,6 +18,7 @@ from secretariat.core.routes import DuesRoute, NewPaymentRoute, Route
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
+    DuesScalesRoute,
     HeadcountsRoute,
     LateDuesRoute,
     NewCampaignRoute,
@@ -105,8 +106,30 @@ def _format_overdue_total(rows: Iterable[DebtRow], debts: DebtsDetail) -> str:
 def load_campaign_todos(app: Application, today: date) -> Iterator[TodoItem]:
     """Yield to-do items for the calls for dues and for the headcounts that they depend on."""
     detail, mailings = app.dues.campaign_detail(None, today), app.outbox.mailings()
+    if not app.member_kind.has_organisations:
+        yield from _iter_season_todos(app, detail, today)
+        return
     yield from iter_call_todos(detail, app.association.period(), mailings, today)
     yield from _iter_headcount_todos(detail, app.dues.headcount_tally(), mailings, today)
+
+
+def _iter_season_todos(app: Application, detail: CampaignDetail, today: date) -> Iterator[TodoItem]:
+    """Yield a to-do item in the weeks around a change of season, until the new season has its own rates."""
+    season = app.dues.season_draft()
+    if detail.has_members and season.rates and abs((season.period.starts_on - today).days) <= _PREPARE_DAYS:
+        scales = app.dues.scale_detail().scales
+        if all(scale.effective_on < season.period.starts_on for scale in scales):
+            yield TodoItem(
+                key="season",
+                urgency=Urgency.WEEK,
+                owner=TodoOwner.TREASURER,
+                icon="euro",
+                tone="info",
+                title=_("Check the rates of {year}", year=season.period.label),
+                detail=_("The rates of {year} apply until you change them", year=season.previous.label),
+                verb=_("See"),
+                route=DuesScalesRoute(),
+            )
 
 
 def iter_call_todos(
@@ -247,10 +270,10 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
             )
 
 
-def build_dues_figure(detail: CampaignDetail) -> KeyFigure:
+def build_dues_figure(detail: CampaignDetail, *, has_calls: bool = True) -> KeyFigure:
     """Build the card that shows how much of the current campaign is collected."""
     if detail.campaign is None:
-        sentence = _("No dues have been called yet")
+        sentence = _("No dues have been called yet") if has_calls else _("No rate has been entered yet")
         chart = ShareChart(total=1, description=sentence)
         return KeyFigure(title=_("Dues"), figure=NOTHING, sentence=sentence, chart=chart, route=DuesRoute())
     figures, currency = detail.figures, detail.currency
@@ -261,14 +284,17 @@ def build_dues_figure(detail: CampaignDetail) -> KeyFigure:
     )
     late = _("{amount} late", amount=format_money(figures.late.amount, currency))
     to_come = _("{amount} to come", amount=format_money(figures.to_come.amount, currency))
+    if detail.campaign.is_automatic:
+        late = _("{amount} left to pay", amount=format_money(figures.late.amount, currency))
+        to_come = to_come if figures.to_come.amount else ""
     shares = (
         ChartShare(value=float(figures.collected.amount), token="ok_fill"),
         ChartShare(value=float(figures.to_come.amount), token="info_fill", text="" if figures.late.amount else to_come),
         ChartShare(value=float(figures.late.amount), token="bad_fill", text=late if figures.late.amount else ""),
     )
     return KeyFigure(
-        title=_("Dues {year}", year=detail.campaign.year),
-        figure=format_percent(figures.share),
+        title=_("Dues {year}", year=detail.campaign.label),
+        figure=format_percent(figures.share) if figures.called.count or has_calls else NOTHING,
         sentence=sentence,
         chart=ShareChart(shares=shares, description=f"{sentence}, {late}"),
         route=DuesRoute(),

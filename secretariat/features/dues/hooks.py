@@ -250,7 +250,7 @@ def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 def _load_dues_figure(app: Application, now: datetime) -> KeyFigure:
     from secretariat.features.dues.dashboard import build_dues_figure
 
-    return build_dues_figure(app.dues.campaign_detail(None, now.date()))
+    return build_dues_figure(app.dues.campaign_detail(None, now.date()), has_calls=app.member_kind.has_organisations)
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)

@@ -25,5 +25,5 @@ def load_prepaid_members(app: Application) -> tuple[MembershipPeriod, frozenset[
         return next_period, None
     settled = (DuesStatus.UP_TO_DATE, DuesStatus.EXEMPT)
     return next_period, frozenset(
-        row.party_id for row in detail.rows if row.standing in settled and not row.is_cancelled
+        id_ for row in detail.rows if row.standing in settled and not row.is_cancelled for id_ in row.party_ids
     )

@@ -90,7 +90,8 @@ def load_member_years(
             groups[seat.organisation_id or seat.person_id].add(seat.body_id)
     attendee_query = select(func.coalesce(Registration.organisation_id, Registration.person_id)).distinct()
     seen = set(session.scalars(attendee_query.where(Registration.state == RegistrationState.PRESENT)))
-    dues = {due.party_id: due.called for due in load_year_dues(session, year, today) if not due.is_cancelled}
+    year_dues = (due for due in load_year_dues(session, year, today) if not due.is_cancelled)
+    dues = {party_id: due.called for due in year_dues for party_id in due.party_ids}
     member_query = select_current_memberships(Party.id, Party.name, Party.kind, Party.civility, Membership.number)
     member_query = member_query.join_from(Membership, Party, Party.id == Membership.party_id)
     members = tuple(

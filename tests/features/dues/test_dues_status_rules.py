@@ -39,7 +39,7 @@ def status_and_reason(dues: list[Charge], payments: list[Receipt], on: date) -> 
 
 
 def test_before_the_call_nothing_is_owed() -> None:
-    assert status_and_reason([DUE], [], date(2027, 1, 3)) == (DuesStatus.NOT_CALLED, "aucune cotisation appelée")
+    assert status_and_reason([DUE], [], date(2027, 1, 3)) == (DuesStatus.NOT_CALLED, "aucune cotisation demandée")
 
 
 def test_until_the_due_date_included_nobody_is_late() -> None:
@@ -104,5 +104,5 @@ def test_a_year_that_was_paid_but_is_over_is_not_up_to_date_for_a_later_one() ->
     payments = [paid("600.00", date(2026, 2, 1), OLDER)]
     assert status_and_reason([OLDER], payments, date(2028, 1, 2)) == (
         DuesStatus.NOT_CALLED,
-        "cotisation 2026 réglée, aucune appelée depuis",
+        "cotisation 2026 réglée, aucune demandée depuis",
     )

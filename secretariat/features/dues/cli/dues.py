@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
@@ -19,10 +21,12 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency, parse_amount
-from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment
+from secretariat.core.text_normalization import normalize
+from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment, StartSeason
 from secretariat.features.dues.rows import DueRow, format_due_status
 from secretariat.features.dues.rules import ZERO, DueLineKind, PaymentMethod, split_payment
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
@@ -45,6 +49,10 @@ def add_commands(commands: Any) -> None:
     dues = add_command_group(commands, "dues", _("dues called and received"))
     list_parser = add_command(dues, "list", list_dues, _("what is called, paid, due and late"), has_json=True)
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+
+    rates_parser = add_command(dues, "rates", set_rates, _("show the rates, or add and change some"), has_json=True)
+    rates_parser.add_argument("rates", nargs="*", metavar=_("NAME=AMOUNT[/household]"))
+    rates_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
     call_parser = add_command(dues, "call", call_dues, _("call the dues of a year from all active members"))
     call_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
@@ -92,7 +100,7 @@ def list_debts(context: CommandContext, arguments: Any) -> None:
     app = context.app
     rows = app.dues.debts(parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today)
     if arguments.json:
-        echo_json_rows(rows, "number name reference year called paid balance overdue due_on standing")
+        echo_json_rows(rows, "number name names reference year label called paid balance overdue due_on standing")
         return
     currency_code = app.association.detail().currency
     echo_table(
@@ -100,7 +108,7 @@ def list_debts(context: CommandContext, arguments: Any) -> None:
         [
             (
                 row.number,
-                row.name,
+                row.names,
                 row.reference,
                 format_short_date(row.due_on),
                 format_money(row.balance, currency_code),
@@ -118,18 +126,27 @@ def list_dues(context: CommandContext, arguments: Any) -> None:
     """Print a year's dues with the totals called, received and late."""
     detail = context.app.dues.campaign_detail(arguments.year)
     if arguments.json:
-        echo_json_rows(detail.rows, "reference number name year called paid balance due_on standing")
+        echo_json_rows(detail.rows, "reference number name names year label called paid balance due_on standing")
         return
 
     def format_amount(amount: Any) -> str:
         return format_money(amount, detail.currency)
 
+    is_automatic = not context.app.member_kind.has_organisations
     echo_table(
-        (_("Reference"), _("Member"), _("Called"), _("Received"), _("Balance"), _("Due date"), _("State")),
+        (
+            _("Reference"),
+            _("Member"),
+            _("Amount") if is_automatic else _("Called"),
+            _("Received"),
+            _("Balance"),
+            _("Due date"),
+            _("State"),
+        ),
         [
             (
                 row.reference,
-                row.name,
+                row.names,
                 format_amount(row.called),
                 format_amount(row.paid),
                 format_amount(row.balance),
@@ -142,7 +159,9 @@ def list_dues(context: CommandContext, arguments: Any) -> None:
     figures = detail.figures
     echo(
         _(
-            "Called {called}, received {collected}, late {late}.",
+            N_("Expected {called}, received {collected}, late {late}.")
+            if is_automatic
+            else N_("Called {called}, received {collected}, late {late}."),
             called=format_amount(figures.called.amount),
             collected=format_amount(figures.collected.amount),
             late=format_amount(figures.late.amount),
@@ -150,9 +169,43 @@ def list_dues(context: CommandContext, arguments: Any) -> None:
     )
 
 
+def set_rates(context: CommandContext, arguments: Any) -> None:
+    """Add or change the given rates of this year or of a later one, and print all of that year's rates."""
+    app = context.app
+    period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
+    currency = get_currency(app.association.detail().currency)
+    rates = {normalize(rate.name): rate for rate in app.dues.rates(period.starts_on)}
+    for text in arguments.rates:
+        if (match := re.fullmatch(r"(.+)=([^/]+)(?:/(household|foyer|person|personne))?", text)) is None:
+            raise UserError(
+                N_("“{text}” is not a rate. Write for example Normal=40 or Couple=65/household."), text=text
+            )
+        rate = rates.get(normalize(match[1]), Rate(name=match[1], amount=ZERO))
+        is_per_household = match[3] in ("household", "foyer") if match[3] else rate.is_per_household
+        amount = parse_amount(match[2], currency)
+        rates[normalize(match[1])] = replace(rate, amount=amount, is_per_household=is_per_household)
+    if arguments.rates:
+        app.dues.start_season(StartSeason(year=period.year, rates=tuple(rates.values())))
+    saved = app.dues.rates(period.starts_on)
+    if arguments.json:
+        echo_json_rows(saved, "name amount per_household=is_per_household")
+        return
+    amounts = (format_money(rate.amount, currency) for rate in saved)
+    echo_table(
+        (_("Rates {year}", year=period.label), _("Amount")),
+        [
+            (rate.name, _("{amount} for the household", amount=amount) if rate.is_per_household else amount)
+            for rate, amount in zip(saved, amounts, strict=True)
+        ],
+    )
+
+
 def call_dues(context: CommandContext, arguments: Any) -> None:
     """Create a year's dues for all active members, and report the members left out."""
     dues = context.app.dues
+    if not context.app.member_kind.has_organisations:
+        echo(_("The members owe their rate from the start of the year. Use “calls” to write to them."))
+        return
     draft = dues.campaign_draft(arguments.year)
     if draft.scale_id is None:
         raise NoScaleError(N_("Record a scale first (Dues ▸ Scale): dues are computed from it."))
@@ -202,11 +255,12 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
         raise DuplicatePaymentError(N_("{refusal} If this is another one: --again."), refusal=error) from error
     for debtor_id in debtors or filter(None, [party_id]):
         draft = app.dues.payment_draft(debtor_id)
+        owed = sum((due.charge.balance for due in draft.dues if due.reference), ZERO)
         echo(
             _(
                 "Payment recorded for {name}; left to pay: {balance}.",
                 name=draft.name,
-                balance=format_money(draft.owed, currency_unit),
+                balance=format_money(owed, currency_unit),
             )
         )
     if arguments.unknown:
@@ -286,11 +340,8 @@ def add_letter_commands(commands: Any) -> None:
 
 def write_calls(context: CommandContext, arguments: Any) -> None:
     """Print or send the letters that call for a year's dues."""
-    _print_or_send(
-        context,
-        context.app.dues_letters.prepare_calls(arguments.year or context.app.association.period().year),
-        arguments,
-    )
+    year = arguments.year or context.app.association.period().year
+    _print_or_send(context, context.app.dues_letters.prepare_calls(year), arguments)
 
 
 def write_reminders(context: CommandContext, arguments: Any) -> None:
@@ -303,23 +354,32 @@ def write_reminders(context: CommandContext, arguments: Any) -> None:
 
 def write_receipts(context: CommandContext, arguments: Any) -> None:
     """Print or send receipts for a year's payments, or certificates that the dues are paid."""
-    app, year = context.app, arguments.year or context.app.association.period().year
+    app = context.app
+    period = app.association.period(date(arguments.year, 12, 31) if arguments.year else None)
     is_duplicate = not (arguments.send or arguments.dry_run)  # a receipt printed without sending is a duplicate
     if arguments.certificate:
-        _print_or_send(context, app.dues_letters.prepare_certificates(year, again=is_duplicate), arguments)
+        _print_or_send(context, app.dues_letters.prepare_certificates(period.year, again=is_duplicate), arguments)
         return
-    period = app.association.period(date(year, 12, 31))
     payments = [row.id for row in app.dues.payments() if period.starts_on <= row.paid_on <= period.ends_on]
     _print_or_send(context, app.dues_letters.prepare_receipts(payments, again=is_duplicate), arguments)
 
 
 def _print_or_send(context: CommandContext, letters: Correspondence, arguments: Any) -> None:
     """Print or send the letters, and report each excluded addressee with the reason."""
+    from secretariat.features.dues.documents.letters import DebtLetters
+
     letters = letters.without_bounced_addresses(context.app.outbox.bounced_addresses())
-    requested = [
-        addressee for addressee in letters.addressees if not arguments.member or addressee.number in arguments.member
-    ]
-    if unknown := set(arguments.member) - {addressee.number for addressee in requested}:
+    numbers = set(arguments.member)
+    if isinstance(letters, DebtLetters):  # a household's letter goes to the member who holds its due
+        holders = {
+            member.number: due.number
+            for debtor in letters.debtors.values()
+            for due in debtor.dues
+            for member in due.covered
+        }
+        numbers = {holders.get(number, number) for number in numbers}
+    requested = [addressee for addressee in letters.addressees if not numbers or addressee.number in numbers]
+    if unknown := numbers - {addressee.number for addressee in requested}:
         raise NotFoundError(N_("There is nothing to write to the member “{number}” about."), number=min(unknown))
     recipients = [addressee for addressee in requested if addressee.exclusion_reason is None]
     if not arguments.dry_run:

@@ -70,6 +70,14 @@ def list_scales(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         echo_json_rows(detail.scales, "name effective_on prorata years lines reductions")
         return
+    if not context.app.member_kind.has_organisations:
+        rows = [
+            (scale.name, line.category, format_money(line.amount, detail.currency))
+            for scale in detail.scales
+            for line in scale.lines
+        ]
+        echo_table((_("Year"), _("Name"), _("Amount")), rows)
+        return
     echo_table(
         (_("Scale"), _("In force from"), _("Category"), _("Bracket"), _("Amount")),
         [

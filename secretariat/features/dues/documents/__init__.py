@@ -31,7 +31,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str) -> LetterTable:
         titles=(
             pgettext("one year", "Dues"),
             _("Reference"),
-            _("Called on"),
+            _("Owed since") if all(due.is_automatic for due in dues) else _("Called on"),
             _("Amount"),
             _("Received"),
             _("Left to pay"),

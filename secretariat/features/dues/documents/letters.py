@@ -19,7 +19,7 @@ from secretariat.features.dues.documents import (
 )
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
 from secretariat.features.dues.text import (
@@ -99,6 +99,10 @@ class DuesCallLetters(DebtLetters):
         return {
             **super().build_extra_values(addressee),
             **self._build_dues_values(debtor, [due]),
+            # An automatic due is payable from its first day, but a call gives time to pay.
+            "due_on": format_date(
+                max(due.due_on, self.stationery.on + MIN_PAYMENT_TERM) if due.is_automatic else due.due_on
+            ),
             "year": due.label,
             "called": self._format_money(due.called),
             "period": format_due_period(due),
@@ -265,10 +269,11 @@ class DuesCertificateLetters(ReceiptLetters):
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the due's year, period, amount and payment dates."""
         due = self._get_due(addressee)
+        amount = self._format_money(due.called)
         return {
             "year": due.label,
             "period": format_due_period(due),
-            "called": self._format_money(due.called),
+            "called": _("{amount} for the household", amount=amount) if due.covered else amount,
             "paid": format_payment_dates(
                 [
                     payment

@@ -15,6 +15,7 @@ from secretariat.features.dues.models import Allocation, Due, Payment
 from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
+from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors
 from secretariat.features.dues.queries.payments_and_credits import load_credits, load_payment_rows
 from secretariat.features.dues.queries.scales import load_currency
@@ -65,7 +66,7 @@ def load_debtor_summary(session: Session, on: date) -> tuple[int, str]:
 
 def load_member_payments(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
     """Load the payments made by a member or by others for its dues, latest first."""
-    allocated_ids = select(Allocation.payment_id).join(Due).where(Due.party_id == party_id)
+    allocated_ids = select(Allocation.payment_id).join(Due).where(is_due_of([party_id]))
     payment_ids = session.scalars(
         select(Payment.id).where((Payment.party_id == party_id) | Payment.id.in_(allocated_ids))
     )
@@ -87,7 +88,7 @@ def _build_debt_row(
     return DebtRow(
         id=reader.party_id,
         number=reader.number,
-        name=reader.name,
+        name=debtor.dues[-1].names if debtor.dues[-1].covered else reader.name,
         sort_key=reader.sort_key,
         search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
         person=reader.representative,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -11,13 +12,19 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.association.queries import load_association, load_enabled_features, load_time_zone
+from secretariat.features.association.queries import (
+    has_automatic_dues,
+    load_association,
+    load_enabled_features,
+    load_time_zone,
+)
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
 from secretariat.features.dues.models import Allocation, Due, Invoice, Payment, Refund
 from secretariat.features.dues.queries.balance_sql import is_allocation_active
 from secretariat.features.dues.queries.due_balances import load_dues_paid_by
+from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.invoices import is_credited
-from secretariat.features.dues.queries.payments_and_credits import load_payment_rows
+from secretariat.features.dues.queries.payments_and_credits import load_open_charges, load_payment_rows
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import BouncedPayment, Debtor
 from secretariat.features.dues.rules import PaymentReversal
@@ -54,7 +61,7 @@ def load_debtors(
         Debtor(
             reader=reader,
             dues=tuple(owed[party_id]),
-            cycle=cycle,
+            cycle=replace(cycle, after=timedelta()) if all(due.is_automatic for due in owed[party_id]) else cycle,
             bounces=tuple(bounces.get(party_id, ())),
             left_on=departures.get(party_id),
             at_bank_on=bank_dates.get(party_id),
@@ -98,8 +105,10 @@ def load_payers(
     links = [(payments[payment_id], dues.get(due_id or 0)) for payment_id, due_id in session.execute(paid)]
     ids_by_party: dict[int, tuple[set[int], set[int]]] = {}
     for payment, due in links:
-        party_id = payment.party_id if not are_debtors else due.party_id if due is not None else None
-        if party_id is not None:
+        party_ids = [payment.party_id]
+        if are_debtors:
+            party_ids = [due.party_id, *(other.party_id for other in due.covered if not other.has_left)] if due else []
+        for party_id in filter(None, party_ids):
             of_payments, of_dues = ids_by_party.setdefault(party_id, (set(), set()))
             of_payments.add(payment.id)
             of_dues.update([due.id] if due is not None else [])
@@ -158,7 +167,10 @@ def load_reminders_stamp(session: Session, excluded_id: int = 0) -> str:
 
 def has_debt_changed(outgoing: PendingMessage) -> bool:
     """Return whether the recipients' dues or payments changed after the message was written."""
-    return any(outgoing.has_changed(kind, kind.party_id.in_(outgoing.party_ids)) for kind in (Due, Payment))
+    if any(outgoing.has_changed(kind, kind.party_id.in_(outgoing.party_ids)) for kind in (Due, Payment)):
+        return True
+    # An automatic due that is not owed after all is deleted, or handed to another member of the household.
+    return has_automatic_dues(outgoing.session) and not load_open_charges(outgoing.session, outgoing.party_ids)
 
 
 def has_new_headcounts(outgoing: PendingMessage) -> bool:
@@ -168,7 +180,7 @@ def has_new_headcounts(outgoing: PendingMessage) -> bool:
 
 def has_reversed_payment(outgoing: PendingMessage) -> bool:
     """Return whether a payment by or for the recipients was cancelled or refunded since queuing."""
-    allocated_ids = select(Allocation.payment_id).join(Due).where(Due.party_id.in_(outgoing.party_ids))
+    allocated_ids = select(Allocation.payment_id).join(Due).where(is_due_of(outgoing.party_ids))
     of_recipients = Payment.party_id.in_(outgoing.party_ids) | Payment.id.in_(allocated_ids)
     is_reversed = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id))
     return outgoing.has_changed(Payment, of_recipients & is_reversed)

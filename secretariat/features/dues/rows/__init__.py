@@ -45,6 +45,7 @@ class CoveredMember:
     """Hold a member for whom another member's household due counts."""
 
     party_id: int
+    number: str
     name: str
     has_left: bool
 

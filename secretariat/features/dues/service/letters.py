@@ -15,7 +15,6 @@ from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.db.statement_cache import find_record_by
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
-from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues import queries
 from secretariat.features.dues.documents.letters import (
@@ -31,6 +30,7 @@ from secretariat.features.dues.hookspecs import CALL_ENCLOSURES, NEXT_VOTES
 from secretariat.features.dues.models import Allocation, Campaign, Due, DueLine, Payment
 from secretariat.features.dues.queries.balance_sql import is_allocation_active
 from secretariat.features.dues.queries.declared_headcounts import load_headcount_detail
+from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     find_acknowledged_payers,
     load_debtors,
@@ -43,7 +43,7 @@ from secretariat.features.dues.queries.payments_and_credits import load_credits
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
-from secretariat.features.dues.rules import ZERO, DuesStatus
+from secretariat.features.dues.rules import ZERO, DuesOrigin, DuesStatus
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
@@ -73,11 +73,11 @@ class DuesLettersService(LetterServiceBase):
         with self._store.read() as unit:
             session, on = unit.session, self._today(unit)
             campaign = find_record_by(session, Campaign.year, year)
-            if campaign is None:
-                raise NotFoundError(
-                    N_("The dues of {year} were not called yet: call them first."),
-                    year=load_year_starting_in(unit.session, year).label,
-                )
+            if campaign is None or campaign.origin is DuesOrigin.PAYMENT:
+                label = association_queries.load_year_starting_in(session, year).label
+                if association_queries.has_automatic_dues(session):
+                    raise NotFoundError(N_("Nobody owes dues for {year}."), year=label)
+                raise NotFoundError(N_("The dues of {year} were not called yet: call them first."), year=label)
             called = {due.party_id: due for due in queries.load_year_dues(session, year, on) if not due.is_cancelled}
             earlier = [
                 due for due in queries.load_unpaid_dues(session, on) if due.year < year and due.party_id in called
@@ -226,9 +226,14 @@ class DuesLettersService(LetterServiceBase):
                 select(Allocation.payment_id).join(Due).where(Due.campaign_id == campaign_id, is_allocation_active())
             )
             if party_ids:
-                query = query.where(Due.party_id.in_(party_ids))
+                query = query.where(is_due_of(party_ids))
             recipients = load_payers(
                 unit.session, self._today(unit), set(unit.session.scalars(query)), are_debtors=True
+            )
+            recipients = tuple(
+                payer
+                for payer in recipients
+                if (not party_ids or payer.reader.party_id in party_ids) and any(due.year == year for due in payer.dues)
             )
             sent_dates = (
                 {} if again else find_acknowledged_payers(unit.session, CERTIFICATE.name, recipients, campaign_id)
@@ -256,7 +261,7 @@ class DuesLettersService(LetterServiceBase):
         late = [
             due.limit_to_overdue()
             for due in queries.load_unpaid_dues(session, on)
-            if due.overdue and (not party_ids or due.party_id in party_ids)
+            if due.overdue and (not party_ids or any(party_id in party_ids for party_id in due.party_ids))
         ]
         recipients = load_debtors(session, on, late, checks_bank=True)
         is_notice = kind is FORMAL_NOTICE
@@ -291,7 +296,7 @@ def _format_unsent_calls_warning(session: Session, late: Iterable[DueRow]) -> st
     The calls may have been sent by other means.
     """
     last = next(iter(queries.load_campaign_rows(session)), None)
-    if last is None or last.sent_on is not None or all(due.year != last.year for due in late):
+    if last is None or last.is_automatic or last.sent_on is not None or all(due.year != last.year for due in late):
         return ""
     mailings = select(Mailing.id).filter_by(kind=DUES_CALL.name, about_id=last.id).limit(1)
     warning = _("No call for {year} was written here: if they got none, write the calls first.", year=last.label)
@@ -341,7 +346,7 @@ def _find_call_exclusion(debtor: Debtor, previous: MessageRow | None, due: DueRo
         if previous.sent_on is None:
             return N_("a call is still to leave"), {}
         return N_("was sent the call on {date}"), {"date": format_date(previous.sent_on)}
-    if due.standing is DuesStatus.LATE:
+    if due.standing is DuesStatus.LATE and not due.is_automatic:
         return N_("late since {date}: send a reminder instead"), {"date": format_date(due.due_on)}
     return None
 
@@ -357,5 +362,5 @@ def _find_repeat_exclusion(payer: Payer, sent_dates: Mapping[int, date | None]) 
 
 
 def _find_unpaid_exclusion(payer: Payer, year: int) -> Reason | None:
-    owes = any(due.balance for due in payer.dues if due.year == year)
-    return (N_("the {year} dues are not paid in full"), {"year": str(year)}) if owes else None
+    unpaid = next((due for due in payer.dues if due.year == year and due.balance), None)
+    return (N_("the {year} dues are not paid in full"), {"year": unpaid.label}) if unpaid else None

@@ -57,14 +57,15 @@ def format_dues_phrase(dues: Collection[DueRow], reader: MemberAddressee) -> str
 def _format_member_dues(dues: Sequence[DueRow], reader: MemberAddressee) -> str:
     years = format_list(list(dict.fromkeys(due.label for due in dues)))
     is_own = dues[0].party_id == reader.party_id
-    if is_own and not reader.is_organisation:
+    is_shared = dues[-1].names != dues[-1].name
+    if is_own and not reader.is_organisation and not is_shared:
         return ngettext("your {years} dues", "your {years} dues", len(dues), years=years)
     return ngettext(
         "the {years} dues of {member}",
         "the {years} dues of {member}",
         len(dues),
         years=years,
-        member=reader.name if is_own else dues[0].name,
+        member=reader.name if is_own and not is_shared else dues[-1].names,
     )
 
 
