@@ -142,7 +142,8 @@ def the_limits(window: MainWindow) -> None:
 def edit_a_person_who_is_no_member(window: MainWindow) -> None:
     page = get_members_page(window)
     person_id = page.app.members.member(company(window).id).contacts[0].person_id
-    open_guardian_dialog(page, page.app.members.member(person_id))
+    dialog = open_guardian_dialog(page, page.app.members.member(person_id))
+    dialog.form.fields["first_name"].control.setText("Essai")  # an unchanged form records nothing
 
 
 def company(window: MainWindow) -> MemberRow:
