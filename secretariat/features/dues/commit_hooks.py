@@ -56,10 +56,12 @@ def _find_changed_members(unit: WriteUnit) -> set[int] | None:
     party_ids: set[int] = set()
     links: dict[str, set[int]] = {}
     for change in unit.row_changes:
-        if change.table in _PRICING_TABLES or (change.table in _PARTY_LINKS and change.operation == "block"):
+        if change.table in _PRICING_TABLES:
             return None
         if change.table in _PARTY_LINKS:
-            links.setdefault(change.table, set()).add(change.first_id)
+            if change.operation == "block" and unit.kind == "undo":  # the rows are gone, with their party ids
+                return None
+            links.setdefault(change.table, set()).update(range(change.first_id, change.last_id + 1))
             party_ids.update(row["party_id"] for row in (change.before, change.after) if row and "party_id" in row)
         elif (
             change.table == Party.__tablename__

@@ -188,6 +188,15 @@ def test_the_survivor_keeps_the_household_due(app: Application, rates: dict[str,
     assert statuses(app, annie) == [PAID if has_paid else LATE]
 
 
+def test_erasing_the_payer_leaves_the_spouse_paid_up(app: Application, rates: dict[str, int]) -> None:
+    michel, annie = add_couple(app, rates)
+    mark_paid(app, michel)
+    leave(app, michel)
+    app.anonymise([michel])
+    assert (debts(app), statuses(app, annie)) == ({}, [PAID])
+    assert [due.names for due in app.dues.member_dues(annie)] == ["Annie Duval"]
+
+
 def test_deleting_or_merging_a_spouse_leaves_one_due(app: Application, rates: dict[str, int]) -> None:
     michel, annie = add_couple(app, rates)
     duplicate = add_person(app, "Anie Duval", category_id=rates["Couple"])
