@@ -57,10 +57,10 @@ def load_price_categories(
 ) -> dict[int, ParticipantPriceCategory]:
     """Return by party id whether each active member is in good standing or late on a date.
 
-    Non-members are omitted. Dues are checked only if they affect the price.
+    Non-members are omitted. Dues are checked only if guests pay more: being late must never lower the price.
     """
     ids, categories = sorted(filter(None, party_ids)), dict[int, ParticipantPriceCategory]()
-    checks_dues = prices.member != prices.guest and late_pay_as_guests(session)
+    checks_dues = prices.member < prices.guest and late_pay_as_guests(session)
     for start in range(0, len(ids), _CHUNK):
         active = (Membership.party_id.in_(ids[start : start + _CHUNK]), Membership.state == State.ACTIVE)
         members = list(session.scalars(select(Membership.party_id).where(*active)))
