@@ -13,6 +13,7 @@ from secretariat.application.initial_setup import InitialSetup
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.members.importing.rows import ImportReport
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.import_files import create_association, csv_file
@@ -199,7 +200,9 @@ def test_two_lines_of_one_member_add_up_where_they_are_of_two_days(app: Applicat
 
 
 def test_payments_are_recorded_before_any_call(app: Application, tmp_path: Path) -> None:
-    InitialSetup(association=CreateAssociation(name="Les Amis"), due_amount=Decimal(30), colleges=()).perform(app)
+    InitialSetup(
+        association=CreateAssociation(name="Les Amis"), rates=(Rate(name="Adhérent", amount=Decimal(30)),)
+    ).perform(app)
     imported(app, listed(tmp_path, "Payé", "oui", "non", "oui"))
     assert paid(app) == {"Atelier Brume": 30, "Nacelle": 30}
 
