@@ -58,8 +58,10 @@ _DEBT_CHECKS: StaleChecks = {has_debt_changed: StaleReason.OWED}
 _PAYMENT_CHECKS: StaleChecks = {has_reversed_payment: StaleReason.PAYMENT}
 KINDS = (
     _declare(template=DUES_CALL, stale_checks=_DEBT_CHECKS, on_sent=on_calls_sent),
-    _declare(template=HEADCOUNT_REQUEST, stale_checks={has_new_headcounts: StaleReason.ANSWERED}),
-    _declare(template=DUES_CORRECTION, stale_checks=_DEBT_CHECKS),
+    _declare(
+        template=HEADCOUNT_REQUEST, stale_checks={has_new_headcounts: StaleReason.ANSWERED}, is_for_organisations=True
+    ),
+    _declare(template=DUES_CORRECTION, stale_checks=_DEBT_CHECKS, is_for_organisations=True),
     _declare(template=DUES_REMINDER, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
     _declare(template=FORMAL_NOTICE, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
     _declare(template=RECEIPT, stale_checks=_PAYMENT_CHECKS),

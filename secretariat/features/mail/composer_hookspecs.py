@@ -31,6 +31,7 @@ class LetterTemplate(MailingKind):
         build_fictional_sample: Replaces the ordinary letter that is previewed when there is no real sample.
         build_example_values: Gives the merge values that check an edited text, instead of the fields' labels.
         has_custom_fields: Whether the text may use the members' custom fields.
+        is_for_organisations: Whether an association of persons has no use for it.
         is_checked: False if the letter adds its required content by itself.
         find_field_route: Returns the screen that edits a field's value for a party id, or None for the member's record.
     """
@@ -42,6 +43,7 @@ class LetterTemplate(MailingKind):
     build_fictional_sample: Callable[[Application, TemplateType], Correspondence] | None = None
     build_example_values: Callable[[], Mapping[str, Any]] | None = None
     has_custom_fields: bool = False
+    is_for_organisations: bool = False
     is_checked: bool = True
     find_field_route: Callable[[MergeField, Correspondence, int], Route | None] = lambda _field, _text, _party_id: None
 

@@ -115,6 +115,8 @@ class TemplateList(Page):
         }
         changed = app.association.customised_template_names()
         kinds = list_letter_templates(app.enabled_features)
+        if not app.member_kind.has_organisations:
+            kinds = [kind for kind in kinds if not kind.is_for_organisations]
         kinds += [declare_member_letter(template=template) for template in list_custom_templates(changed)]
         return tuple(
             TemplateListRow(
