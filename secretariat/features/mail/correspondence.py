@@ -317,6 +317,7 @@ class LetterCorrespondence(Correspondence):
         values = {**self.build_merge_values(addressee), "by_email": by_email}
         if by_email and addressee.family is None and addressee.email.casefold() in self._shared_addresses:
             values |= build_recipient_values(replace(reader, civility=""), (), is_member=self.is_member(addressee))
+            values["greeting"] = _("Hello,")
         values = guard_empty_values(self.template, values)
         number = reader.number if addressee.family is None or len(addressee.family.members) == 1 else ""
         return Letter(
@@ -469,12 +470,14 @@ class LetterCorrespondence(Correspondence):
 
         These recipients get a neutral greeting, so that their e-mails merge into one.
         """
+        uses_first_name = "greeting" in self.body
+        readers = ((addressee, self.readers[addressee.party_id]) for addressee in self.addressees)
         people = {
-            (addressee.email.casefold(), infer_gender(self.readers[addressee.party_id].civility))
-            for addressee in self.addressees
+            (addressee.email.casefold(), reader.first_name if uses_first_name else infer_gender(reader.civility))
+            for addressee, reader in readers
             if addressee.family is None
         }
-        counts = Counter(address for address, _gender in people if address)
+        counts = Counter(address for address, _greeting in people if address)
         return frozenset(address for address, count in counts.items() if count > 1)
 
     @cached_property

@@ -127,7 +127,9 @@ def test_each_letter_to_members_reads_well_for_everybody(
 ) -> None:
     text = app.member_letters.build_letters(members.values(), kind.name)
     assert [addressee.name for addressee in text.addressees] == [WOMAN, MAN, PERSON, NOBODY]
-    for addressee, call in zip(text.addressees, CALLS, strict=True):
+    first_names = [text.readers[addressee.party_id].first_name for addressee in text.addressees]
+    greetings = [f"Bonjour {name}".strip() + "," for name in first_names]
+    for addressee, call in zip(text.addressees, greetings if kind.name == "letter" else CALLS, strict=True):
         assert proofread_letter(text, addressee)[1].startswith(call)
 
 
@@ -261,9 +263,9 @@ def test_those_who_share_an_address_get_one_message(app: Application, members: d
     first, *others = app.outbox.messages(mailing)
     assert len(others) == 2
     assert {message.subject for message in others} == {first.subject}
-    assert app.outbox.message_content(others[0].id).text.startswith("Madame, Monsieur, cher adhérent,")
+    assert app.outbox.message_content(others[0].id).text.startswith("Bonjour,")
     (alone,) = app.member_letters.build_letters([members[WOMAN]]).addressees
-    assert "Madame, chère adhérente" in proofread_letter(app.member_letters.build_letters([members[WOMAN]]), alone)[1]
+    assert "Bonjour Claire," in proofread_letter(app.member_letters.build_letters([members[WOMAN]]), alone)[1]
 
 
 def test_a_registered_letter_says_so_on_the_paper_and_in_the_copy_that_is_kept(
