@@ -26,6 +26,7 @@ from secretariat.features.mail.family_letters import (
     number_envelope_letters,
 )
 from secretariat.features.mail.rows import Addressee, Enclosure, MailAttachment
+from secretariat.features.mail.rules import BILLING_MAILING_KINDS
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
     build_association_values,
@@ -212,7 +213,11 @@ class Correspondence(ABC):
         """Build the one e-mail of a group from ``group_addressees``. Raises as ``build_letter`` does."""
         addressees = address_together(group)
         letters = [(addressee.name, self.build_letter(addressee, by_email=True)) for addressee in addressees]
-        return add_children_note(combine_letters(letters), addressees[0].family)
+        is_about_money = len(letters) > 1 and self.kind in BILLING_MAILING_KINDS
+        letter = combine_letters(letters, is_about_money=is_about_money)
+        if is_about_money:  # the usual subject states one member's amount
+            letter = replace(letter, subject=f"{self.mailing_title} – {format_list([name for name, _text in letters])}")
+        return add_children_note(letter, addressees[0].family)
 
     def address_envelope(self, group: Sequence[Addressee], keys: Collection[str]) -> list[Addressee]:
         """Return the addressees of the letters in one envelope: one if it serves them all, else one for each."""

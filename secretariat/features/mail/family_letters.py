@@ -75,13 +75,16 @@ def add_children_note(letter: Letter, family: FamilyMail | None) -> Letter:
     return replace(letter, parts=_join_paragraphs(parts))
 
 
-def combine_letters(letters: Sequence[tuple[str, Letter]]) -> Letter:
-    """Combine letters, given as (member's name, letter): what they share comes once, the rest under each name."""
+def combine_letters(letters: Sequence[tuple[str, Letter]], *, is_about_money: bool = False) -> Letter:
+    """Combine letters, given as (member's name, letter): what they share comes once, the rest under each name.
+
+    Letters about money share only their greeting and closing, so that two equal amounts do not read as one.
+    """
     first = letters[0][1]
     if len(letters) == 1:
         return first
     texts = [_split_paragraphs(letter.parts) for _name, letter in letters]
-    opening = _find_common_start(texts)
+    opening = _find_common_start(texts)[: 1 if is_about_money else None]
     texts = [parts[len(opening) :] for parts in texts]
     closing = _find_common_start([parts[::-1] for parts in texts])[::-1]
     names_by_passage: defaultdict[tuple[LetterPart, ...], list[str]] = defaultdict(list)

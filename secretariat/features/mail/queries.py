@@ -288,8 +288,9 @@ def load_companion_messages(session: Session, message: Message) -> Sequence[Mess
     """Load the other members' messages that are in the same state and in the same family e-mail or envelope."""
     if not message.addressed_to or not message.address or message.channel not in _SHARED_CHANNELS:
         return ()
-    same = {name: getattr(message, name) for name in ("mailing_id", "channel", "address", "addressed_to", "state")}
-    return session.scalars(select(Message).filter_by(**same).where(Message.id != message.id)).all()
+    columns = (Message.mailing_id, Message.channel, Message.address, Message.addressed_to, Message.state)
+    same = (column == getattr(message, column.key) for column in columns)
+    return session.scalars(select(Message).where(*same, Message.id != message.id)).all()
 
 
 def load_message_files(session: Session, message: Message) -> Sequence[Any]:

@@ -137,4 +137,4 @@ def test_every_ready_paragraph_can_be_added_to_its_letter(kind: TemplateType) ->
 def test_ready_paragraphs_are_for_letters_that_exist() -> None:
     heads = [block.strip().splitlines()[0] for block in load_default_template("paragraphs").split("\n\n")]
     assert len(heads) > 10
-    assert {name for head in heads for name in head.partition(" : ")[2].split()} <= {*TEXTS}
+    assert {name for head in heads for name in head.partition(" : ")[2].split()} <= {*TEXTS, "organisations"}

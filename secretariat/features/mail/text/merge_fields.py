@@ -15,23 +15,23 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY
-from secretariat.features.members.rules import Gender, format_civility_salutation, infer_gender
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import Gender, PartyKind, format_civility_salutation, infer_gender
 from secretariat.features.members.rules.family_mail import FamilyMail
-from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
+from secretariat.features.members.rules.field_definitions_and_defaults import (
+    REGISTRY_ID,
+    TEMPLATE_FACTS,
+    list_fields_tagged,
+)
 
 MEMBER_FACT_FIELDS: Mapping[str, str] = {f"member_{name}": name for name in TEMPLATE_FACTS}
 """Member attribute by merge field name; the attributes are declared with the member's fields."""
 
-_ORGANISATION_FACTS = (
-    "short_name",
-    "legal_form",
-    "siret",
-    "ridet",
-    "vat_number",
-    "ape",
-    "founded_on",
-    "turnover_bracket",
-)
+_ORGANISATION_FACTS = {
+    *list_fields_tagged(REGISTRY_ID),
+    *(name for name in TEMPLATE_FACTS if BY_KEY[name].form is PartyKind.ORGANISATION),
+    *(column.key for column in (Party.legal_form, Party.ape)),
+}
 ORGANISATION_FIELDS = frozenset({*(f"member_{name}" for name in _ORGANISATION_FACTS), "headcount", "counted_on"})
 """Merge fields that an association of persons is not offered."""
 
