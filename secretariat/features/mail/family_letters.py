@@ -1,4 +1,4 @@
-"""Decide who shares an e-mail or an envelope, and combine their texts (decision 067)."""
+"""Decide who shares an e-mail or an envelope, and combine their texts (decision 068)."""
 
 from __future__ import annotations
 

@@ -199,7 +199,7 @@ class _Relative(NamedTuple):
 
 
 class FamilyDirectory:
-    """Decide, for every kind of mail, who reads a person's mail on a date and at which address (decision 067)."""
+    """Decide, for every kind of mail, who reads a person's mail on a date and at which address (decision 068)."""
 
     def __init__(self, session: Session, on: date) -> None:
         self._on, self._home = on, _load_home_country(session)

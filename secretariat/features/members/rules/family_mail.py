@@ -1,4 +1,4 @@
-"""Name the adults to whom the mail of a household or of a minor is addressed (decision 067)."""
+"""Name the adults to whom the mail of a household or of a minor is addressed (decision 068)."""
 
 from __future__ import annotations
 
