@@ -126,6 +126,16 @@ def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
+def club_demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return the demo club's file, built once per run."""
+
+    def build(file: Path) -> None:
+        assert main(["demo", str(file), "--club", "--no-window"]) == 0
+
+    return build_file_once(tmp_path_factory, "club", build)
+
+
+@pytest.fixture(scope="session")
 def server() -> Iterator[str]:
     """Start PostgreSQL with a migrated template database; yield its URL with a ``{name}`` placeholder."""
     import psycopg

@@ -38,7 +38,11 @@ def add_commands(commands: Any) -> None:
     demo = add_command(commands, "demo", create_demo, _("make a demonstration association and open it"))
     demo.add_argument("file", nargs="?", default="demonstration.secretariat", metavar="FILE")
     demo.add_argument("--members", type=parse_positive_int, metavar="N", help=_("as many members as asked"))
-    demo.add_argument("--profile", choices=("metropole", "caledonie"), default="metropole")
+    profile = demo.add_mutually_exclusive_group()
+    profile.add_argument("--profile", choices=("metropole", "caledonie"), default="metropole")
+    profile.add_argument(
+        "--club", dest="profile", action="store_const", const="club", help=_("a club of persons, not a business network")
+    )
     demo.add_argument("--no-window", action="store_true", help=_("only write the file"))
     demo.add_argument("--keep", action="store_true", help=_("go on with the one that is there, if any"))
 
@@ -179,11 +183,13 @@ def check_database(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         echo_json(report)
     else:
+        hidden = () if context.app.member_kind.has_organisations else ("jobs_represented", "departments")
         echo_table(
             (_("Check"), ""),
             [
                 (_(_CHECK_LABELS[name]), format_number(value) if isinstance(value, int) else value)
                 for name, value in report.items()
+                if name not in hidden
             ],
         )
     is_altered = report["integrity"] != "ok"

@@ -13,7 +13,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.backup import delete_backups
 from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.raw_sqlite import raw_connection
-from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES
+from secretariat.demo.association_profiles import BOARD_RESERVE_COUNT, PROFILES, DemoProfile
 from secretariat.demo.context import DemoContext
 from secretariat.hookspecs.demo import DEMO_STEPS
 
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 SEED = 1901
+CLUB_PROFILE = "club"
 
 
 class NotADemonstrationError(UserError):
@@ -46,6 +47,8 @@ def remove_old_demo(file: Path) -> None:
 
 def check_demo_member_count(profile: str, members: int | None) -> None:
     """Raise ``UserError`` if there are too few members to fill the profile's past and present board."""
+    if members and profile == CLUB_PROFILE:
+        raise UserError(N_("The demonstration club has a fixed size. Leave out --members."))
     if members and members < (minimum := PROFILES[profile].board + BOARD_RESERVE_COUNT):
         raise UserError(N_("The demonstration needs {count} members at least, for its board."), count=minimum)
 
@@ -78,9 +81,21 @@ def build_demo(
     """Fill an empty database with the demonstration association. This cannot be undone.
 
     Args:
-        members: Overrides the profile's member count; part of the history is then omitted.
+        profile: ``club``, or the territory of a business cluster: ``metropole`` or ``caledonie``.
+        members: Overrides a cluster's member count; part of the history is then omitted.
     """
-    demo_profile, progress = PROFILES[profile], progress or Progress()
+    progress = progress or Progress()
+    progress.update(0, 1, _("Preparing the demonstration"))
+    if profile == CLUB_PROFILE:
+        from secretariat.demo.club import build_club_demo
+
+        build_club_demo(app, Random(SEED), progress)
+    else:
+        _build_cluster_demo(app, PROFILES[profile], members, progress)
+    app.store.make_history_permanent()
+
+
+def _build_cluster_demo(app: Application, demo_profile: DemoProfile, members: int | None, progress: Progress) -> None:
     steps, done = DEMO_STEPS.all(), 0
 
     def report_progress(*_step_progress: object) -> None:
@@ -100,4 +115,3 @@ def build_demo(
         step(demo)
         done += 1
     report_progress()
-    app.store.make_history_permanent()

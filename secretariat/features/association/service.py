@@ -91,6 +91,8 @@ class AssociationService(BaseService):
             association = copy_fields(
                 Association, command, id=1, card_key=key, departements=departements, enabled_features=features
             )
+            # In a club everyone owes from the first day of the season, so lateness must not raise ticket prices.
+            association.late_pay_as_guests = command.member_kind.has_organisations
             self._update_automatic_dues_start(unit, unit.add(association))
 
     def set_feature_enabled(self, name: str, is_enabled: bool) -> None:

@@ -13,6 +13,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.dues.commands import SimulateScale
 from secretariat.features.dues.commands import AdjustDue, CallDues, CancelDue, RecordPayment, StartSeason
 from secretariat.features.dues.rules import DuesStatus, PaymentMethod
 from secretariat.features.dues.rules.rates import Rate
@@ -295,3 +296,11 @@ def test_a_season_that_began_with_the_former_rates_can_still_be_changed(
     app.dues.start_season(StartSeason(year=2027, rates=tuple(replace(r, amount=r.amount + 2) for r in draft.rates)))
     assert debts(app) == {"Anne Roy": 42}
     assert app.dues.season_draft().period.label == "2028-2029"
+
+
+def test_the_forecast_counts_a_household_rate_once(app: Application, rates: dict[str, int]) -> None:
+    add_couple(app, rates)
+    add_person(app, "Yves Briand", category_id=rates["Normal"])
+    scale = app.dues.scale_detail().scales[0]
+    detail = app.dues.simulate_scale(SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines))
+    assert detail.forecast.total.after == 105

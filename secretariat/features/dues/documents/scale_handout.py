@@ -81,7 +81,7 @@ def build_scale_handout(
                 if forecast.former
                 else []
             ),
-            _("Computed with the members and the headcounts known on {day}, for a whole year.", day=format_date(on)),
+            _("Computed for a whole year, from the members’ records on {day}.", day=format_date(on)),
             *format_forecast_exclusions(forecast),
             *_format_undated_notes(forecast),
         ),

@@ -23,6 +23,7 @@ from secretariat.features.dues.rows.scales_and_headcounts import DuesYearResult,
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.income_forecast import LiableMember, Tariff, compute_forecast
 from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.rules import State
 
 _DAY = timedelta(days=1)
@@ -67,6 +68,7 @@ def _build_tariffs(detail: ScaleDetail, draft: SimulateScale) -> tuple[Tariff, T
 
 
 def _load_liable_members(session: Session, on: date) -> list[LiableMember]:
+    """Load the active members who would owe dues; a household with a household rate counts once."""
     criteria = load_reduction_criteria(session)
     query = (
         select(
@@ -78,7 +80,7 @@ def _load_liable_members(session: Session, on: date) -> list[LiableMember]:
         .where(Membership.state == State.ACTIVE)
         .order_by(Party.sort_key, Party.id)
     )
-    return [
+    members = [
         LiableMember(
             id=id_,
             number=number,
@@ -92,6 +94,13 @@ def _load_liable_members(session: Session, on: date) -> list[LiableMember]:
         for id_, number, name, sort_key, category_id, category, headcount in session.execute(query)
         if id_ in criteria
     ]
+    household_ids = load_household_ids(session)
+    shared_ids = set(session.scalars(select(Category.id).where(Category.is_per_household)))
+    payers: dict[object, LiableMember] = {}
+    for member in members:
+        is_shared = member.category_id in shared_ids and member.id in household_ids
+        payers.setdefault((household_ids[member.id], member.category_id) if is_shared else member.id, member)
+    return list(payers.values())
 
 
 def _load_year_result(session: Session, campaign: CampaignRow, on: date) -> DuesYearResult:
