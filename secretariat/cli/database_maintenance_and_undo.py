@@ -41,7 +41,11 @@ def add_commands(commands: Any) -> None:
     profile = demo.add_mutually_exclusive_group()
     profile.add_argument("--profile", choices=("metropole", "caledonie"), default="metropole")
     profile.add_argument(
-        "--club", dest="profile", action="store_const", const="club", help=_("a club of persons, not a business network")
+        "--club",
+        dest="profile",
+        action="store_const",
+        const="club",
+        help=_("a club of persons, not a business network"),
     )
     demo.add_argument("--no-window", action="store_true", help=_("only write the file"))
     demo.add_argument("--keep", action="store_true", help=_("go on with the one that is there, if any"))

@@ -51,7 +51,7 @@ _WALKS = ("Les conches du marais", "Le chemin de halage", "La forêt de Chizé",
 _OFFICERS = (
     (MandateFunction.PRESIDENT, "Mme", "Hélène", "Barreau"),
     (MandateFunction.TREASURER, "M.", "Marc", "Texier"),
-    (MandateFunction.SECRETARY, "Mme", *SECRETARY.split()),
+    (MandateFunction.SECRETARY, "Mme", "Camille", "Morel"),
 )
 # Each household: its rate, its family name, then (civility, first name, age) for each person, adults first.
 _HOUSEHOLDS = (
@@ -236,6 +236,8 @@ class _ClubBuilder:
 
         coming_on = compute_next_assembly_date(self.today) + timedelta(days=1)
         held_on, president_id = coming_on - timedelta(weeks=52), next(iter(self.members))
+        if held_on.month in (9, 10):  # too few members have paid by then to make a quorum
+            held_on += timedelta(weeks=9)
         president = " ".join(_OFFICERS[0][2:])
         assembly = SaveMeeting(
             kind=MeetingKind.ORDINARY,
@@ -259,7 +261,9 @@ class _ClubBuilder:
         chair_id = president_id if president_id in officer_ids else None
         opening = meeting.time_at(19, 5)
         app.live_meeting.open_meeting(
-            OpenLiveMeeting(meeting_id=meeting_id, chair_id=chair_id, chaired_by=president, secretary=SECRETARY, at=opening)
+            OpenLiveMeeting(
+                meeting_id=meeting_id, chair_id=chair_id, chaired_by=president, secretary=SECRETARY, at=opening
+            )
         )
         for rank, resolution_id in enumerate(resolution_ids, start=1):
             meeting.vote(resolution_id, opening + timedelta(minutes=10 * rank), abstentions=rank % 3 // 2)
@@ -275,7 +279,12 @@ class _ClubBuilder:
         voting, agenda = self.app.voting, self.app.meetings.detail(meeting_id).agenda
         item_id = next(item.id for item in agenda if item.title.startswith("Élection"))
         election_id = voting.save_election(
-            SaveElection(meeting_id=meeting_id, body_id=self.app.committees.committees()[0].id, seats=len(_OFFICERS), agenda_item_id=item_id)
+            SaveElection(
+                meeting_id=meeting_id,
+                body_id=self.app.committees.committees()[0].id,
+                seats=len(_OFFICERS),
+                agenda_item_id=item_id,
+            )
         )
         for person_id in list(self.members)[: len(_OFFICERS)]:
             voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id, received_on=self.today))

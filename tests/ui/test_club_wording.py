@@ -18,7 +18,7 @@ from secretariat.ui.shell.help_and_about_dialogs import list_passage_names, read
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.ui.screen_texts import iter_all_screens, iter_screen_texts, iter_texts
-from tests.helpers.ui.screens import get_app, live_meeting, personal_data, show
+from tests.helpers.ui.screens import live_meeting, personal_data, show
 from tests.helpers.ui.windows import settle
 
 COMPANY_WORD = re.compile(

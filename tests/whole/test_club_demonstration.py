@@ -17,7 +17,7 @@ from secretariat.demo.build import build_demo
 @pytest.mark.parametrize("day", ["2027-02-28", "2027-06-20", "2027-08-25", "2027-09-01", "2027-09-20"])
 def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: Path, day: str) -> None:
     now = datetime.fromisoformat(f"{day} 10:00").replace(tzinfo=UTC)
-    app = Application(Store.open(tmp_path / "club.secretariat", create=True, clock=FixedClock(now)))
+    app = Application(Store.create(tmp_path / "club.secretariat", clock=FixedClock(now)))
     try:
         build_demo(app, profile="club")
         assert len(app.members.active_ids()) == 60

@@ -13,8 +13,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.dues.commands import SimulateScale
-from secretariat.features.dues.commands import AdjustDue, CallDues, CancelDue, RecordPayment, StartSeason
+from secretariat.features.dues.commands import AdjustDue, CallDues, CancelDue, RecordPayment, SimulateScale, StartSeason
 from secretariat.features.dues.rules import DuesStatus, PaymentMethod
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.service.automatic_dues import sync_automatic_dues

@@ -81,5 +81,3 @@ def iter_all_screens(window: MainWindow, skipped: Collection[str]) -> Iterator[t
             yield from ((section.key, text) for text in iter_screen_texts(window))
     for menu in window.menuBar().findChildren(QMenu):
         yield from (("menu", text) for text in iter_menu_texts(menu))
-
-
