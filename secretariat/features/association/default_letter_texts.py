@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+import re
+
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_
 from secretariat.core.resources import resource_path
 
+_HEADCOUNT_CLAUSE = re.compile(r"\{% if headcount %\}.*?\{% endif %\}")
 
-def load_default_template(name: str) -> str:
+
+def load_default_template(name: str, *, has_organisations: bool = True) -> str:
     """Load the bundled body of a letter template. Raises ``UserError`` if the name is unknown."""
     file = resource_path("templates", f"{name}.txt")
     if not file.is_file():
         raise NotFoundError(N_("There is no letter called “{name}”."), name=name)
-    return file.read_text(encoding="utf-8")
+    body = file.read_text(encoding="utf-8")
+    return body if has_organisations else _HEADCOUNT_CLAUSE.sub("", body)
 
 
 def load_default_subject(name: str) -> str:

@@ -191,9 +191,9 @@ def load_stationery(session: Session, on: date, actor: str) -> Stationery:
 
 def load_template_body(session: Session, name: str) -> str:
     """Load the body of a letter template: the customised one, otherwise the default."""
-    return session.scalar(
-        select(CustomisedTemplate.body).where(CustomisedTemplate.name == name)
-    ) or load_default_template(name)
+    customised = select(CustomisedTemplate.body).where(CustomisedTemplate.name == name).scalar_subquery()
+    body, member_kind = session.execute(select(customised, select(Association.member_kind).scalar_subquery())).one()
+    return body or load_default_template(name, has_organisations=member_kind is not MemberKind.PERSONS)
 
 
 def load_template_last_change(session: Session, name: str) -> tuple[str, datetime] | None:

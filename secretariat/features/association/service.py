@@ -186,8 +186,11 @@ class AssociationService(BaseService):
         Raises ``TemplateConflictError`` if the template changed since editing began.
         """
         body, subject = (text if text.strip() else "" for text in (command.body, command.subject))
+        with self._store.read() as reading:
+            has_organisations = queries.load_member_kind(reading.session).has_organisations
         with suppress(NotFoundError):  # a custom template has no default
-            if body == load_default_template(command.name) and subject in ("", load_default_subject(command.name)):
+            default = load_default_template(command.name, has_organisations=has_organisations)
+            if body == default and subject in ("", load_default_subject(command.name)):
                 body = subject = ""
         with self._store.write(N_("Wording of the letters changed")) as unit:
             row = unit.session.scalar(select(CustomisedTemplate).where(CustomisedTemplate.name == command.name))

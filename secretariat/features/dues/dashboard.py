@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -28,7 +29,7 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
 )
 from secretariat.features.dues.rows import CampaignDetail, CampaignRow
-from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail
+from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail, count_owing_members
 from secretariat.features.dues.rows.deposit_slips_and_batches import UndepositedCheques
 from secretariat.features.dues.rows.scales_and_headcounts import HeadcountTally
 from secretariat.features.dues.rules import ZERO
@@ -55,9 +56,29 @@ _PREPARE_DAYS = 45
 def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
     """Yield to-do items for today's reminders and formal notices, or else one that counts late members."""
     to_remind, to_warn = (debts.list_debtors_to_remind(is_notice=is_notice) for is_notice in (False, True))
-    if to_remind:
-        title = ngettext("{count} late member to remind", "{count} late members to remind", len(to_remind))
-        yield _build_letters_todo("late", title, to_remind, debts, pgettext("dues", "Remind"), SendRemindersRoute())
+    newcomers = [row for row in to_remind if row.is_newcomer]
+    if others := [row for row in to_remind if not row.is_newcomer]:
+        title = ngettext("{count} late member to remind", "{count} late members to remind", count_owing_members(others))
+        route = SendRemindersRoute(tuple(row.id for row in others) if newcomers else ())
+        yield _build_letters_todo("late", title, others, debts, pgettext("dues", "Remind"), route)
+    if newcomers:
+        yield TodoItem(
+            key="newcomers",
+            urgency=Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="euro",
+            tone="info",
+            title=ngettext(
+                "{count} new member has not paid yet",
+                "{count} new members have not paid yet",
+                count_owing_members(newcomers),
+            ),
+            detail=_(
+                "{amount} left to pay", amount=format_money(sum((row.late for row in newcomers), ZERO), debts.currency)
+            ),
+            verb=pgettext("dues", "Remind"),
+            route=SendRemindersRoute(tuple(row.id for row in newcomers)),
+        )
     if to_warn:
         title = ngettext("{count} formal notice to send", "{count} formal notices to send", len(to_warn))
         yield _build_letters_todo("notice", title, to_warn, debts, _("Write"), SendFormalNoticeRoute())
@@ -72,7 +93,9 @@ def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
             icon="clock",
             tone="neutral",
             title=ngettext(
-                "{count} late member, no reminder today", "{count} late members, no reminder today", len(late)
+                "{count} late member, no reminder today",
+                "{count} late members, no reminder today",
+                count_owing_members(late),
             ),
             detail=join_details(_format_overdue_total(late, debts), coming),
             verb=_("See"),
@@ -270,7 +293,7 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
             )
 
 
-def build_dues_figure(detail: CampaignDetail, *, has_calls: bool = True) -> KeyFigure:
+def build_dues_figure(detail: CampaignDetail, *, has_calls: bool = True, credit: Decimal = ZERO) -> KeyFigure:
     """Build the card that shows how much of the current campaign is collected."""
     if detail.campaign is None:
         sentence = _("No dues have been called yet") if has_calls else _("No rate has been entered yet")
@@ -282,6 +305,8 @@ def build_dues_figure(detail: CampaignDetail, *, has_calls: bool = True) -> KeyF
         collected=format_money(figures.collected.amount, currency),
         called=format_money(figures.called.amount, currency),
     )
+    if credit > 0:
+        sentence = _("{text} (+ {amount} of credit)", text=sentence, amount=format_money(credit, currency))
     late = _("{amount} late", amount=format_money(figures.late.amount, currency))
     to_come = _("{amount} to come", amount=format_money(figures.to_come.amount, currency))
     if detail.campaign.is_automatic:

@@ -250,7 +250,12 @@ def _load_cheque_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 def _load_dues_figure(app: Application, now: datetime) -> KeyFigure:
     from secretariat.features.dues.dashboard import build_dues_figure
 
-    return build_dues_figure(app.dues.campaign_detail(None, now.date()), has_calls=app.member_kind.has_organisations)
+    detail = app.dues.campaign_detail(None, now.date())
+    if app.member_kind.has_organisations or detail.campaign is None:
+        return build_dues_figure(detail, has_calls=app.member_kind.has_organisations)
+    # The season's list counts credits as received.
+    credit = app.dues.season_list(detail.campaign.year).received - detail.figures.collected.amount
+    return build_dues_figure(detail, has_calls=False, credit=credit)
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("dues", _load_dues_figure), order=20)

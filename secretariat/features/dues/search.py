@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date, datetime
-from decimal import Decimal
 from functools import cache, partial
 from typing import TYPE_CHECKING
 
@@ -20,6 +19,7 @@ from secretariat.core.routes import Route
 from secretariat.features.dues.models import Payment
 from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.routes import LateDuesRoute, PaymentRoute, SendRemindersRoute
+from secretariat.features.dues.rows.debts import DebtRow, count_owing_members
 from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.members.models import (
@@ -76,14 +76,16 @@ def load_overdue_details(app: Application) -> dict[Route, str]:
     """
     debts = app.dues.debts_detail(app.today)
 
-    def describe(amounts: list[Decimal], empty_text: str) -> str:
-        total = format_money(sum(amounts, ZERO), debts.currency)
-        text = ngettext("{count} member, {amount}", "{count} members, {amount}", len(amounts), amount=total)
-        return text if amounts else empty_text
+    def describe(rows: Sequence[DebtRow], empty_text: str, *, is_late: bool = True) -> str:
+        total = format_money(sum((row.late if is_late else row.owed for row in rows), ZERO), debts.currency)
+        text = ngettext(
+            "{count} member, {amount}", "{count} members, {amount}", count_owing_members(rows), amount=total
+        )
+        return text if rows else empty_text
 
     if app.member_kind.has_organisations:
-        unpaid = describe([row.late for row in debts.rows if row.late], _("Nobody is late"))
+        unpaid = describe([row for row in debts.rows if row.late], _("Nobody is late"))
     else:
-        unpaid = describe([row.owed for row in debts.rows], _("Nobody owes dues"))
-    to_remind = [row.late for row in debts.list_debtors_to_remind(is_notice=False)]
+        unpaid = describe(debts.rows, _("Nobody owes dues"), is_late=False)
+    to_remind = debts.list_debtors_to_remind(is_notice=False)
     return {SendRemindersRoute(): describe(to_remind, _("Nobody to remind today")), LateDuesRoute(): unpaid}

@@ -158,7 +158,7 @@ def list_members(context: CommandContext, arguments: Any) -> None:
             + (
                 ""
                 if context.app.member_kind.has_organisations
-                else " first_name last_name phone=phone_or_mobile household guardian fields=extra"
+                else " first_name last_name phone=phone_or_mobile household household_balance guardian fields=extra"
             ),
         )
         return
@@ -179,7 +179,7 @@ def _echo_members(app: Application, rows: Sequence[MemberRow]) -> None:
                 row.city,
                 "" if row.headcount is None else format_number(row.headcount),
                 _(STATUS_LABELS[MemberStatus(row.status)]),
-                format_money(row.balance, currency) if row.balance else "",
+                format_money(row.own_balance, currency) if row.own_balance else "",
             )
             for row in rows
         ],
@@ -201,7 +201,7 @@ def _echo_persons(app: Application, rows: Sequence[MemberRow]) -> None:
                 format_phone(row.phone_or_mobile) if row.phone_or_mobile else "",
                 row.email,
                 row.category,
-                format_payment_status(row.status, row.balance, currency),
+                format_payment_status(row.status, row.balance, currency, row.household_balance),
                 *(format_extra_value(row.extra[name]) if name in row.extra else "" for name in field_names),
             )
             for row in rows

@@ -57,10 +57,19 @@ def is_state_offered(state: State | MemberStatus, member_kind: MemberKind) -> bo
     return member_kind.has_organisations or state.value not in (State.PROSPECT, State.DISSOLVED)
 
 
-def format_payment_status(status: MemberStatus, balance: Decimal, currency: str) -> str:
+def format_payment_status(status: MemberStatus, balance: Decimal, currency: str, household_balance: Decimal) -> str:
     """Format a status as an association of persons reads it: « Payé », « Doit 40,00 € », or the membership state."""
     if status.value in UNPAID_STATUSES:
-        return _("Owes {amount}", amount=format_money(balance, currency)) if balance > 0 else _("Not paid")
+        if balance <= 0:
+            return _("Not paid")
+        amount = format_money(balance, currency)
+        if household_balance >= balance:
+            return _("The household owes {amount}", amount=amount)
+        return (
+            _("Owes {amount} with the household", amount=amount)
+            if household_balance
+            else _("Owes {amount}", amount=amount)
+        )
     if status is MemberStatus.NOT_CALLED:
         return pgettext("dues", "Not requested")
     return pgettext("place", "Paid") if status is MemberStatus.UP_TO_DATE else _(STATUS_LABELS[status])

@@ -31,6 +31,7 @@ class SharedDue(NamedTuple):
     due_id: int
     called: Decimal
     balance: Decimal
+    holder_id: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -104,6 +105,27 @@ class MemberRow:
     def get_other(self, name: str) -> Any:
         """Return the value of one of ``OTHER_FIELDS``."""
         return self.others[OTHER_FIELDS.index(name)]
+
+    @property
+    def household_balance(self) -> Decimal:
+        """Return the part of ``balance`` that the member shares with the household."""
+        return sum((due.balance for due in self.shared_dues), Decimal(0))
+
+    @property
+    def own_called(self) -> Decimal:
+        """Return ``called`` without the dues that another member holds, so that a column adds up."""
+        return self.called - sum(due.called for due in self.shared_dues if due.holder_id != self.id)
+
+    @property
+    def own_paid(self) -> Decimal:
+        """Return ``paid`` without the dues that another member holds."""
+        others = (due for due in self.shared_dues if due.holder_id != self.id and due.called)
+        return self.paid - sum(due.called - due.balance for due in others)
+
+    @property
+    def own_balance(self) -> Decimal:
+        """Return ``balance`` without the dues that another member holds."""
+        return self.balance - sum(due.balance for due in self.shared_dues if due.holder_id != self.id)
 
     @property
     def owes_other_years(self) -> bool:

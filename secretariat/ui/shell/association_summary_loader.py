@@ -33,10 +33,11 @@ def load_association_summary(app: Application) -> OpenedAssociation:
     """Load the association's data for the window's header. Call it in the database thread."""
     detail = app.association.detail()
     period = app.association.period()
+    has_seasons = not detail.member_kind.has_organisations and period.starts_on.month != 1
     return OpenedAssociation(
         app=app,
         name=detail.short_name or detail.name,
-        year=_("Year {year}", year=period.label),
+        year=_("Season {year}", year=period.label) if has_seasons else _("Year {year}", year=period.label),
         year_start_month=period.starts_on.month,
         zone=ZoneInfo(detail.time_zone),
         features=app.enabled_features,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
@@ -30,7 +30,7 @@ from secretariat.features.bank.rules.matching_types import (
     UncalledDue,
     UnmatchedDeposit,
 )
-from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, Invoice, Payment, Refund
+from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, DueCover, Invoice, Payment, Refund
 from secretariat.features.dues.queries.balance_sql import (
     LATEST,
     DuesBalanceSql,
@@ -75,13 +75,16 @@ def load_matching_context(
     newcomers = [
         due
         for campaign, plan in (iter_uncalled_dues_plans(session, today) if today else ())
-        for due in _iter_uncalled_dues(campaign.year, plan)
+        for due in _iter_uncalled_dues(campaign.year, campaign.label, plan)
     ]
+    covers: dict[int, list[int]] = {}
+    for due_id, party_id in session.execute(select(DueCover.due_id, DueCover.party_id)):
+        covers.setdefault(due_id, []).append(party_id)
     return MatchingContext(
         members=list(_iter_members(session)),
-        dues=list(_iter_dues(session)),
+        dues=list(_iter_dues(session, covers)),
         open_on=open_on,
-        payments=list(_iter_payments(session, early)),
+        payments=list(_iter_payments(session, early, covers)),
         deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(deposit_slips)],
         tickets=load_expected_ticket_payments(session, early) if with_tickets else (),
         lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD)),
@@ -105,11 +108,11 @@ def iter_uncalled_dues_plans(session: Session, today: date) -> Iterator[tuple[Ca
         yield campaign, plan_calls(session, terms)
 
 
-def _iter_uncalled_dues(year: int, plan: CallPlan) -> Iterator[UncalledDue]:
-    yield from (UncalledDue(due.party_id, year, due.owed) for due in plan.dues)
-    yield from (UncalledDue(member.party_id, year, None) for member in plan.left_out)
+def _iter_uncalled_dues(year: int, label: str, plan: CallPlan) -> Iterator[UncalledDue]:
+    yield from (UncalledDue(due.party_id, year, due.owed, label=label) for due in plan.dues)
+    yield from (UncalledDue(member.party_id, year, None, label=label) for member in plan.left_out)
     for (party_id, price), due in plan.by_price.items():
-        yield UncalledDue(party_id, year, due.owed, price, format_bracket(due.bracket))
+        yield UncalledDue(party_id, year, due.owed, price, format_bracket(due.bracket), label)
 
 
 def load_online_daily_totals(session: Session) -> list[tuple[date, Decimal]]:
@@ -138,7 +141,7 @@ def _iter_members(session: Session) -> Iterator[MatchableMember]:
         yield MatchableMember(id_, name, short_name, parent_id, tuple(people[id_]), (*identifiers, *emails[id_]))
 
 
-def _iter_dues(session: Session) -> Iterator[MatchableDue]:
+def _iter_dues(session: Session, covers: Mapping[int, list[int]]) -> Iterator[MatchableDue]:
     valid_invoices = select(Invoice.due_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
     invoices, instalment_plans, ledger = (
         dict(session.execute(valid_invoices).all()),
@@ -146,16 +149,27 @@ def _iter_dues(session: Session) -> Iterator[MatchableDue]:
         DuesBalanceSql(),
     )
     query = ledger.select_dues(
-        Due.id, Due.party_id, Due.reference, Campaign.year, Due.called_on, ledger.amount, ledger.paid
+        Due.id, Due.party_id, Due.reference, Campaign.year, Campaign.label, Due.called_on, ledger.amount, ledger.paid
     )
-    for id_, party_id, reference, year, called_on, amount, paid in session.execute(
+    for id_, party_id, reference, year, label, called_on, amount, paid in session.execute(
         query.where(is_due_active()).order_by(Due.due_on, Due.id)
     ):
         parts = tuple(part.amount for part in instalment_plans.get(id_, ()))
-        yield MatchableDue(id_, party_id, reference, year, called_on, amount - paid, invoices.get(id_, ""), parts)
+        yield MatchableDue(
+            id_,
+            party_id,
+            reference,
+            year,
+            called_on,
+            amount - paid,
+            invoices.get(id_, ""),
+            parts,
+            label,
+            tuple(covers.get(id_, ())),
+        )
 
 
-def _iter_payments(session: Session, since: date) -> Iterator[MatchablePayment]:
+def _iter_payments(session: Session, since: date, covers: Mapping[int, list[int]]) -> Iterator[MatchablePayment]:
     """Yield the payments actually received since a date.
 
     A payment and its reversal each have their own bank line, and may be matched in either order.
@@ -185,6 +199,7 @@ def _iter_payments(session: Session, since: date) -> Iterator[MatchablePayment]:
         query.where(recent, build_payment_received_filter()).order_by(Payment.id)
     ):
         parties = {*filter(None, [payer_id]), *dues_by_payment[id_].values()}
+        parties.update(party_id for due_id in dues_by_payment[id_] for party_id in covers.get(due_id, ()))
         yield MatchablePayment(
             id_,
             number,

@@ -61,7 +61,8 @@ class DuesMatcher:
         self._held_cheques = {cheque.party_id: cheque for cheque in reversed(context.kept)}
         for due in context.dues:
             if due.left > 0 and due.party_id in self._members:
-                self._open[due.party_id][due.id] = due
+                for party_id in (due.party_id, *due.covered_ids):
+                    self._open[party_id][due.id] = due
                 self._by_amount[due.left].append(due)
         for payment in context.payments:
             for party_id in payment.party_ids if payment.is_awaited else ():
@@ -69,7 +70,9 @@ class DuesMatcher:
 
     def settle(self, share: BankLineShare) -> None:
         """Remove a due from the candidates because a bank line certainly pays it in full."""
-        self._open[share.party_id or 0].pop(share.due_id or 0, None)
+        if (due := self._open[share.party_id or 0].pop(share.due_id or 0, None)) is not None:
+            for party_id in due.covered_ids:
+                self._open[party_id].pop(due.id, None)
         if share.is_called:
             del self._uncalled[share.party_id or 0]
 
@@ -107,13 +110,17 @@ class DuesMatcher:
     def _iter_proposals(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
+        proposed = set()  # a household's due is proposed once, however many of its members the line names
         for candidate in candidates:
             yield from self._propose_recorded_payments(parsed, candidate)
             prices = self._uncalled.get(candidate.party_id, {})
             if (newcomer := prices.get(parsed.line.amount) or prices.get(None)) and not self._open[candidate.party_id]:
                 yield self._propose_uncalled_due(parsed, candidate, newcomer)
             else:
-                yield from self._propose_single_member(parsed, candidate)
+                for proposal in self._propose_single_member(parsed, candidate):
+                    if proposal.shares not in proposed:
+                        proposed.add(proposal.shares)
+                        yield proposal
         yield from self._propose_several_members(parsed, candidates)
         same_amount = self._by_amount.get(parsed.line.amount, ())
         if len(same_amount) <= _MAX_SAME_AMOUNT and not (
@@ -160,11 +167,11 @@ class DuesMatcher:
     def _propose_uncalled_due(
         self, parsed: ParsedBankLine, candidate: MemberCandidate, newcomer: UncalledDue
     ) -> BankMatchProposal:
-        amount, (party_id, year, owed, price, bracket) = parsed.line.amount, newcomer
+        amount, (party_id, year, owed, price, bracket, label) = parsed.line.amount, newcomer
         name, is_exact = self._members[party_id].name, amount == owed
         if owed is None:
             message = N_("not called for {year}, for want of a headcount or a price: this will pay its call")
-            clues = (*candidate.clues, Clue(ClueTopic.AMOUNT, "open", message, {"year": str(year)}))
+            clues = (*candidate.clues, Clue(ClueTopic.AMOUNT, "open", message, {"year": label or str(year)}))
             return BankMatchProposal(
                 (BankLineShare(MatchKind.PAYMENT, amount, party_id, name=name),),
                 candidate.score - _EXCESS_PENALTY,
@@ -173,7 +180,7 @@ class DuesMatcher:
         share = BankLineShare(
             MatchKind.PAYMENT, amount, party_id, name=name, left=max(owed - amount, ZERO), is_called=True
         )
-        message, values = N_("the scale asks {owed} for {year}"), {"owed": owed, "year": str(year)}
+        message, values = N_("the scale asks {owed} for {year}"), {"owed": owed, "year": label or str(year)}
         if price is not None:  # the due is corrected once the headcount is known
             message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
             is_exact, values = False, values | {"bracket": bracket}
@@ -212,9 +219,8 @@ class DuesMatcher:
                 rest -= shares[-1].amount
         owed = sum((due.left for due in dues), ZERO)
         if rest:
-            spare = BankLineShare(
-                MatchKind.PAYMENT, rest, candidate.party_id, name=self._members[candidate.party_id].name
-            )
+            party_id = dues[0].party_id if dues else candidate.party_id
+            spare = BankLineShare(MatchKind.PAYMENT, rest, party_id, name=self._members[party_id].name)
             shares.append(build_category_share(rest, parsed.hint[0]) if parsed.hint and dues else spare)
             message = N_("{rest} more than what is owed") if dues else N_("this member owes nothing")
             penalty = _NO_DUE_PENALTY if not dues else _HINT_PENALTY if parsed.hint else _EXCESS_PENALTY
@@ -242,6 +248,7 @@ class DuesMatcher:
             for due in self._open[candidate.party_id].values()
             if due.left < amount
         ]
+        pool = list({due.id: (candidate, due) for candidate, due in pool}.values())
         pool = sorted(pool, key=lambda pair: pair[1] not in pair[0].quoted)[:_MAX_COMBINED_DUES]
         if sum(due.left for _candidate, due in pool) < amount:
             return
@@ -322,7 +329,7 @@ def _is_year_compatible(parsed: ParsedBankLine, year: int) -> bool:
 
 
 def _build_exact_amount_clue(due: MatchableDue) -> Clue:
-    return Clue(ClueTopic.AMOUNT, "for", N_("exactly what is left of {year}"), {"year": str(due.year)})
+    return Clue(ClueTopic.AMOUNT, "for", N_("exactly what is left of {year}"), {"year": due.label or str(due.year)})
 
 
 def _build_sum_clue(shares: Sequence[BankLineShare]) -> Clue:

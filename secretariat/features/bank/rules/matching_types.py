@@ -49,6 +49,8 @@ class MatchableDue(NamedTuple):
     left: Decimal
     invoice: str = ""
     parts: tuple[Decimal, ...] = ()
+    label: str = ""  # of the year
+    covered_ids: tuple[int, ...] = ()  # the other members of a household that shares it
 
 
 class UncalledDue(NamedTuple):
@@ -63,6 +65,7 @@ class UncalledDue(NamedTuple):
     amount: Decimal | None
     price: Decimal | None = None
     bracket: str = ""
+    label: str = ""  # of the year
 
 
 class MatchablePayment(NamedTuple):

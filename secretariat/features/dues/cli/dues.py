@@ -117,7 +117,7 @@ def list_debts(context: CommandContext, arguments: Any) -> None:
             for row in rows
         ],
     )
-    count = len({row.party_id for row in rows})
+    count = len({party_id for row in rows for party_id in row.party_ids})
     owed = format_money(sum((row.balance for row in rows), ZERO), currency_code)
     echo(ngettext("{count} member owes {owed}.", "{count} members owe {owed}.", count, owed=owed))
 

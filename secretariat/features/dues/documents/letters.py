@@ -204,7 +204,7 @@ class ReminderLetters(DebtLetters):
 
     def _get_reminder_dates(self, addressee: Addressee) -> tuple[date, ...]:
         debtor = self.debtors[addressee.party_id]
-        return list_reminder_dates(debtor.reminder_history, debtor.since)
+        return list_reminder_dates(debtor.reminder_history, debtor.late_after)
 
     def _get_level(self, addressee: Addressee) -> ReminderLevel:
         return self.debtors[addressee.party_id].cycle.get_next_level(len(self._get_reminder_dates(addressee)))

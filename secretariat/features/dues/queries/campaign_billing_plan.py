@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -38,6 +38,8 @@ from secretariat.features.dues.rules.scale_brackets import (
 from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
+
+_MAX_FILTERED_DUES = 500
 
 
 def load_reduction_criteria(session: Session) -> dict[int, ReductionCriteria]:
@@ -162,7 +164,7 @@ def plan_calls(session: Session, terms: CallTerms, party_ids: Collection[int] | 
     return replace(plan, dues=_join_household_dues(session, plan.dues, terms.called_on))
 
 
-def _join_household_dues(session: Session, dues: Iterable[PlannedDue], on: date) -> tuple[PlannedDue, ...]:
+def _join_household_dues(session: Session, dues: Collection[PlannedDue], on: date) -> tuple[PlannedDue, ...]:
     query = (
         select(Membership.id, HouseholdMember.household_id, Party.born_on)
         .join(Party, Party.id == Membership.party_id)
@@ -170,6 +172,8 @@ def _join_household_dues(session: Session, dues: Iterable[PlannedDue], on: date)
         .join(Category, Category.id == Membership.category_id)
         .where(Category.is_per_household)
     )
+    if len(dues) <= _MAX_FILTERED_DUES:
+        query = query.where(Membership.id.in_([due.membership_id for due in dues]))
     sharing = {
         id_: (household_id, is_younger_than(AGE_OF_MAJORITY, born_on, on))
         for id_, household_id, born_on in session.execute(query)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Mapping
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 from sqlalchemy import func, select
@@ -29,9 +29,11 @@ from secretariat.features.dues.rules.reminder_schedule import (
     list_reminder_dates,
 )
 from secretariat.features.mail.queries import load_bounced_addresses
+from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
 
 _PHONE_INDEX = TEMPLATE_FACTS.index("phone")
+_NEWCOMER_PERIOD = timedelta(days=14)
 
 
 def load_debts_detail(session: Session, on: date) -> DebtsDetail:
@@ -44,8 +46,13 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
         party_id: sum((credit.amount for credit in allocations), ZERO)
         for party_id, allocations in load_credits(session).items()
     }
+    newcomer_ids: set[int] = set()
+    if any(due.is_automatic for debtor in all_debtors for due in debtor.dues):
+        newcomer_ids.update(
+            session.scalars(select(Membership.party_id).where(Membership.joined_on > on - _NEWCOMER_PERIOD))
+        )
     rows = sorted(
-        (_build_debt_row(debtor, on, bounced_emails, credit_by_party) for debtor in all_debtors),
+        (_build_debt_row(debtor, on, bounced_emails, credit_by_party, newcomer_ids) for debtor in all_debtors),
         key=lambda row: row.since,
     )
     latest = next(iter(load_campaign_rows(session)), None)
@@ -74,11 +81,15 @@ def load_member_payments(session: Session, party_id: int) -> tuple[PaymentRow, .
 
 
 def _build_debt_row(
-    debtor: Debtor, on: date, bounced_emails: Container[str], credit_by_party: Mapping[int, Decimal]
+    debtor: Debtor,
+    on: date,
+    bounced_emails: Container[str],
+    credit_by_party: Mapping[int, Decimal],
+    newcomer_ids: Container[int],
 ) -> DebtRow:
     reader, late = debtor.reader, replace(debtor, dues=tuple(due for due in debtor.dues if due.overdue))
     since = (late if late.dues else debtor).since
-    reminded = list_reminder_dates(debtor.reminder_history, since)
+    reminded = list_reminder_dates(debtor.reminder_history, (late if late.dues else debtor).late_after)
     level = debtor.cycle.get_next_level(len(reminded))
     hold = late.find_hold(on, is_notice=level is ReminderLevel.NOTICE) if late.dues else None
     has_email = level is not ReminderLevel.NOTICE and reader.email and reader.email.casefold() not in bounced_emails
@@ -104,4 +115,6 @@ def _build_debt_row(
         phone=reader.facts[_PHONE_INDEX],
         bounced_on=debtor.bounce.on if debtor.bounce else None,
         credit=credit_by_party.get(reader.party_id, ZERO),
+        covered_ids=frozenset(member.party_id for due in debtor.dues for member in due.covered),
+        is_newcomer=reader.party_id in newcomer_ids and since > on - _NEWCOMER_PERIOD,
     )

@@ -216,7 +216,10 @@ def load_due_rows(
                 else compute_single_due_status(amount, received, term if parts else last_day, on),
                 last_paid_on=last_paid_on,
                 last_sent_on=sent_on if sent_on is not None and called_on <= sent_on else None,
-                reminded_on=reminded_on if reminded_on is not None and reminded_on > due_on else None,
+                reminded_on=reminded_on
+                if reminded_on is not None
+                and (reminded_on > due_on or (reminded_on == due_on and origin is DuesOrigin.AUTOMATIC))
+                else None,
                 promised_on=promised_on,
                 debited_on=debited_on,
                 is_disputed=is_disputed,

@@ -21,7 +21,7 @@ def is_due_of(party_ids: Collection[int | None]) -> ColumnElement[bool]:
 
 def has_household_dues() -> ColumnElement[bool]:
     """Build the SQL condition that any due covers several members, which saves a query where none does."""
-    return exists(select(DueCover.id).correlate(None))
+    return select(func.max(DueCover.id)).correlate(None).scalar_subquery().is_not(None)
 
 
 def load_covered_members(session: Session, *conditions: ColumnElement[bool]) -> dict[int, tuple[CoveredMember, ...]]:

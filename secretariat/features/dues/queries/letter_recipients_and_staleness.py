@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
@@ -65,11 +65,20 @@ def load_debtors(
             bounces=tuple(bounces.get(party_id, ())),
             left_on=departures.get(party_id),
             at_bank_on=bank_dates.get(party_id),
-            reminder_history=tuple(letters.get(party_id, ())),
+            reminder_history=_list_reminders(letters, party_id, owed[party_id]),
         )
         for party_id, reader in load_addressees(session, on, DUES_RECIPIENT_ROLES, owed).items()
     )
     return tuple(sorted(debtors, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def _list_reminders(
+    letters: Mapping[int, list[PastReminder]], party_id: int, dues: Iterable[DueRow]
+) -> tuple[PastReminder, ...]:
+    """List a debtor's reminders, with those sent to a member who held one of the household's dues before."""
+    own = letters.get(party_id, [])
+    shared = (letter for due in dues for member in due.covered for letter in letters.get(member.party_id, ()))
+    return *own, *dict.fromkeys(letter for letter in shared if letter not in own)
 
 
 def _load_bounced_payments(session: Session, on: date) -> dict[int, list[BouncedPayment]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import enum
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
@@ -69,13 +70,19 @@ class Debtor:
         """Return the earliest due date of the debtor's dues, taking instalments into account."""
         return min(due.due_on for due in self.dues)
 
+    @property
+    def late_after(self) -> date:
+        """Return the last date whose reminders do not count: an automatic due can be reminded on its first day."""
+        is_late_at_once = all(due.is_automatic and not due.instalments for due in self.dues)
+        return self.since - timedelta(days=is_late_at_once)
+
     def find_hold(self, on: date, *, is_notice: bool) -> ReminderHold | None:
         """Return the reason not to send a reminder or formal notice on a date, or None to send it.
 
         The debtor's dues are assumed to be overdue.
         """
         return find_reminder_hold(
-            self.since,
+            self.late_after,
             self.reminder_history,
             on,
             self.cycle,
@@ -95,7 +102,7 @@ class Debtor:
         """
         promised = (due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on)
         awaited = [self.debited_on + REMINDER_GRACE_PERIOD] if self.debited_on else []
-        steps = (sent_on + self.cycle.every for sent_on in list_reminder_dates(self.reminder_history, self.since))
+        steps = (sent_on + self.cycle.every for sent_on in list_reminder_dates(self.reminder_history, self.late_after))
         day = max([self.since + self.cycle.after, *promised, *awaited, *steps])
         return None if self.find_hold(day, is_notice=is_notice) else day
 
@@ -135,6 +142,8 @@ class DebtRow:
     phone: str = ""  # of the member
     bounced_on: date | None = None  # date of the latest bounced payment for these dues
     credit: Decimal = ZERO  # paid but not allocated to a due
+    covered_ids: frozenset[int] = frozenset()  # the other members for whom these dues count
+    is_newcomer: bool = False  # joined in the last two weeks, and owes nothing older
 
     @property
     def collection_status(self) -> CollectionStatus:
@@ -146,6 +155,12 @@ class DebtRow:
             if self.held
             else CollectionStatus.TO_REMIND
         )
+
+
+def count_owing_members(rows: Collection[DebtRow]) -> int:
+    """Count the members for whom debts count, including all who share a household's due."""
+    covered_ids = {party_id for row in rows for party_id in row.covered_ids}
+    return len(rows) + len(covered_ids - {row.id for row in rows})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

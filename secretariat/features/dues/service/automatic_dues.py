@@ -207,6 +207,7 @@ class _Debtor:
 
     category_id: int
     memberships: dict[int, int] = field(default_factory=dict)  # by party id, adults first
+    minor_ids: set[int] = field(default_factory=set)
     first_joined_on: date = date.max
     dues: list[Due] = field(default_factory=list)
 
@@ -281,10 +282,12 @@ class _YearSync:
         rows = self._session.execute(query if self._scope is None else query.where(Party.id.in_(self._scope))).all()
         rows = sorted(rows, key=lambda row: (is_younger_than(AGE_OF_MAJORITY, row[2], self._today), row[0]))
         debtors: dict[object, _Debtor] = {}
-        for membership_id, party_id, _born_on, joined_on, category_id, is_per_household in rows:
+        for membership_id, party_id, born_on, joined_on, category_id, is_per_household in rows:
             household_id = self._households.get(party_id) if is_per_household else None
             debtor = debtors.setdefault((household_id, category_id) if household_id else party_id, _Debtor(category_id))
             debtor.memberships[party_id] = membership_id
+            if is_younger_than(AGE_OF_MAJORITY, born_on, self._today):
+                debtor.minor_ids.add(party_id)
             debtor.first_joined_on = min(debtor.first_joined_on, joined_on or date.min)
         return list(debtors.values())
 
@@ -403,7 +406,9 @@ class _YearSync:
         covers, former_holder = self._covers.get(due.id, []), due.party_id
         if party_ids is None:
             party_ids = [cover.party_id for cover in covers if cover.party_id in debtor.memberships][:1]
-        if party_ids and former_holder not in party_ids and due.id not in self._invoiced_ids:
+        has_adult = not debtor.minor_ids.issuperset(party_ids)
+        keeps_holder = former_holder in party_ids and not (has_adult and former_holder in debtor.minor_ids)
+        if party_ids and not keeps_holder and due.id not in self._invoiced_ids:
             reassign_due_or_payment(self._unit, due, party_ids[0], self._open_on)
             due.membership_id = debtor.memberships[party_ids[0]]
         wanted = set(party_ids) - {due.party_id}

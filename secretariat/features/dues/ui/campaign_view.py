@@ -280,6 +280,7 @@ def build_campaign_tasks(
                 call=call,
             )
         )
+    labels = {campaign.year: campaign.label for campaign in campaign_detail.campaigns}
     for late in campaign_detail.late:
         count = late.figure.count
         detail = _("{amount} to ask for", amount=format_money(late.figure.amount, campaign_detail.currency))
@@ -288,7 +289,7 @@ def build_campaign_tasks(
                 icon="alert",
                 tone="bad",
                 title=ngettext("{count} due is late", "{count} dues are late", count),
-                detail=f"{late.year} · {detail}",
+                detail=f"{labels.get(late.year, late.year)} · {detail}",
                 verb=pgettext("task", "See"),
                 call=partial(show_late, late.year),
             )

@@ -200,6 +200,7 @@ class PaymentMethodSelector(SegmentedControl):
             name=pgettext("payment", "Means"),
             stretch=stretch,
         )
+        self.setProperty("tight", True)  # five whole words must fit in a side panel
         self.chosen.connect(lambda key: self.value_changed.emit(PaymentMethod(key)))
 
     def value(self) -> PaymentMethod:

@@ -65,7 +65,13 @@ class RatesView(QWidget):
         card.setMaximumWidth(_CARD_WIDTH)
         card.setEnabled(not context.opened.store.is_read_only)
         hint = label(_("A new amount applies to the whole season, also for those who have paid."), "small", wrap=True)
-        card.add(column(self.title, hint, spacing=2), self.editor, self._prorata_field, self.strip)
+        self.new_season = button(_("New season…"), icon="plus", on=lambda: open_new_season_dialog(self, context))
+        card.add(
+            column(row(self.title, None, self.new_season), hint, spacing=2),
+            self.editor,
+            self._prorata_field,
+            self.strip,
+        )
         card.add(row(self._prorata_link, None, self.unsaved, self.revert, self.save_button))
         body = Panel("window", margins=(16, 12, 16, 12))
         body.add(row((card, 100), None), None)

@@ -232,7 +232,7 @@ def _load_shared_dues(session: Session, on: date) -> dict[int, tuple[SharedDue, 
     dues: dict[int, set[SharedDue]] = defaultdict(set)
     for due_id, holder_id, covered_id, amount, paid, ends_on in session.execute(query):
         for party_id in (holder_id, covered_id):
-            dues[party_id].add(SharedDue(due_id, amount if ends_on >= on else ZERO, amount - paid))
+            dues[party_id].add(SharedDue(due_id, amount if ends_on >= on else ZERO, amount - paid, holder_id))
     return {party_id: tuple(party_dues) for party_id, party_dues in dues.items()}
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import Qt
@@ -107,7 +108,12 @@ class MemberHeader(Panel):
             status_text = (
                 formatters_and_sort_keys.format_member_status(member.status)
                 if setting.member_kind.has_organisations
-                else format_payment_status(member.status, member.dues_status.balance, setting.currency)
+                else format_payment_status(
+                    member.status,
+                    member.dues_status.balance,
+                    setting.currency,
+                    sum((due.balance for due in member.dues if due.covered), Decimal(0)),
+                )
             )
             pills.append(PillSpec(text=status_text, tone=tone, sign=sign))
         if membership is not None and membership.scheduled_state is not None:

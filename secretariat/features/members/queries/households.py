@@ -35,7 +35,7 @@ def load_housemates(session: Session, party_id: int, on: date) -> tuple[Relative
     others = select(HouseholdMember.party_id).where(
         HouseholdMember.household_id.in_(household),
         HouseholdMember.party_id != party_id,
-        HouseholdMember.party_id.not_in(select_deceased_ids()),
+        ~exists().where(Membership.party_id == HouseholdMember.party_id, Membership.state == State.DECEASED),
     )
     return tuple(sorted(_load_relatives(session, others, on), key=lambda row: row.is_minor))
 

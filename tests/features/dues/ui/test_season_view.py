@@ -9,7 +9,7 @@ from decimal import Decimal
 from zoneinfo import ZoneInfo
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
@@ -18,6 +18,7 @@ from secretariat.core.routes import NewPaymentRoute, Route
 from secretariat.features.dues.routes import DuesScalesRoute, LateDuesRoute, SendRemindersRoute
 from secretariat.features.dues.rules import PaymentMethod, Prorata
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.rates_view import NewSeasonDialog
 from secretariat.features.dues.ui.season_view import NOT_RENEWED
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
@@ -163,3 +164,18 @@ def test_new_season_is_offered_until_done_and_those_who_did_not_renew_can_leave(
     club.settle()
     assert club.ids["Alice"] not in {row.id for row in view.list.model.rows}
     assert club.totals() == (0, 2 * (25 + 65))
+
+
+def test_a_new_season_starts_from_the_rates_too(club: Club) -> None:
+    club.page.go_to(DuesScalesRoute())
+    club.page.rates.new_season.click()
+    club.qtbot.waitUntil(lambda: club.page.findChild(NewSeasonDialog) is not None)
+    club.page.findChild(NewSeasonDialog).reject()
+
+
+def test_the_payment_methods_are_whole_words_that_fit_the_side_panel(club: Club) -> None:
+    selector = PaymentMethodSelector()
+    club.qtbot.addWidget(selector)
+    selector.show()
+    assert "Prélèvement" in [part.text() for part in selector.findChildren(QPushButton)]
+    assert selector.sizeHint().width() <= 320

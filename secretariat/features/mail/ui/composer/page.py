@@ -909,7 +909,10 @@ class ComposerEditMode(QObject):
         return (
             ("", "")
             if kind.startswith(CUSTOM_TEMPLATE_PREFIX)
-            else (load_default_subject(kind), load_default_template(kind))
+            else (
+                load_default_subject(kind),
+                load_default_template(kind, has_organisations=self._context.member_kind.has_organisations),
+            )
         )
 
     def _go_to_origin(self, name: str) -> None:

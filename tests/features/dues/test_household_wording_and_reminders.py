@@ -1,0 +1,112 @@
+"""Test how a club's households and newcomers are reminded, counted and matched with the bank."""
+
+from datetime import UTC, date, datetime, timedelta
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.features.association.commands import SetTemplate
+from secretariat.features.bank.queries.matching_context import load_matching_context
+from secretariat.features.bank.rules.matching_engine import propose_matches
+from secretariat.features.bank.rules.matching_types import BankMovement
+from secretariat.features.dues.commands import RecordPayment
+from secretariat.features.dues.dashboard import iter_debt_todos
+from secretariat.features.dues.hooks import _load_dues_figure
+from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.member_directory.cli import _echo_persons
+from secretariat.features.members.commands import BulkChange
+from secretariat.hookspecs.dashboard import TodoItem, Urgency
+from secretariat.ui.shell.association_summary_loader import load_association_summary
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.services.dues_letters_sample import record_sent_letter
+
+LONG_AGO, TODAY = date(2020, 9, 1), date(2027, 6, 2)
+
+
+@pytest.fixture
+def rates(app: Application, clock: FixedClock) -> dict[str, int]:
+    clock.instant = datetime(2027, 6, 2, 10, tzinfo=UTC)
+    return create_club(app)
+
+
+def add_couple(app: Application, rates: dict[str, int]) -> list[int]:
+    names = ("Michel Duval", "Annie Roux")
+    party_ids = [add_person(app, name, category_id=rates["Couple"], joined_on=LONG_AGO) for name in names]
+    app.members.group_into_household(party_ids)
+    return party_ids
+
+
+def list_todos(app: Application) -> list[TodoItem]:
+    return list(iter_debt_todos(app.dues.debts_detail(app.today)))
+
+
+def test_a_member_reminded_on_the_day_of_joining_is_not_offered_again(app: Application, rates: dict[str, int]) -> None:
+    karim = add_person(app, "Karim Amar", category_id=rates["Normal"], joined_on=app.today)
+    record_sent_letter(app, karim, TODAY)
+    debts = app.dues.debts_detail(app.today)
+    assert not debts.list_debtors_to_remind(is_notice=False)
+    assert debts.rows[0].dues[0].reminded_on == app.today
+
+
+def test_an_adult_takes_over_the_due_of_a_child_with_its_reminders(app: Application, rates: dict[str, int]) -> None:
+    karim = add_person(app, "Karim Amar", category_id=rates["Gratuit"], joined_on=LONG_AGO)
+    lina = add_person(app, "Lina Amar", category_id=rates["Couple"], joined_on=LONG_AGO, born_on=date(2018, 3, 1))
+    app.members.group_into_household([karim, lina])
+    record_sent_letter(app, lina, TODAY)
+    app.members.bulk_change(BulkChange(party_ids=(karim,), category_id=rates["Couple"]))
+    assert [due.party_ids for due in app.dues.debts()] == [(karim, lina)]
+    assert not app.dues.debts_detail(app.today).list_debtors_to_remind(is_notice=False)
+
+
+def test_home_counts_persons_and_newcomers_are_not_urgent(app: Application, rates: dict[str, int]) -> None:
+    add_couple(app, rates)
+    karim = add_person(app, "Karim Amar", category_id=rates["Normal"], joined_on=app.today - timedelta(days=13))
+    late, new = list_todos(app)
+    assert (late.urgency, flat(late.title)) == (Urgency.URGENT, "2 adhérents en retard à relancer")
+    assert (new.urgency, flat(new.title)) == (Urgency.WEEK, "1 nouvel adhérent n’a pas encore payé")
+    assert new.route.party_ids == (karim,)
+
+
+def test_home_names_the_credit_that_the_season_counts(
+    app: Application, rates: dict[str, int], clock: FixedClock
+) -> None:
+    anne = add_person(app, "Anne Petit", category_id=rates["Normal"])
+    app.dues.record_payment(
+        RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, method=PaymentMethod.CASH, keep_credit=True)
+    )
+    assert flat(_load_dues_figure(app, clock.instant).sentence) == flat("40,00 € sur 40,00 € (+ 10,00 € d’avoir)")
+
+
+def test_the_list_says_that_an_amount_is_the_households(
+    app: Application, rates: dict[str, int], capsys: pytest.CaptureFixture[str]
+) -> None:
+    add_couple(app, rates)
+    rows = app.overview.rows()
+    _echo_persons(app, rows)
+    assert flat(capsys.readouterr().out).count(flat("Le foyer doit 65,00 €")) == 2
+    assert sum(row.own_balance for row in rows) == sum(row.own_called for row in rows) == 65
+
+
+@pytest.mark.parametrize("payer", ["ANNIE ROUX", "MICHEL DUVAL", "MICHEL DUVAL OU ANNIE ROUX"])
+def test_a_transfer_from_either_spouse_proposes_the_due_once(
+    app: Application, rates: dict[str, int], payer: str
+) -> None:
+    add_couple(app, rates)
+    (due,) = app.dues.debts()
+    with app.store.read() as unit:
+        context = load_matching_context(unit.session, app.today, app.today)
+    proposals = propose_matches([BankMovement(1, app.today, Decimal(65), f"VIR SEPA RECU {payer}")], context)[1]
+    assert [share.due_id for proposal in proposals for share in proposal.shares] == [due.id]
+    assert proposals[0].score > 50
+    assert "'year': '2026-2027'" in repr(proposals[0].clues)
+
+
+def test_a_club_reads_season_and_no_headcount(app: Application, rates: dict[str, int]) -> None:
+    body = app.association.template("dues_call")
+    assert (flat(load_association_summary(app).year), "effectif" in body) == ("Saison 2026-2027", False)
+    app.association.set_template(SetTemplate(name="dues_call", body=body))
+    assert not app.association.customised_template_names()
