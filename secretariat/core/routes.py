@@ -126,8 +126,11 @@ class MeetingsRoute(Route):
     """Open the meeting list."""
 
 
+@dataclass(frozen=True)
 class CommitteesRoute(MeetingsRoute):
-    """Show the board and the bureau."""
+    """Show the board and the bureau. ``asks_officers`` also opens the form that names the first officers."""
+
+    asks_officers: bool = False
 
 
 @dataclass(frozen=True)

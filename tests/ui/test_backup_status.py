@@ -44,16 +44,16 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     (page,) = opened.findChildren(HomePage)
     page.activate()
     settle(opened)
-    assert "copie vérifiée à" in page.header.subtitle.text()
+    assert "sauvegarde vérifiée à" in page.header.subtitle.text()
     assert "CLE USB" in page.header.subtitle.toolTip()
 
 
 def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
     today = date(2027, 6, 17)
-    assert format_last_backup(BackupStatus(), today) == "pas encore de copie"
+    assert format_last_backup(BackupStatus(), today) == "pas encore de sauvegarde"
     status = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), mirror=Path("/media/CLE"))
-    assert format_last_backup(status, today).replace("\xa0", " ") == "copie vérifiée le 3 juin"
+    assert format_last_backup(status, today).replace("\xa0", " ") == "sauvegarde vérifiée le 3 juin"
     assert "branchez" in format_backup_status(status)
     damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
-    assert format_last_backup(damaged, today) == "dernière copie abîmée"
+    assert format_last_backup(damaged, today) == "dernière sauvegarde abîmée"
     assert "abîmée" in format_backup_status(damaged)

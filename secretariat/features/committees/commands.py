@@ -83,9 +83,12 @@ class SaveMandate:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NameOfficers:
-    """Enter the bureau already in office, as ``(office, person id)`` pairs. A person may hold several offices."""
+    """Enter the bureau already in office, as ``(office, person)`` pairs. A person may hold several offices.
 
-    officers: tuple[tuple[MandateFunction, int], ...]
+    A person is a party id, or the full name of somebody to add without a membership.
+    """
+
+    officers: tuple[tuple[MandateFunction, int | str], ...]
 
     def __post_init__(self) -> None:
         if not self.officers:

@@ -48,13 +48,14 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 @FIRST_STEPS.implement(FEATURE, order=20)
 def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
+    is_done = bool(app.committees.mandates())
     return FirstStep(
         key="board",
         icon="meeting",
         title=_("Name the members of the bureau"),
         verb=_("Enter the bureau"),
-        route=CommitteesRoute(),
-        is_done=bool(app.committees.mandates()),
+        route=CommitteesRoute(asks_officers=not is_done),
+        is_done=is_done,
     )
 
 

@@ -14,7 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import collapse_spaces
+from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.db.errors import UndoDependencyError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
@@ -50,7 +50,10 @@ from secretariat.features.committees.rules import (
     format_mandate_title,
     get_mandate_end,
 )
+from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
+from secretariat.features.members.mutations.find_or_create_persons import build_person_values
+from secretariat.features.members.rules.name_parsing import split_full_name
 
 
 class OverlappingMandateError(UserError):
@@ -179,6 +182,22 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
         )
 
 
+def _add_unknown_officers(unit: WriteUnit, command: NameOfficers) -> set[tuple[MandateFunction, int]]:
+    """Add each person given by name once, and return the ``(office, person id)`` pairs of all the officers."""
+    new_ids: dict[str, int] = {}
+    for _office, person in command.officers:
+        if isinstance(person, str) and name_key(person) not in new_ids:
+            name = split_full_name(person)
+            contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
+            values = build_person_values(0, contact)
+            del values["id"]
+            new_ids[name_key(person)] = unit.add(Party(**values)).id
+    return {
+        (office, new_ids[name_key(person)] if isinstance(person, str) else person)
+        for office, person in command.officers
+    }
+
+
 def _get_or_create_bureau(unit: WriteUnit) -> Committee:
     name = _(CommitteeKind.BUREAU.label)
     bureau = unit.session.scalar(select(Committee).where(Committee.kind == CommitteeKind.BUREAU).order_by(Committee.id))
@@ -281,8 +300,9 @@ class CommitteesService(BaseService):
             bureau = _get_or_create_bureau(unit)
             if queries.has_mandates(unit.session, bureau.id):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
+            officers = _add_unknown_officers(unit, command)
             offices_by_person: dict[int, list[MandateFunction]] = defaultdict(list)
-            for office, person_id in sorted(set(command.officers), key=lambda pair: (PROTOCOL_ORDER[pair[0]], pair[1])):
+            for office, person_id in sorted(officers, key=lambda pair: (PROTOCOL_ORDER[pair[0]], pair[1])):
                 if office is not MandateFunction.MEMBER or person_id not in offices_by_person:
                     offices_by_person[person_id].append(office)
             needs_signatory = not association_queries.load_signatories(unit.session)

@@ -80,6 +80,16 @@ class _NameCompleter(_Completer):
         return str(index.data())
 
 
+def accept_suggestion_for_one_word(field: QLineEdit) -> None:
+    """Let Enter and Tab complete a single word, but leave a full name as typed: it may be a new person's."""
+
+    def update(text: str) -> None:
+        if isinstance(completer := field.completer(), _Completer):
+            completer.is_closed = len(text.split()) < 2
+
+    field.textEdited.connect(update)
+
+
 def make_completer(
     choices: QStringListModel | Sequence[str], parent: QWidget, name: str = "", *, is_closed: bool = False
 ) -> QCompleter:

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QLayout, QLayoutItem, QLineEdit, QPushButt
 
 from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import matches_any_town
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import name_key, normalize
 from secretariat.ui.icons import set_icon
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.autocomplete import make_completer
@@ -218,6 +218,15 @@ class CommuneCompleter(QObject):
         self._postcode, self._town, self._towns_of = postcode, town, towns_of
         self._cleared_town = ""
         postcode.textEdited.connect(self._on_postcode_edited)
+        # Queued, since the field opens its suggestions after this signal.
+        town.textEdited.connect(self._close_needless_suggestions, Qt.ConnectionType.QueuedConnection)
+
+    def _close_needless_suggestions(self) -> None:
+        """Close the suggestions once the town is typed in full: an open list would swallow the next click."""
+        completer = self._town.completer()
+        is_complete = name_key(self._town.text()) in map(name_key, self._towns())
+        if completer is not None and is_complete and (popup := completer.popup()) is not None:
+            popup.hide()
 
     def get_hint(self) -> tuple[str, str] | None:
         """Return (state, message) listing the postcode's towns if the town is not among them, else None."""

@@ -276,3 +276,21 @@ def test_migration_turns_the_columns_of_earlier_imports_into_fields(app: Applica
         connection.execute(delete(CustomField).where(CustomField.name == "Car"))
         migration._declare_imported_columns()
     assert [field.name for field in app.members.custom_fields()] == ["Pupitre", "Car"]
+
+
+def test_lost_zero_is_restored_and_a_lone_minor_is_pointed_out(app: Application, tmp_path: Path) -> None:
+    create_club(app)
+    path = tmp_path / "liste.csv"
+    path.write_text("Nom;Prénom;Date de naissance;Portable\nPetit;Emma;03/04/2016;639981006\n", encoding="utf-8")
+    report = app.imports.import_file(path)
+    assert detail(app, "Emma Petit").mobile == "+33639981006"
+    assert any("Emma Petit" in note for note in report.notes)
+
+
+def test_own_export_creates_no_family_field(app: Application, tmp_path: Path) -> None:
+    create_club(app, JUDO_RATES)
+    run(app, tmp_path, JUDO, BABY_JUDO)
+    before = households(app), guardians(app)
+    app.overview.export_members(tmp_path / "export.xlsx")
+    assert not app.imports.import_file(tmp_path / "export.xlsx").new_fields
+    assert (households(app), guardians(app)) == before

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.core.routes import CommitteesRoute, Route
 from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.committees.rows import (
     CommitteeDetail,
@@ -291,6 +292,11 @@ class CommitteesPage(MandatesPage):
         self.board.list_requested.connect(self._print_officers)
         self.board.declared.connect(self._declare)
         self.board.officers_requested.connect(lambda: ask_officers(self))
+
+    def go_to(self, route: Route) -> None:
+        super().go_to(route)
+        if isinstance(route, CommitteesRoute) and route.asks_officers and not (self._loaded and self._loaded.mandates):
+            ask_officers(self)
 
     def new_mandate(self) -> None:
         """Open the form for a new mandate or, in a club that has none yet, the one for its whole bureau."""

@@ -175,7 +175,11 @@ def build_recipient_values(
     first_names = [recipient.first_name] if family is None else [adult.first_name for adult in family.adults]
     first_name = format_list(first_names) if all(first_names) else ""
     salutation = _("{civility}, dear member,", civility=call)
-    if not is_member or (family is not None and not (family.adults and {*family.adults} <= {*family.members})):
+    if (
+        not is_member
+        or (family is not None and not (family.adults and {*family.adults} <= {*family.members}))
+        or (ending == "(e)" and not recipient.is_organisation)
+    ):
         salutation = f"{call},"
     elif ending == "es":
         salutation = pgettext("women", "{civility}, dear members,", civility=call)

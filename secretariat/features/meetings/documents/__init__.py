@@ -201,16 +201,19 @@ class ConvocationBuilder:
         closing = self._letter.render_part("closing", values)
         values = {**values, "e": format_gender_ending([row.civility])}  # the member signs the proxy form
         if (note := find_guardian_note(row.reasons)) is not None:
-            guardian = note[1].get("name") or _DOTTED_LINE
+            name = note[1].get("name")
+            guardian = name or _DOTTED_LINE
             signer = _("{guardian}, legal guardian of {child}", guardian=guardian, child=row.name)
             values = {**values, "giver": signer, "e": "(e)"}
             if row.may_vote:
                 sentence = _(
-                    "{child} is under {age} and is {represented}. No proxy is needed for that.",
+                    "{child} is under {age}: {guardian} votes on the child’s behalf, without needing a proxy.",
                     child=row.name,
                     age=self.draft.meeting.statutes.voting_age,
-                    represented=format_reasons((note,)),
+                    guardian=_("the legal guardian, {name},", name=name) if name else _("the legal guardian"),
                 )
+                if self._allows_proxies:
+                    sentence += " " + _("The proxy form is only for a guardian who cannot come.")
                 closing = (sentence, *closing)
         giver = self._proxy.render_part("giver", values) if self._allows_proxies else ()
         return ConvocationRecipient(

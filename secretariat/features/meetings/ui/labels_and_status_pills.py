@@ -74,9 +74,8 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     if meeting.sending_id and meeting.held_on >= meeting.today:
         return PillSpec(text=_("Sending under way"), tone="info", sign="part")
     if meeting.to_send_count and meeting.held_on >= meeting.today:
-        return PillSpec(
-            text=format_to_send_count(meeting.to_send_count), tone="bad" if is_urgent else "warn", sign="act"
-        )
+        text = ngettext("To send to {count} member", "To send to {count} members", meeting.to_send_count)
+        return PillSpec(text=text, tone="bad" if is_urgent else "warn", sign="act")
     if meeting.state is MeetingState.DRAFT and meeting.held_on >= meeting.today:
         return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
     if meeting.unconvened:
@@ -98,19 +97,23 @@ def format_to_send_count(count: int) -> str:
 
 
 def format_sending_progress(progress: ConvocationProgress) -> str:
-    """Format the delivery progress of convocations, e.g. « 97 e-mails remis sur 152, 31 lettres à poster »."""
+    """Format the delivery progress of convocations, counted in members: a household may share one message."""
     parts = []
     if progress.emails:
         parts.append(
             ngettext(
-                "{count} e-mail of {total} delivered",
-                "{count} e-mails of {total} delivered",
+                "{count} member of {total} convened by e-mail",
+                "{count} members of {total} convened by e-mail",
                 progress.emails_sent,
                 total=progress.emails,
             )
         )
     if progress.letters_unsent:
-        parts.append(ngettext("{count} letter to post", "{count} letters to post", progress.letters_unsent))
+        parts.append(
+            ngettext(
+                "{count} member to convene by letter", "{count} members to convene by letter", progress.letters_unsent
+            )
+        )
     return ", ".join(parts)
 
 

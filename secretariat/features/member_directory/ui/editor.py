@@ -195,7 +195,7 @@ class MemberEditor(RecordEditor):
 
     def _set_up_departement_hint(self, prefix: str) -> None:
         fields = self.form.fields
-        if f"{prefix}postcode" not in fields:
+        if f"{prefix}postcode" not in fields or not self.data.setting.member_kind.has_organisations:
             return
         for name in ("postcode", "city"):
             control = fields[f"{prefix}{name}"].control

@@ -25,6 +25,7 @@ from secretariat.features.members.ui.shared.code_and_picker_fields import (
     build_phone_edit,
 )
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.widgets.autocomplete import accept_suggestion_for_one_word
 from secretariat.ui.widgets.basic_controls import set_shown
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
@@ -36,8 +37,6 @@ _NEW_GUARDIAN_KEYS = ("guardian_email", "guardian_phone")
 
 class GuardianPickerField(MemberPickerField):
     """Pick a known person by name. For an unknown full name, the value is that name instead of an id."""
-
-    is_closed = False
 
     def checked_value(self) -> Any:
         """Return the person's id, a new person's name, or None if empty. Raises ``UserError`` for a single word."""
@@ -63,6 +62,7 @@ class HouseholdAndGuardianFields(QObject):
     def __init__(self, form: FormWidget, data: MemberEditorData, members: Sequence[MemberRow]) -> None:
         super().__init__(form)
         self._form, self._data = form, data
+        self._proposed_guardian_id: int | None = None
         detail = data.detail
         own_id = detail.id if detail else None
         self._persons = {row.id: row for row in members if row.kind is PartyKind.PERSON and row.id != own_id}
@@ -70,6 +70,7 @@ class HouseholdAndGuardianFields(QObject):
         housemate = MemberPickerField(names, hint=_("Name of a member"))
         guardians = {row.guardian_id: row.guardian for row in members if row.guardian_id not in (None, own_id)}
         guardian = GuardianPickerField(guardians | names, hint=_("First name and family name"))
+        accept_suggestion_for_one_word(guardian)
         if detail is not None and detail.household:
             housemate.set_stored_member(
                 detail.household[0].party_id, names.get(detail.household[0].party_id, detail.household[0].name)
@@ -88,7 +89,26 @@ class HouseholdAndGuardianFields(QObject):
         # The completer sets the text without an edit signal.
         housemate.textChanged.connect(self._on_housemate_changed)
         guardian.textChanged.connect(self.refresh)
-        form.changed.connect(self.refresh)
+        form.changed.connect(self._on_form_changed)
+
+    def _on_form_changed(self, key: str) -> None:
+        if key == "born_on":
+            self._propose_guardian()
+        self.refresh()
+
+    def _propose_guardian(self) -> None:
+        """Fill a minor's empty guardian field with the housemate, or with that housemate's own guardian."""
+        form, today = self._form, self._data.setting.today
+        control, housemate = form.fields["guardian"].control, self._persons.get(form.value("housemate_id"))
+        assert isinstance(control, GuardianPickerField)
+        if control.text() and (control.value() is None or control.value() != self._proposed_guardian_id):
+            return
+        guardian_id = None
+        if housemate is not None and is_minor(form.value("born_on"), today):
+            is_child = is_minor(housemate.get_other("born_on") or None, today)
+            guardian_id = housemate.guardian_id or (None if is_child else housemate.id)
+        self._proposed_guardian_id = guardian_id
+        control.set_value(guardian_id)
 
     def refresh(self) -> None:
         """Show the guardian field for a minor, and the e-mail and phone fields for a guardian who is new."""
@@ -108,13 +128,14 @@ class HouseholdAndGuardianFields(QObject):
             form.validate("housemate_id")
 
     def _on_housemate_changed(self) -> None:
-        """Propose the housemate's address if none is typed."""
+        """Propose the housemate's address and, for a minor, a guardian, where none is typed."""
         form = self._form
         field, housemate = form.fields["housemate_id"], self._persons.get(form.value("housemate_id"))
         field.set_state("")
         if housemate is None or not field.control.hasFocus():
             return
         form.validate("housemate_id")
+        self._propose_guardian()
         if not any(form.value(key) for key in ("street", "postcode", "city")):
             address = {key: housemate.get_other(key) for key in ("street", "building", "locality", "country")}
             address |= {"postcode": housemate.postcode, "city": housemate.city}

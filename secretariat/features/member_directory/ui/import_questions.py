@@ -155,7 +155,7 @@ class ImportProposalList(_ScrollingPanel):
         self.accept_all = button(_("Accept all"), icon="check", compact=True)
         heading = label(_("Tick the people who live together."), "strong", wrap=True)
         heading.setToolTip(_("A household gets one letter, and pays a household rate only once."))
-        super().__init__([heading, self.accept_all], row_height=28, max_rows=5)
+        super().__init__([heading, self.accept_all], row_height=28, max_rows=4)
         self.boxes: dict[str, QCheckBox] = {}
         self._ticks: dict[str, bool] = {}
         self._accepts_all = False

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
-from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QBoxLayout, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.member_directory.ui.import_questions import (
@@ -220,8 +220,8 @@ def _build_columns() -> tuple[TableColumn, ...]:
             text=lambda row: row.line.name or "—",
             kind="two_lines",
             second=lambda row: row.line.place,
-            width=200,
-            stretch=2,
+            width=180,
+            stretch=1,
         ),
         TableColumn(
             key="status",
@@ -238,8 +238,8 @@ def _build_columns() -> tuple[TableColumn, ...]:
             text=lambda row: _format_detail(row.line),
             kind="muted",
             width=220,
-            stretch=5,
-            tip=lambda row: row.line.summary,
+            stretch=6,
+            tip=lambda row: _format_detail(row.line),
         ),
     )
 
@@ -344,10 +344,11 @@ class ImportReviewStep(QWidget):
         self.rates, self.proposals = ImportRateQuestions(), ImportProposalList()
         self.rates.changed.connect(self.answers_changed)
         self.proposals.changed.connect(self.answers_changed)
-        self._left = column((wrap_in_card(self.view), 1), self.rates, self.proposals, spacing=10)
+        self._left = column((wrap_in_card(self.view), 1), spacing=10)
         self._side_column.addWidget(self.notes)  # moved above the list if the window is tall enough
         both = row((self._left, 2), divider_line(vertical=True), (right, 1), spacing=14)
-        self.setLayout(column(self.chips, (both, 1), self.question, spacing=10, margins=(0, 8, 0, 0)))
+        self._questions = row(self.rates, self.proposals, spacing=10)
+        self.setLayout(column(self.chips, (both, 1), self._questions, self.question, spacing=10, margins=(0, 8, 0, 0)))
         self.chips.chosen.connect(self._filter)
         self.view.current_changed.connect(self._show_line)
         self.panel.chosen.connect(self._choose)
@@ -365,10 +366,22 @@ class ImportReviewStep(QWidget):
         self.question.set_compact(is_low)
         for key in ("line", "detail"):  # the side panel also shows both
             self.view.column_layout.set_shown(key, self.width() >= theme.current().px(_NARROW_WIDTH))
-        target_layout = self._side_column if is_low else self._left
-        if target_layout.indexOf(self.notes) < 0:
+        is_wide = self.width() >= theme.current().px(_NARROW_WIDTH)
+        self._questions.setDirection(QBoxLayout.Direction.LeftToRight if is_wide else QBoxLayout.Direction.TopToBottom)
+        for index, stretch in enumerate((5, 4)):
+            self._questions.setStretch(index, stretch if is_wide else 0)
+        self._place_notes()
+
+    def _place_notes(self) -> None:
+        """Show the notes above the list, or beside it if the window or the questions leave it little height."""
+        is_low = self.window().height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+        has_questions = not (self.rates.isHidden() and self.proposals.isHidden())
+        target_layout = self._side_column if is_low or has_questions else self._left
+        position = target_layout.indexOf(self.notes)
+        if position < 0 or (position == 0) is is_low:
             was_visible = not self.notes.isHidden()
-            target_layout.insertWidget(0 if target_layout is self._left else -1, self.notes)
+            target_layout.removeWidget(self.notes)
+            target_layout.insertWidget(-1 if is_low else 0, self.notes)
             self.notes.setVisible(was_visible)
 
     def show_report(
@@ -391,6 +404,7 @@ class ImportReviewStep(QWidget):
         self.proposals.show_proposals(report.proposals)
         notes = (*report.notes, *filter(None, [_format_new_fields(report)]))
         self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
+        self._place_notes()
         counts = Counter(map(_chip_key, report.lines))
         kinds = (*map(str, LineStatus), _NON_MEMBER_CHIP)
         self.chips.set_counts({ALL: len(report.lines), **{kind: counts[kind] for kind in kinds}})

@@ -130,9 +130,11 @@ def detect_column_mapping(table: ParsedTable, custom_titles: Collection[str] = (
         None if name in custom_names and not _outranks_custom_field(name, guess) else guess
         for name, guess in zip(names, guesses, strict=True)
     ]
+    derived = set(get_mail_merge_headers())
+    if derived <= set(headers):  # one of our exports, whose family columns are no custom fields
+        derived |= {_("Household"), _("Legal guardian")}
     guesses = [
-        ColumnGuess("", 0) if header in get_mail_merge_headers() else guess
-        for header, guess in zip(headers, guesses, strict=True)
+        ColumnGuess("", 0) if header in derived else guess for header, guess in zip(headers, guesses, strict=True)
     ]
     guesses = [
         _EXTRA_GUESS if _is_extra_header(header) else guess

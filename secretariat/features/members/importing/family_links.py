@@ -190,6 +190,16 @@ class FamilyLinks:
             self._accepted.join(group)
             self._guardians |= {minor.ref: guardian.ref for minor, guardian in guardians.items()}
 
+    def list_minors_without_guardian(self) -> list[str]:
+        """Return the names of the imported minors who will have no guardian, given the accepted proposals."""
+        return [
+            self._persons[ref].name
+            for ref in self._drafts
+            if ref not in self._guarded
+            and ref not in self._guardians
+            and is_younger_than(AGE_OF_MAJORITY, self._persons[ref].born_on, self._today)
+        ]
+
     def list_rate_sharers(self, ref: int) -> frozenset[int]:
         """Return the persons who owe one household rate together with a person, that person included.
 

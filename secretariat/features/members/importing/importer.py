@@ -118,6 +118,8 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
 
 _IDENTIFYING_KEYS = list_fields_tagged(REGISTRY_ID, CONTACT_DETAIL, LOCATION)
 
+_MAX_NAMED_MINORS = 3
+
 
 class MemberImporter:
     """Parse and match a file's lines on construction, then report or write the changes."""
@@ -558,6 +560,15 @@ class MemberImporter:
             notes.append(_("New categories: {names}. Say in the settings whether they vote and pay dues.", names=names))
         if titles := list_skipped_columns(self._source.table, self._mapping):
             notes.append(_("Columns not imported: {columns}.", columns=", ".join(titles)))
+        if minors := self._links.list_minors_without_guardian() if self._links else []:
+            notes.append(
+                ngettext(
+                    "{count} minor has no legal guardian: {names}. You can add one on the record after the import.",
+                    "{count} minors have no legal guardian: {names}. You can add one on each record after the import.",
+                    len(minors),
+                    names=", ".join(minors[:_MAX_NAMED_MINORS]) + (", etc" if len(minors) > _MAX_NAMED_MINORS else ""),
+                )
+            )
         proposals = [*self._split_proposals, *(self._links.proposals if self._links else ())]
         return ImportReport(
             file_name=self._source.file_name,

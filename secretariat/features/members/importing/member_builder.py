@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -44,6 +45,7 @@ _SEVERAL_PHONES = re.compile(r":::|[;|\n]| / | ou |(?<=\d\d)\s?[,/-] ?(?=0\d(?:\
 _DIALLED = re.compile(r"\+?\d[\d\s./()-]{4,}\d")
 _REMARK = re.compile(r"(.{1,80}?) ?\((.+)\)")
 MOBILE_PREFIXES = ("+336", "+337")
+_WITHOUT_LEADING_ZERO = re.compile(r"[1-9](?: ?\d){8}")  # a spreadsheet read it as a number
 _FRENCH_MOBILE = re.compile(r"0[67](?:\W?\d\d){4}$")
 FULL_NAME_KEYS = ("listed_name", "full_name")
 CONTACT_DETAIL_KEYS = list_fields_tagged(CONTACT_DETAIL)
@@ -382,6 +384,9 @@ def _parse_phone(typed: str, territory: Territory, values: dict[str, Any]) -> st
     try:
         return check_phone(typed, territory, values.get("postcode", ""))
     except UserError:
+        if _WITHOUT_LEADING_ZERO.fullmatch(typed) and values.get("country", "") in ("", *FRENCH_COUNTRY_CODES):
+            with suppress(UserError):
+                return check_phone(f"0{typed}", territory, values.get("postcode", ""))
         inside = _DIALLED.search(typed)
         if inside is None or inside[0] == typed:
             raise

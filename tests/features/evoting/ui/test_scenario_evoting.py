@@ -71,7 +71,7 @@ ANSWERS = (
     (9, 16, (LENOIR, HADDAD)),
 )
 CONVOCATION = (
-    "le jeudi 10 juin 2027 à 18 h 30, Salle Vercors, Grenoble.",
+    "le jeudi 10 juin 2027 à 18 h 30 (lieu : Salle Vercors, Grenoble).",
     "Le salon reçoit 9 000 €.",
     "La moitié des membres inscrits, présents ou représentés, ou ayant voté à l’avance (art. 12 des statuts), soit 10"
     " sur 20.",

@@ -62,6 +62,10 @@ def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWind
     assert "Vous êtes convoqués" in text
     tiles = [tile.accessibleName() for tile in composer.message.mail.attachment_tiles()]
     assert [sum(name in tile for tile in tiles) for name in ("Jean-Pierre", "Monique", "Tom", "agenda")] == [1] * 4
+    composer.options.all_on_paper.click()
+    assert (composer.count_messages()[0], len(composer.recipients.selected())) == (0, 5)
+    composer.options.all_on_paper.click()
+    assert composer.count_messages() == (1, 1)
 
 
 def test_quick_message_is_signed_by_its_writer_unless_she_chooses(opened: MainWindow, hands: SimulatedUser) -> None:

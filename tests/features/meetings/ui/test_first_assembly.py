@@ -75,3 +75,20 @@ def test_officers_form_refuses_an_unknown_name_then_saves(club: MainWindow) -> N
     dialog.record.click()
     settle(club)
     assert [row.person for row in club.context.opened.committees.mandates()] == ["Françoise Allain", "Yves Briand"]
+
+
+def test_first_step_opens_the_officers_form_which_adds_a_non_member(club: MainWindow) -> None:
+    app = club.context.opened
+    member_count = len(app.overview.rows())
+    club.go_to(CommitteesRoute(asks_officers=True))
+    settle(club)
+    dialog = find_dialog(club)
+    for office in ("treasurer", "secretary"):
+        dialog.form.fields[office].control.setText("Yves Brian")
+    assert "pas dans la liste" in dialog.form.fields["treasurer"].message
+    dialog.record.click()
+    settle(club)
+    assert [row.person for row in app.committees.mandates()].count("Yves Brian") == 1
+    assert len(app.overview.rows()) == member_count
+    app.undo()
+    assert "Yves Brian" not in [choice.name for choice in app.committees.person_choices()]

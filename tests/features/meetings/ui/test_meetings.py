@@ -362,7 +362,7 @@ def test_a_meeting_whose_e_mails_are_leaving_says_so_and_leads_to_them(
     assert gone_to == [MailingRoute(mailing)]
     app.outbox.pause(mailing)
     settle()
-    assert page.view.pill.text == "5 convocations à envoyer"
+    assert page.view.pill.text == "À envoyer à 5 adhérents"
 
 
 def test_the_meeting_is_convened_once_the_sending_is_noted(
@@ -372,9 +372,9 @@ def test_the_meeting_is_convened_once_the_sending_is_noted(
     channels = load_default_channels(app, sample.meeting_id)
     convoke(app, sample.meeting_id, party_ids=channels, channels=channels)
     settle()
-    assert page.view.pill.text == "5 convocations à envoyer"
+    assert page.view.pill.text == "À envoyer à 5 adhérents"
     rules = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
-    assert "0 e-mail remis sur 4, 1 lettre à poster" in rules
+    assert "0 adhérent sur 4 convoqué par e-mail, 1 adhérent à convoquer par courrier" in rules
     assert "La réunion sera convoquée quand tout sera parti." in rules
     page.view.main.click()
     settle()
@@ -387,7 +387,7 @@ def test_the_meeting_is_convened_once_the_sending_is_noted(
     settle()
     assert (app.meetings.detail(sample.meeting_id).to_send_count, page.view.pill.text) == (
         4,
-        "4 convocations à envoyer",
+        "À envoyer à 4 adhérents",
     )
     register.search.setText("")
     register.search.searched.emit("")

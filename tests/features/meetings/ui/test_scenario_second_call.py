@@ -46,7 +46,7 @@ FIRST_CALL = (
 )
 SECOND_CALL = (
     "Sur seconde convocation, faute de quorum le 25 mars 2027",
-    "le jeudi 15 avril 2027 à 18 h 30, Salle Jaurès, Albi.",
+    "le jeudi 15 avril 2027 à 18 h 30 (lieu : Salle Jaurès, Albi).",
     "À l’article 3, le siège est fixé à Castres.",
     "Un tiers des membres inscrits, présents ou représentés (art. 19 des statuts), soit 9 sur 25.",
 )

@@ -255,7 +255,7 @@ class Secretary:
         self.settle()
         self.click(composer.foot.send)
         self.dialog(PrintPreview).close()
-        assert self.page.view.pill.text == "180 convocations à envoyer"
+        assert self.page.view.pill.text == "À envoyer à 180 adhérents"
         self.click(self.page.view.main)
         assert self.app.meetings.detail(self.meeting).state is MeetingState.DRAFT
         self.click(self.page.register.sent)

@@ -222,3 +222,11 @@ def test_the_export_names_household_and_guardian_and_has_no_company_column(club:
         "Annie Duval, Michel Duval",
     )
     assert [header for header in lines["Hugo"] if any(word in header.lower() for word in COMPANY_WORDS)] == []
+
+
+def test_an_adult_housemate_is_proposed_as_guardian(club: MembersPage) -> None:
+    editor = open_form(club)
+    fill(editor, housemate_id="Annie Duval")
+    assert editor.form.value("guardian") is None
+    fill(editor, born_on=f"01/01/{club.setting.today.year - 9}")
+    assert editor.form.value("guardian") == find_row(club, "Annie").id

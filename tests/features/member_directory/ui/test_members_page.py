@@ -323,7 +323,7 @@ def test_whole_records_leave_for_a_mail_merge(page: MembersPage, tmp_path: Path,
     settle(page, qtbot)
     with target.open(encoding="utf-8-sig", newline="") as file:
         headers, *lines = csv.reader(file, delimiter=";")
-    assert {"Voie", "Code postal", "Publipostage adresse"} <= set(headers)
+    assert {"Adresse", "Code postal", "Publipostage adresse"} <= set(headers)
     assert len(lines) == len(shown(page))
 
 

@@ -12,7 +12,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction, format_mandate_title
-from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
+from secretariat.features.committees.ui.shared.person_field import OfficerField
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
@@ -30,7 +30,7 @@ class OfficersForm(FormWidget):
         self, people: Sequence[CommitteePersonChoice], proposed: Sequence[tuple[MandateFunction, int]]
     ) -> None:
         super().__init__()
-        self._people: dict[str, CommitteePersonField] = {}
+        self._people: dict[str, OfficerField] = {}
         self.initial_values: dict[str, Any] = {}
         by_id = {person.person_id: person for person in people}
         others = [(office, by_id[person_id]) for office, person_id in proposed if person_id in by_id]
@@ -52,9 +52,17 @@ class OfficersForm(FormWidget):
         self._show_rows()
 
     def _add_person(self, key: str, title: str, people: Sequence[CommitteePersonChoice], span: int) -> None:
-        field = self._people[key] = CommitteePersonField()
+        field = self._people[key] = OfficerField()
         field.set_choices(people)
-        self.add(key, title, field, span)
+        self.add(key, title, field, span, check=field.check)
+        field.textChanged.connect(lambda: self._announce_new_person(key))
+
+    def _announce_new_person(self, key: str) -> None:
+        """Say while typing that the name is new, so that no message moves the form under a click."""
+        if self._people[key].new_name():
+            self.validate(key)
+        else:
+            self.fields[key].set_state("")
 
     def _show_rows(self) -> None:
         last = max((index for index in range(self._row_count) if self._people[f"other_{index}"].text()), default=-1)
@@ -63,17 +71,20 @@ class OfficersForm(FormWidget):
                 self.fields[key].setVisible(index <= last + 1)
 
     def build_command(self, values: dict[str, Any]) -> NameOfficers:
-        """Build the command. Raises ``ValidationError`` for a name that matches nobody, or several people."""
+        """Build the command. Raises ``ValidationError`` for an unknown single word, or an ambiguous name."""
         errors = {
             key: UserError("{problem}", problem=problem[1])
             for key, field in self._people.items()
-            if field.text().strip() and (problem := field.check(values[key]))
+            if (problem := field.check(values[key])) and problem[0] == "error"
         }
         if errors:
             raise ValidationError(errors)
         rows = [(office, values[office.value]) for office in _MAIN_OFFICES]
         rows += [(values[f"office_{index}"], values[f"other_{index}"]) for index in range(self._row_count)]
-        return NameOfficers(officers=tuple((office, person.person_id) for office, person in rows if person))
+        officers = (
+            (office, person if isinstance(person, str) else person.person_id) for office, person in rows if person
+        )
+        return NameOfficers(officers=tuple(officers))
 
 
 def ask_officers(page: Page, then: Callable[[], object] | None = None) -> None:

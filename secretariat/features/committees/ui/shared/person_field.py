@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import matches_search_key
+from secretariat.core.text_normalization import matches_search_key, normalize
 from secretariat.features.committees.rows import CommitteePersonChoice
-from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.autocomplete import accept_suggestion_for_one_word, make_completer
 from secretariat.ui.widgets.form_to_command import is_submit_key
 
 
@@ -66,6 +67,44 @@ class CommitteePersonField(QLineEdit):
 
     def set_value(self, value: object) -> None:
         self.setText(_format_choice(value) if isinstance(value, CommitteePersonChoice) else "")
+
+
+class OfficerField(CommitteePersonField):
+    """Select a person, or accept the full name of somebody who is not in the list."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        accept_suggestion_for_one_word(self)
+
+    def new_name(self) -> str:
+        """Return the typed text if it is a full name that nobody has, else an empty string."""
+        words = self.text().split()
+        return " ".join(words) if len(words) > 1 and not self._find_matches() else ""
+
+    def value(self) -> Any:
+        """Return the matching person, a new person's name, or None."""
+        return self.new_name() or super().value()
+
+    def set_value(self, value: object) -> None:
+        if isinstance(value, str):
+            self.setText(value)
+        else:
+            super().set_value(value)
+
+    def check(self, value: object) -> tuple[str, str] | None:
+        """Announce a new person, or return an error for a text that names nobody in particular."""
+        if name := self.new_name():
+            return "help", _("{name} is not in the list. This person will be added, but not as a member.", name=name)
+        if value is not None or not self.text().strip():
+            return None
+        return "error", self.ambiguity_message() or _("Type the first name and the family name.")
+
+    def _find_matches(self) -> list[CommitteePersonChoice]:
+        """Match several words only as whole words: « Jean Martin » is not « Jean Martinez »."""
+        matches, words = super()._find_matches(), set(normalize(self.text()).split())
+        if len(self.text().split()) < 2:
+            return matches
+        return [choice for choice in matches if words <= set(normalize(_format_choice(choice)).split())]
 
 
 def _format_choice(choice: CommitteePersonChoice) -> str:

@@ -113,6 +113,8 @@ class ComposerOptionsPanel(QFrame):
         self.channels.activated.connect(lambda _index: self.channels_chosen.emit(self.channels.value()))
         self._channels_row = FieldRow(_("Channel"), self.channels)
         self._channels_row.hide()
+        self.all_on_paper = QCheckBox(_("Print everything on paper"))
+        self.all_on_paper.hide()
         self.files = SectionTitle(_("Attachments"), link=_("Attach"), on_link=self.attach_requested.emit, icon="plus")
         self._boxes: dict[str, QCheckBox] = {}
         self._enclosures = column(spacing=6)
@@ -130,6 +132,7 @@ class ComposerOptionsPanel(QFrame):
             FieldRow(_("Sender"), self.senders),
             self._signers,
             self._channels_row,
+            self.all_on_paper,
             divider_line(),
             self.files,
             self._enclosures,
@@ -259,7 +262,7 @@ class ComposerOptionsPanel(QFrame):
         for link in (self.text.link, self.files.link):
             if link is not None:
                 set_shown(link, not is_read_only)
-        for box in (self.kinds, self.senders, self.signers, self.channels, *self._boxes.values()):
+        for box in (self.kinds, self.senders, self.signers, self.channels, self.all_on_paper, *self._boxes.values()):
             box.setEnabled(not is_read_only)
 
 

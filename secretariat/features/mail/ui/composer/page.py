@@ -117,6 +117,7 @@ class MailComposerPage(BaseComposerPage):
         self.options.sender_chosen.connect(self._choose_sender)
         self.options.signer_chosen.connect(self._choose_signer)
         self.options.channels_chosen.connect(self._choose_channels)
+        self.options.all_on_paper.clicked.connect(self.list.set_all_on_paper)
         self.options.attach_requested.connect(self._choose_attachment)
 
     def run_default_action(self) -> None:
@@ -345,6 +346,9 @@ class MailComposerPage(BaseComposerPage):
             if sole_recipient
             else ((), ())
         )
+        by_default = (recipient.addressee.channel is Channel.EMAIL for recipient in chosen)
+        self.options.all_on_paper.setVisible(sole_recipient is None and any(by_default))
+        self.options.all_on_paper.setChecked(not any(map(self.recipients.gets_email, chosen)))
         if not self.editing.is_open:
             self.header.show_status(*text.format_status([recipient.addressee for recipient in chosen]))
         self.options.show_deliveries(*self.group_deliveries(), text.format_shared_contents(self.enclosure_keys()))

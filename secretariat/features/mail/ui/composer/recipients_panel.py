@@ -312,6 +312,11 @@ class RecipientsPanel(QFrame):
         self._recipients.set_channels(reader, channels)
         self._emit_changed()
 
+    def set_all_on_paper(self, is_on_paper: bool) -> None:
+        """Switch all recipients to paper, or back to their usual channel."""
+        self._recipients.set_all_on_paper(is_on_paper)
+        self._emit_changed()
+
     def include(self, reader: ComposerRecipient) -> None:
         """Tick and select a recipient, or show why they remain excluded."""
         self._recipients.set_selected((reader,), True)

@@ -226,6 +226,15 @@ class RecipientSelection:
         self._channels[recipient.id] = channels
         self._status_cache.pop(recipient.id, None)
 
+    def set_all_on_paper(self, is_on_paper: bool) -> None:
+        """Replace every e-mail by a letter, handed over if there is no postal address; or go back to e-mail."""
+        for recipient in self.all.values():
+            if is_on_paper and self.gets_email(recipient):
+                self.set_channels(recipient, (Channel.PAPER if recipient.addressee.address_lines else Channel.HAND,))
+            elif not is_on_paper and self._channels.get(recipient.id) in ((Channel.PAPER,), (Channel.HAND,)):
+                del self._channels[recipient.id]
+                self._status_cache.pop(recipient.id, None)
+
     def get_next_channels(self, recipient: ComposerRecipient) -> DeliveryChannels:
         """Return the recipient's channel option after the current one, wrapping around."""
         options, current = self.list_channel_options(recipient), self.get_channels(recipient)
