@@ -204,7 +204,8 @@ def test_payments_are_recorded_before_any_call(app: Application, tmp_path: Path)
         association=CreateAssociation(name="Les Amis"), rates=(Rate(name="Adhérent", amount=Decimal(30)),)
     ).perform(app)
     imported(app, listed(tmp_path, "Payé", "oui", "non", "oui"))
-    assert paid(app) == {"Atelier Brume": 30, "Nacelle": 30}
+    assert {payment.name: payment.amount for payment in app.dues.payments()} == {"Atelier Brume": 30, "Nacelle": 30}
+    assert not app.dues.debts()
 
 
 def test_payments_without_any_scale_are_said_not_to_be_imported(app: Application, tmp_path: Path) -> None:

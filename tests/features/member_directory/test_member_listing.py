@@ -337,7 +337,7 @@ def test_one_member_is_shown_in_a_constant_number_of_statements(app: Application
         statements_of(app, lambda name=name: app.overview.detail(cluster[name])) for name in ("cobalt", "abeille")
     }
     assert len(counted) == 1
-    assert counted.pop() <= 33
+    assert counted.pop() <= 30
 
 
 def test_the_search_finds_members_persons_events_and_meetings(app: Application, cluster: dict[str, int]) -> None:

@@ -34,6 +34,7 @@ _NEEDED: dict[str, Any] = {
     "since": _DAY,
     "received_on": _DAY,
     "kind": "access",
+    "last_name": "Martin",
     "medium": "L’Écho",
     "pledge_id": 1,
     "signed_on": _DAY,

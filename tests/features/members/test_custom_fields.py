@@ -87,9 +87,12 @@ def test_a_column_called_like_a_field_fills_it(app: Application, members: dict[s
     assert "Surface (m2)" in report.lines[0].warnings[0]  # not a number: kept as it was written, and told
 
 
-def test_what_lists_brought_is_read_by_a_new_field_of_that_name(app: Application, members: dict[str, int]) -> None:
+def test_values_are_read_again_when_their_field_changes_type(app: Application, members: dict[str, int]) -> None:
     put(app, members["Caillou"], effectif_site="12", Taille="1 250")
-    app.members.save_custom_field(SaveCustomField(name="TAILLE", kind=ExtraKind.NUMBER))
+    field = next(field for field in app.members.custom_fields() if field.name == "Taille")
+    app.members.save_custom_field(
+        SaveCustomField(id=field.id, version=field.version, name="TAILLE", kind=ExtraKind.NUMBER)
+    )
     assert held(app, members["Caillou"]) == {"effectif_site": "12", "TAILLE": 1250}
     app.undo()
     assert held(app, members["Caillou"]) == {"effectif_site": "12", "Taille": "1 250"}

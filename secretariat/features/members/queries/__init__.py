@@ -47,7 +47,7 @@ from secretariat.features.members.rows import (
     SimilarRow,
     StateRow,
 )
-from secretariat.features.members.rules import ContactRoleKind, State
+from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.field_definitions_and_defaults import PERSON_FACTS
 
@@ -179,6 +179,7 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         .where(PartyDomain.party_id == party_id)
         .order_by(CompetenceDomain.folded_name)
     )
+    is_person = party.kind is PartyKind.PERSON
     return MemberDetail(
         **values,
         parent=parent_name or "",
@@ -190,9 +191,9 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         domains=tuple(session.scalars(tags)),
         former_names=load_former_names(session, party_id).get(party_id, ()),
         consents=_load_child_rows(session, Consent, ConsentRow, party_id, Consent.given_on.desc()),
-        household=load_housemates(session, party_id, on),
-        guardian=None if is_adult(party.born_on, on) else load_guardian(session, party_id, on),
-        wards=load_wards(session, party_id, on),
+        household=load_housemates(session, party_id, on) if is_person else (),
+        guardian=load_guardian(session, party_id, on) if is_person and not is_adult(party.born_on, on) else None,
+        wards=load_wards(session, party_id, on) if is_person else (),
     )
 
 

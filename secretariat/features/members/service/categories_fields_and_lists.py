@@ -89,7 +89,7 @@ class CustomFieldActions(BaseService):
     def save_custom_field(self, command: SaveCustomField) -> int:
         """Add or change a custom field and return its id. Raises ``NameTakenError``.
 
-        Values already imported under its name are parsed as its type.
+        Existing values follow its new name and are parsed as its new type.
         """
         with self._store.write(N_("Field {name} recorded"), name=command.name) as unit:
             _check_field_name_free(unit, command)

@@ -179,7 +179,7 @@ def test_an_incomplete_convocation_says_what_is_missing(
         app.association.remove_signatory(signatory.id)
     hands.wait(200)
     assert not composer.foot.send.isEnabled()
-    assert "signataire" in composer.foot.send.toolTip()
+    assert "la personne qui signe" in composer.foot.send.toolTip()
 
 
 # Its text
