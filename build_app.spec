@@ -38,6 +38,7 @@ datas = [
     (str(root / "secretariat" / "db" / "migrations"), "secretariat/db/migrations"),
 ]
 datas += collect_data_files("odfdo", includes=["templates/*"])
+datas += collect_data_files("docx", includes=["templates/*.*"])
 if is_windows:
     datas += collect_data_files("tzdata", excludes=["**/*.py"])
 

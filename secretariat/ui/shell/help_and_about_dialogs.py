@@ -204,6 +204,7 @@ _DISTRIBUTIONS = (
     "PySide6_Essentials", "shiboken6", "SQLAlchemy", "alembic", "psycopg", "reportlab", "pypdfium2", "Babel", "Jinja2",
     "rapidfuzz", "python-calamine", "XlsxWriter", "odfdo", "segno", "schwifty", "python-stdnum", "phonenumberslite",
     "email-validator", "holidays", "defusedxml", "keyring", "platformdirs", "tomli_w", "tzdata", "lxml", "pillow",
+    "python-docx",
 )  # fmt: skip
 _ASSET_LICENCES = (
     (N_("Inter typeface"), "SIL Open Font License 1.1", N_("© The Inter Project Authors")),
