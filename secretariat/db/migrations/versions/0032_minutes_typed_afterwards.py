@@ -1,5 +1,8 @@
 """Add what minutes typed after a meeting need, and the chapters of the activity report."""
 
+import sqlalchemy as sa
+from alembic import op
+
 revision = "0032"
 down_revision = "0031"
 branch_labels = None
@@ -8,3 +11,9 @@ depends_on = None
 
 def upgrade() -> None:
     """Apply each change in turn."""
+    _add_stated_results()
+
+
+def _add_stated_results() -> None:
+    for table in ("resolution", "election"):
+        op.add_column(table, sa.Column("stated", sa.Text(), nullable=True))

@@ -59,6 +59,8 @@ class Resolution(Record):
     # The text before amendment at the meeting.
     presented_text: Mapped[str] = mapped_column(Text, default="")
     amended_by: Mapped[str] = mapped_column(default="")
+    # A serialised ``StatedResult`` if the result was typed up after the meeting.
+    stated: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
 
 
 class VoteCount(Record):
@@ -126,6 +128,8 @@ class Election(Record):
     mandate_ends_on: Mapped[date | None] = mapped_column(default=None)
     lot: Mapped[int | None] = mapped_column(default=None)
     is_closed: Mapped[bool] = mapped_column(default=False)
+    # A serialised ``StatedResult`` if the result was typed up after the meeting.
+    stated: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
 
 
 class Candidate(Record):

@@ -72,6 +72,7 @@ from secretariat.features.meetings.voting.rules.for_against_majority import (
     deserialize_fraction,
 )
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 
 
 def find_round_withdrawals(
@@ -122,6 +123,7 @@ class VoteFactsLoader:
         self._session, self._meeting, self._detail = session, meeting, detail
         self._names, self._timeline = names, timeline
         self._quorums = QuorumTracker(session, meeting, quorum)
+        self._is_typed_up = detail.opened_at is None
         meeting_id = meeting.id
         resolutions = load_resolutions(session, meeting_id)
         self._elections = list(load_records_by(session, Election.meeting_id, meeting_id))
@@ -172,8 +174,8 @@ class VoteFactsLoader:
                 )
                 self._rounds.setdefault(record.election_id, []).append(self._build_round_fact(record, movements))
         for resolution in resolutions:
-            if resolution.id not in self._resolutions:
-                self._resolutions[resolution.id] = self._build_resolution_fact(resolution, None, ())
+            fact = self._resolutions.get(resolution.id) or self._build_resolution_fact(resolution, None, ())
+            self._resolutions[resolution.id] = self._keep_stated_values(fact, resolution)
         self._by_item: dict[int | None, list[Resolution]] = {}
         for resolution in resolutions:
             self._by_item.setdefault(resolution.agenda_item_id, []).append(resolution)
@@ -264,6 +266,26 @@ class VoteFactsLoader:
             explanation=figures.explanation or fact.explanation,
         )
 
+    def _keep_stated_values(self, fact: ResolutionFact, record: Resolution) -> ResolutionFact:
+        """Remove from a vote that was not recorded live all that nobody entered."""
+        stated = StatedResult.from_json(record.stated)
+        if stated is None:
+            return replace(fact, is_missing=record.state is ResolutionState.PENDING and self._is_typed_up)
+        if self._is_typed_up:
+            fact = replace(fact, has_new_quorum=fact.has_new_quorum_rule)
+        has_uncounted = fact.tally is not None and fact.tally.total != fact.vote_count
+        return replace(
+            fact,
+            is_typed_up=True,
+            method=stated.method,
+            is_remote=False,
+            instant=fact.instant if stated.at is not None else None,
+            is_unanimous=stated.is_unanimous,
+            is_partial=bool(stated.empty_boxes) and has_uncounted and not stated.is_unanimous,
+            present_count=fact.present_count if fact.advance_count else 0,
+            vote_count=fact.vote_count if fact.advance_count else 0,
+        )
+
     def _load_roll_call(self, record: Resolution) -> tuple[tuple[int, FormattedName, BallotChoice], ...]:
         if record.method is not VoteProcedure.ROLL_CALL:
             return ()
@@ -325,6 +347,7 @@ class VoteFactsLoader:
             ),
             online=describe_imported_round_ballots(self._session, self._meeting, record, self._detail.closed_at),
             is_approved=kind is ElectionKind.APPROVAL,
+            is_typed_up=record.figures is None,
             has_quorum=self._detail.opened_at is None
             or add_advance_voters(self._session, self._detail).snapshot(record.closed_at).quorum.is_reached,
             is_absolute=bool(figures.get("is_absolute")),
@@ -358,9 +381,15 @@ class VoteFactsLoader:
         end_dates = select(Mandate.planned_end_on).where(
             Mandate.id.in_([candidate.mandate_id or 0 for candidate in elected])
         )
+        stated = StatedResult.from_json(record.stated)
+        is_missing = self._is_typed_up and not record.is_closed and record.id not in self._rounds
         return copy_fields(
             ElectionFact,
             record,
+            is_secret=stated.is_secret if stated else None if is_missing else record.is_secret,
+            is_typed_up=stated is not None,
+            is_unanimous=stated is not None and stated.is_unanimous,
+            is_missing=is_missing,
             mandate_ends_on=record.mandate_ends_on or self._session.scalar(end_dates.order_by(Mandate.id).limit(1)),
             lists=tuple(
                 (name, self._format_candidates(candidate for candidate in listed if candidate.list_name == name))
@@ -375,7 +404,7 @@ class VoteFactsLoader:
             rounds=tuple(self._rounds.get(record.id, ())),
             elected=self._format_candidates(elected),
             is_ended=record.is_closed,
-            instant=self._drop_if_after_closing(min(filter(None, closed), default=None)),
+            instant=None if stated else self._drop_if_after_closing(min(filter(None, closed), default=None)),
         )
 
     def _drop_if_after_closing(self, at: datetime | None) -> datetime | None:

@@ -141,7 +141,7 @@ class ResolutionFact:
     presented_text: str = ""  # The text before amendment at the meeting.
     amended_by: str = ""
     part: AssemblyPart = AssemblyPart.ORDINARY
-    method: VoteProcedure = VoteProcedure.SHOW_OF_HANDS
+    method: VoteProcedure | None = VoteProcedure.SHOW_OF_HANDS  # None if nobody entered it
     is_remote: bool = False
     base: MajorityBase = MajorityBase.EXPRESSED
     fraction: Fraction | None = Fraction(1, 2)
@@ -172,6 +172,11 @@ class ResolutionFact:
     election: ElectionFact | None = None
     in_room: VoteTally | None = None  # The tally without advance votes.
     roll_call: tuple[tuple[int, FormattedName, BallotChoice], ...] = ()  # (party id, name, choice)
+    # Typed up afterwards: ``tally``, ``method`` and ``instant`` may be None, and the voters of that time are unknown.
+    is_typed_up: bool = False
+    is_unanimous: bool = False  # The user stated it, with or without figures.
+    is_partial: bool = False  # Empty boxes hide some votes: print the counts above zero, and deduce no unanimity.
+    is_missing: bool = False  # Nobody entered the result: do not say that the vote did not take place.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -212,6 +217,8 @@ class RoundFact:
     has_quorum: bool = True
     online: tuple[str, ...] = ()  # a sentence for each channel that brought ballots
     movements: tuple[MovementFact, ...] = ()
+    # Typed up afterwards: a ballot, blank or null count of zero is unknown, and uncounted candidates are left out.
+    is_typed_up: bool = False
 
     @property
     def expressed(self) -> int:
@@ -225,7 +232,7 @@ class ElectionFact:
     title: str
     body: str
     seats: int
-    is_secret: bool
+    is_secret: bool | None  # None if nobody entered the way of voting
     candidates: tuple[FormattedName, ...]
     rounds: tuple[RoundFact, ...]
     elected: tuple[FormattedName, ...]
@@ -234,6 +241,10 @@ class ElectionFact:
     is_ended: bool = True
     lists: tuple[tuple[str, tuple[FormattedName, ...]], ...] = ()  # Competing lists as (name, candidates).
     mandate_ends_on: date | None = None
+    # Typed up afterwards: winners may have no ``rounds``, and ``seats`` says nothing unless above their number.
+    is_typed_up: bool = False
+    is_unanimous: bool = False  # The user stated it, with or without figures.
+    is_missing: bool = False  # Nobody entered the result: do not say that the election did not take place.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

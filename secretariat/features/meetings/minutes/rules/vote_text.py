@@ -76,7 +76,9 @@ def build_election_blocks(fact: ElectionFact, level: str = "###") -> list[str]:
         reported_round = (
             replace(round_, needs_next=False) if round_ is fact.rounds[-1] else round_
         )  # Seats stay vacant.
-        blocks += build_election_round_blocks(reported_round, of_several=len(fact.rounds) > 1, is_secret=fact.is_secret)
+        blocks += build_election_round_blocks(
+            reported_round, of_several=len(fact.rounds) > 1, is_secret=bool(fact.is_secret)
+        )
     if fact.rounds:
         blocks.append(format_election_winners(fact))
     elif fact.candidates:
@@ -447,7 +449,7 @@ def format_voting_rule_sentence(fact: ResolutionFact) -> str:
     rule = format_required_majority(fact)
     article = f"{NO_BREAK}({fact.article})" if fact.article else ""
     is_remote_vote = fact.is_remote and fact.method is VoteProcedure.SHOW_OF_HANDS
-    method = _("Vote expressed remotely") if is_remote_vote else _(_METHODS[fact.method])
+    method = _("Vote expressed remotely") if is_remote_vote else _(_METHODS[fact.method]) if fact.method else _("Vote")
     if fact.stage.voting_method is VotingMethod.MENTIONS:
         return join_clauses((method, format_majority_judgment_rule(fact.stage.question)))
     return join_clauses((method, _("majority required: {rule}{article}.", rule=rule, article=article)))
