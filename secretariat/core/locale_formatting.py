@@ -138,8 +138,10 @@ def format_weekday(date: date) -> str:
     return _get_name(_WEEKDAYS, date.weekday())
 
 
-def format_time(time: time) -> str:
-    """Format a time as « 18 h 30 » or « 10 h », or as « 18:30 » in English."""
+def format_time(time: time | None) -> str:
+    """Format a time as « 18 h 30 » or « 10 h », or as « 18:30 » in English; empty if it is unknown."""
+    if time is None:
+        return ""
     if get_language() == "en":
         return f"{time.hour:02d}:{time.minute:02d}"
     hour = f"{time.hour}{NO_BREAK}h"
@@ -151,8 +153,10 @@ def format_time_range(start: time, end: time | None) -> str:
     return f"{format_time(start)} – {format_time(end)}" if end else format_time(start)
 
 
-def format_date_and_time(date: date, time: time) -> str:
-    """Format a date and time in full, e.g. « jeudi 17 juin 2027 à 18 h 30 »."""
+def format_date_and_time(date: date, time: time | None) -> str:
+    """Format a date and time in full, e.g. « jeudi 17 juin 2027 à 18 h 30 »; only the date if ``time`` is None."""
+    if time is None:
+        return format_long_date(date)
     return _("{date} at {time}", date=format_long_date(date), time=format_time(time))
 
 

@@ -69,7 +69,7 @@ class UpcomingDate:
     """Hold an upcoming meeting or event; ``tone`` is the colour of its marker."""
 
     on: date
-    starts: time
+    starts: time | None
     title: str
     detail: str
     tone: str

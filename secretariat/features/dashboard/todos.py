@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import date
+from datetime import date, time
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.routes import BackupsRoute
@@ -21,7 +21,7 @@ def sort_todos(items: Iterable[TodoItem]) -> tuple[TodoItem, ...]:
 
 def select_nearest_dates(dates: Iterable[UpcomingDate]) -> list[UpcomingDate]:
     """Return the few dates that the page has room for, in chronological order."""
-    return sorted(dates, key=lambda upcoming: (upcoming.on, upcoming.starts))[:_DATE_COUNT]
+    return sorted(dates, key=lambda upcoming: (upcoming.on, upcoming.starts or time.min))[:_DATE_COUNT]
 
 
 def build_backup_step(copied_on: date | None) -> FirstStep:

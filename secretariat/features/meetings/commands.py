@@ -26,7 +26,7 @@ class SaveMeeting:
 
     kind: MeetingKind
     held_on: date | None
-    starts: time | None
+    starts: time | None = None
     title: str = ""
     ends: time | None = None
     body_id: int | None = None
@@ -51,9 +51,7 @@ class SaveMeeting:
         check = FieldValidator(self)
         if self.held_on is None:
             check.add_error("held_on", N_("Give the day of the meeting."))
-        if self.starts is None:
-            check.add_error("starts", N_("Give the hour at which the meeting starts."))
-        elif self.held_on is not None and self.ends is not None:
+        if self.held_on is not None and self.starts is not None and self.ends is not None:
             length = compute_end_datetime(self.held_on, self.starts, self.ends) - datetime.combine(
                 self.held_on, self.starts
             )

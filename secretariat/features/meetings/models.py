@@ -34,7 +34,7 @@ class Meeting(Record):
     kind: Mapped[MeetingKind] = mapped_column(EnumType(MeetingKind))
     title: Mapped[str]
     held_on: Mapped[date] = mapped_column(index=True, info=ANNOUNCED)
-    starts: Mapped[time] = mapped_column(info=ANNOUNCED)
+    starts: Mapped[time | None] = mapped_column(default=None, info=ANNOUNCED)  # None: nobody entered the hour
     ends: Mapped[time | None] = mapped_column(default=None)
     time_zone: Mapped[str] = mapped_column(default="Europe/Paris")
     room: Mapped[str] = mapped_column(default="", info=ANNOUNCED)

@@ -44,7 +44,7 @@ class MeetingRow:
     kind: MeetingKind
     title: str
     held_on: date
-    starts: time
+    starts: time | None
     ends: time | None
     place: str
     has_video: bool
@@ -59,6 +59,11 @@ class MeetingRow:
     to_send_count: int = 0
     is_sending: bool = False
     unconvened_count: int = 0
+
+    @property
+    def sort_key(self) -> tuple[date, time]:
+        """Return the key of chronological order; a meeting without an hour comes first in its day."""
+        return self.held_on, self.starts or time.min
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -183,7 +188,7 @@ class MeetingDetail:
     kind: MeetingKind
     title: str
     held_on: date
-    starts: time
+    starts: time | None
     ends: time | None
     time_zone: str
     today: date

@@ -155,7 +155,7 @@ class NewsletterLetters(LetterCorrespondence):
         subject = _("Registration: {event}", event=line.title)
         return NewsItem(
             day=format_programme_date(line.on),
-            text=f"{line.title}, {locale_formatting.format_time(line.at)}",
+            text=f"{line.title}, {locale_formatting.format_time(line.at)}" if line.at else line.title,
             note=note,
             actions=((_("register"), self._build_mailto(subject)),) if may_register else (),
         )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from hashlib import sha256
 from zoneinfo import ZoneInfo
 
@@ -191,7 +191,7 @@ def load_programme(
         )
         for meeting in session.scalars(coming)
     ]
-    return tuple(sorted(lines, key=lambda line: (line.on, line.at, line.title)))
+    return tuple(sorted(lines, key=lambda line: (line.on, line.at or time.min, line.title)))
 
 
 def find_next_public_date(session: Session, after: date, now: datetime) -> date | None:

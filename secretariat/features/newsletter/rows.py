@@ -36,7 +36,7 @@ class NewsletterProgrammeLine:
 
     key: str
     on: date
-    at: time
+    at: time | None
     title: str
     is_chosen: bool = True
     is_for_all: bool = True

@@ -209,8 +209,9 @@ def _iter_meeting_occasions(
             person_id = merged_into[person_id]
         attendees[meeting].append(person_id)
     for meeting, people in attendees.items():
-        on, starts = meeting.held_on, datetime.combine(meeting.held_on, meeting.starts)
-        planned = compute_end_datetime(on, meeting.starts, meeting.ends) - starts if meeting.ends else timedelta()
+        on, planned = meeting.held_on, timedelta()
+        if meeting.starts and meeting.ends:
+            planned = compute_end_datetime(on, meeting.starts, meeting.ends) - datetime.combine(on, meeting.starts)
         mandates_by_person = {
             attendee_id: _filter_in_office(mandates[meeting.body_id, attendee_id], on) for attendee_id in people
         }

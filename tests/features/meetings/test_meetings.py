@@ -192,7 +192,7 @@ def test_a_meeting_says_which_fields_are_wrong() -> None:
     assert set(refused.value.errors) == {"ends", "proxies_due_on", "roll_on", "rank"}
     with pytest.raises(ValidationError) as refused:
         SaveMeeting(kind=MeetingKind.BOARD, held_on=None, starts=None)
-    assert set(refused.value.errors) == {"held_on", "starts"}
+    assert set(refused.value.errors) == {"held_on"}
     day = date(9999, 12, 31)
     with pytest.raises(ValidationError, match="de 1800 à 2200") as refused:
         SaveMeeting(

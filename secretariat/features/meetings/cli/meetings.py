@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -85,8 +85,10 @@ def list_meetings(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def _compute_start_time(row: Any, zone: ZoneInfo) -> datetime:
-    return datetime.combine(row.held_on, row.starts, zone)
+def _compute_start_time(row: Any, zone: ZoneInfo) -> datetime | date:
+    """Return the start of a meeting, or only its day if the hour is unknown."""
+    day: date = row.held_on
+    return day if row.starts is None else datetime.combine(day, row.starts, zone)
 
 
 def serialize_roll_entry(entry: RollEntry) -> dict[str, Any]:

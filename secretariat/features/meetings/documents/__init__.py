@@ -265,7 +265,8 @@ class ConvocationBuilder:
         if meeting.place:
             town = ", ".join(part for part in (meeting.street, meeting.city) if part)
             lines = [part for part in (meeting.room, town) if part]
-            lines.append(_("At {hour}", hour=format_time(meeting.starts)))
+            if meeting.starts:
+                lines.append(_("At {hour}", hour=format_time(meeting.starts)))
             ways.append(ParticipationOption(mode=ReplyChoice.ROOM, title=_("In the room"), lines=tuple(lines)))
         if meeting.video_link:
             lines = [_("By the link below")]

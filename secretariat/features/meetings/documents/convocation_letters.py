@@ -6,7 +6,7 @@ import hashlib
 import io
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from functools import cached_property
 from typing import Any, ClassVar, Self
 
@@ -45,16 +45,20 @@ def build_meeting_calendar_event(
     meeting: Meeting | MeetingDetail, agenda: Sequence[str], association_key: str, changed_at: datetime
 ) -> CalendarEvent:
     """Build the calendar event of a meeting. Its UID is stable, so a new export replaces the old one."""
-    starts = datetime.combine(meeting.held_on, meeting.starts)
+    starts_at: datetime | date = meeting.held_on
+    ends_at = None
+    if meeting.starts is not None:
+        starts_at = datetime.combine(meeting.held_on, meeting.starts)
+        ends_at = starts_at + _DEFAULT_DURATION
+        if meeting.ends:
+            ends_at = compute_end_datetime(meeting.held_on, meeting.starts, meeting.ends)
     town = f"{meeting.postcode} {meeting.city}".strip()
     return CalendarEvent(
         uid=build_calendar_uid(association_key, meeting.reference, "meeting"),
         sequence=meeting.version,
         title=meeting.title,
-        starts_at=starts,
-        ends_at=compute_end_datetime(meeting.held_on, meeting.starts, meeting.ends)
-        if meeting.ends
-        else starts + _DEFAULT_DURATION,
+        starts_at=starts_at,
+        ends_at=ends_at,
         zone=meeting.time_zone,
         place=", ".join(part for part in (meeting.room, meeting.street, town) if part),
         description="\n".join(f"{rank}. {title}" for rank, title in enumerate(agenda, start=1)),

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import time
+
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time
@@ -99,7 +101,7 @@ def _format_times(meeting: MeetingDetail) -> str:
     start = capitalise_first(format_meeting_time(meeting.held_on, meeting.starts))
     if not meeting.ends:
         return start
-    closed = compute_end_datetime(meeting.held_on, meeting.starts, meeting.ends)
+    closed = compute_end_datetime(meeting.held_on, meeting.starts or time.min, meeting.ends)
     if closed.date() == meeting.held_on:
         return _("{start}, closed at {end}", start=start, end=format_time(meeting.ends))
     return _("{start}, closed on {end}", start=start, end=format_meeting_time(closed.date(), meeting.ends))

@@ -35,7 +35,7 @@ class MeetingPlan:
     title: str
     state: MeetingState
     held_on: date
-    starts: time
+    starts: time | None
     today: date
     deadlines: tuple[MeetingDeadline, ...]
     candidate_count: int

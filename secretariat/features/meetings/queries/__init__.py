@@ -93,8 +93,8 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
         )
         for meeting, body, count, to_send, sending in session.execute(_select_meetings())
     ]
-    coming = sorted((row for row in rows if not row.is_past), key=lambda row: (row.held_on, row.starts, row.id))
-    past = sorted((row for row in rows if row.is_past), key=lambda row: (row.held_on, row.starts, row.id), reverse=True)
+    coming = sorted((row for row in rows if not row.is_past), key=lambda row: (row.sort_key, row.id))
+    past = sorted((row for row in rows if row.is_past), key=lambda row: (row.sort_key, row.id), reverse=True)
     return (*coming, *past)
 
 
@@ -253,6 +253,7 @@ def load_convocation_gaps(session: Session, meeting: Meeting, agenda_count: int)
     return find_convocation_gaps(
         association=association.name,
         seat_city=association.city,
+        has_hour=meeting.starts is not None,
         place=meeting.room or meeting.street or meeting.city,
         video_link=meeting.video_link,
         agenda_count=agenda_count,

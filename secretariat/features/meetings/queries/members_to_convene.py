@@ -39,7 +39,7 @@ def _precedes_renewal(session: Session, meeting: Meeting) -> bool:
     that_day = (Meeting.held_on == meeting.held_on, Meeting.state != MeetingState.CANCELLED)
     for kinds in _RENEWED_BY.get(meeting.kind, ()):
         if first := session.scalar(select(func.min(Meeting.starts)).where(*that_day, Meeting.kind.in_(kinds))):
-            return bool(meeting.starts < first)
+            return meeting.starts is not None and meeting.starts < first
     return False
 
 

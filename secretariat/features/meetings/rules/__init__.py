@@ -402,6 +402,7 @@ def find_convocation_gaps(
     video_link: str,
     agenda_count: int,
     signatory_count: int,
+    has_hour: bool = True,
 ) -> tuple[Reason, ...]:
     """List the mandatory information missing from a convocation (AG-6); empty if it may be issued."""
     gaps: list[Reason] = []
@@ -409,6 +410,8 @@ def find_convocation_gaps(
         gaps.append((N_("the name of the association (Association settings)"), {}))
     if not seat_city.strip():
         gaps.append((NO_ADDRESS, {}))
+    if not has_hour:
+        gaps.append((N_("the hour of the meeting"), {}))
     if not place.strip() and not video_link.strip():
         gaps.append((N_("the place of the meeting, or a video link"), {}))
     if not agenda_count:

@@ -100,8 +100,10 @@ def format_vote_count(votes: int) -> str:
     return ngettext("{count} vote", "{count} votes", votes)
 
 
-def format_meeting_time(held_on: date, starts: time) -> str:
-    """Format the date and start time of a meeting, e.g. « jeudi 17 juin 2027 à 18 h 30 »."""
+def format_meeting_time(held_on: date, starts: time | None) -> str:
+    """Format the date and start time of a meeting, e.g. « jeudi 17 juin 2027 à 18 h 30 », or only its date."""
+    if starts is None:
+        return format_long_date(held_on)
     return _("{day} at {hour}", day=format_long_date(held_on), hour=format_time(starts))
 
 

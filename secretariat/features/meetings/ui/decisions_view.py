@@ -227,7 +227,7 @@ class LoadedDecisions:
 def load_decisions(app: Application) -> LoadedDecisions:
     """Load all decisions, with the meetings (latest first), committees and people that the editor offers."""
     today = app.clock.today(app.association.detail().time_zone)
-    meetings = sorted(app.meetings.meetings(), key=lambda meeting: (meeting.held_on, meeting.starts), reverse=True)
+    meetings = sorted(app.meetings.meetings(), key=lambda meeting: meeting.sort_key, reverse=True)
     return LoadedDecisions(
         decisions=app.decisions.decisions(),
         meetings=tuple(meetings),

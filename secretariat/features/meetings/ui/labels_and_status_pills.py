@@ -6,7 +6,12 @@ from collections.abc import Collection, Sequence
 from datetime import date
 
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_list, format_long_date, format_short_day_month, format_time
+from secretariat.core.locale_formatting import (
+    format_date_and_time,
+    format_list,
+    format_short_day_month,
+    format_time,
+)
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.routes import MeetingStep
 from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetail, MeetingRow, RecipientRow
@@ -238,7 +243,7 @@ def get_filter_key(kind: MeetingKind) -> str:
 
 def format_date_and_venue(meeting: MeetingDetail, *, is_short: bool = False) -> str:
     """Format a meeting's date, time, venue and reference on one line; only date and time if ``is_short``."""
-    when = _("{day} at {hour}", day=format_long_date(meeting.held_on), hour=format_time(meeting.starts))
+    when = format_date_and_time(meeting.held_on, meeting.starts)
     if is_short:
         return when
     venue = ", ".join(part for part in (meeting.room, meeting.city) if part)

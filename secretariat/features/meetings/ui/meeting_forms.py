@@ -67,7 +67,7 @@ class MeetingForm(FormWidget):
         self.add("title", _("Title"), QLineEdit(), help=_("Empty: the usual title"))
         held_on = DateEdit(DateTense.COMING, today=self._today)
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
-        self.add("starts", _("Start hour"), TimeEdit(), 3, required=True)
+        self.add("starts", _("Start hour"), TimeEdit(), 3)
         self.add("ends", _("End hour"), TimeEdit(), 3)
         rank = self.add("rank", _("Convocation"), ComboField([(1, _("First")), (2, _("Second"))]), 2)
         self.add_section(_("Where"))

@@ -294,7 +294,7 @@ class AdmissionDialog(BulkCommandDialog):
     def _set_meeting_options(self, meetings: Sequence[MeetingRow]) -> None:
         today = self.page.setting.today
         held = [meeting for meeting in meetings if meeting.held_on <= today and meeting.state in _HELD_STATES]
-        held.sort(key=lambda meeting: (meeting.held_on, meeting.starts), reverse=True)
+        held.sort(key=lambda meeting: meeting.sort_key, reverse=True)
         self._meetings = {meeting.id: meeting for meeting in held[:_MAX_MEETINGS]}
         self.meeting.set_options(
             [

@@ -113,12 +113,16 @@ def format_short_schedule(starts_at: datetime, ends_at: datetime) -> str:
     last_on = compute_last_date(starts_at, ends_at)
     if last_on != starts_at.date():
         return f"{format_short_day(starts_at.date())} – {format_short_day(last_on)}"
+    if starts_at == ends_at:  # a meeting without an hour
+        return format_short_day(starts_at.date())
     hour = _("day") if is_whole_day(starts_at, ends_at) else locale_formatting.format_time(starts_at.time())
     return f"{format_short_day(starts_at.date())} · {hour}"
 
 
 def format_long_schedule(starts_at: datetime, ends_at: datetime) -> str:
     """Format an event's dates and hours in full, such as « mardi 1er juin 2027, 8 h 30 – 10 h »."""
+    if starts_at == ends_at:  # a meeting without an hour
+        return locale_formatting.format_long_date(starts_at.date())
     first, last = locale_formatting.format_time(starts_at.time()), locale_formatting.format_time(ends_at.time())
     start = f"{locale_formatting.format_long_date(starts_at.date())}, {first}"
     if starts_at.date() == ends_at.date():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import date
+from datetime import date, time
 
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.i18n import N_, _, ngettext, pgettext
@@ -261,10 +261,12 @@ def _format_opening_formula(facts: MeetingFacts) -> str:
     values = {
         "year": spell_year(facts.held_on),
         "day": spell_day_and_month(facts.held_on),
-        "hour": spell_time(facts.opened_at or facts.starts),
         "who": members,
         "convocation": _format_convocation_clause(facts),
     }
+    if (hour := facts.opened_at or facts.starts) is None:
+        return _("{year}, {day}, {who} met{convocation}.", **values)
+    values["hour"] = spell_time(hour)
     if facts.kind in ASSEMBLIES:
         return _(
             "{year}, {day}, at {hour}, {who} met in {meeting}{convocation}.",
@@ -555,7 +557,7 @@ def build_closing_blocks(facts: MeetingFacts, *, is_done: bool) -> list[str]:
     """Write the closing time and signature formula (13.6); ``is_done`` if the agenda was completed."""
     blocks = []
     if facts.closed_at is not None:
-        start = min(facts.starts, facts.opened_at or facts.starts)
+        start = min(filter(None, (facts.starts, facts.opened_at)), default=time.min)
         closed = compute_end_datetime(facts.held_on, start, facts.closed_at)
         day, hour = format_date(closed.date()), format_time(facts.closed_at)
         if facts.closed_at < start:  # The meeting ran past midnight.

@@ -323,7 +323,7 @@ class MeetingFacts:
     kind: MeetingKind
     body: str
     held_on: date
-    starts: time
+    starts: time | None
     rank: int = 1
     failed_on: date | None = None  # For a second meeting, the date of the first.
     place: str = ""

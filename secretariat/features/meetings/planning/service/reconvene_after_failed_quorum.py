@@ -17,7 +17,9 @@ from secretariat.features.meetings.voting.models import Candidate, Election, Res
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState
 
 
-def create_second_meeting(unit: WriteUnit, first: Meeting, reference: str, held_on: date, starts: time) -> Meeting:
+def create_second_meeting(
+    unit: WriteUnit, first: Meeting, reference: str, held_on: date, starts: time | None
+) -> Meeting:
     """Create the second meeting with the agenda, documents, resolutions and candidates of the first.
 
     Proxies are copied if the statutes carry them over. Attendance and results are not copied.

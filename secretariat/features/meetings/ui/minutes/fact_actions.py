@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -107,7 +107,7 @@ class MinutesFactActions(QObject):
         assert page is not None
         self._save()
         meeting, position = page.live_meeting.meeting, self._text.capture_position()
-        starts_at = datetime.combine(meeting.held_on, meeting.starts, ZoneInfo(meeting.time_zone))
+        starts_at = datetime.combine(meeting.held_on, meeting.starts or time.min, ZoneInfo(meeting.time_zone))
         last = next(
             (entry for entry in self._text.find_preceding_facts() if entry.kind is not MinutesEntryKind.ANNEX), None
         )

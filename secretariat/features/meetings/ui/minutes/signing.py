@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from datetime import time
 from functools import partial
 from typing import Any
 
@@ -104,10 +105,10 @@ def find_later_meetings(detail: MeetingDetail, meetings: Sequence[MeetingRow]) -
         for meeting in meetings
         if meeting.id != detail.id
         and meeting.body_id == detail.body_id
-        and (meeting.held_on, meeting.starts) > (detail.held_on, detail.starts)
+        and meeting.sort_key > (detail.held_on, detail.starts or time.min)
         and meeting.state is not MeetingState.CANCELLED
     ]
-    return tuple(sorted(later, key=lambda meeting: (meeting.held_on, meeting.starts)))
+    return tuple(sorted(later, key=lambda meeting: meeting.sort_key))
 
 
 class ApproveDialog(_StepDialog):

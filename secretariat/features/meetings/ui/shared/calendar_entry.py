@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from secretariat.core.i18n import _
@@ -32,10 +32,10 @@ def _build_pill(state: MeetingState, *, is_past: bool) -> PillSpec:
 
 
 def build_meeting_entry(row: MeetingRow, zone: str) -> EventCalendarEntry:
-    """Convert a meeting to a calendar entry; without an end time it lasts two hours."""
-    starts_at = datetime.combine(row.held_on, row.starts, tzinfo=ZoneInfo(zone))
-    ends_at = starts_at + timedelta(hours=2)
-    if row.ends is not None and row.ends > row.starts:
+    """Convert a meeting to a calendar entry; without an end time it lasts two hours, without an hour no time."""
+    starts_at = datetime.combine(row.held_on, row.starts or time.min, tzinfo=ZoneInfo(zone))
+    ends_at = starts_at + timedelta(hours=2 if row.starts else 0)
+    if row.starts is not None and row.ends is not None and row.ends > row.starts:
         ends_at = datetime.combine(row.held_on, row.ends, tzinfo=ZoneInfo(zone))
     group = event_text.ASSEMBLY if row.kind in ASSEMBLIES else EventGroup.BODY
     return EventCalendarEntry(
