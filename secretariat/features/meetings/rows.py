@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail, SignatoryRow
-from secretariat.features.association.rules import MeetingKind, Statutes
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules import MANUAL_SEND_STATES, MessageState
 from secretariat.features.meetings.rules import (
@@ -225,6 +225,26 @@ class MeetingDetail:
     sending_progress: ConvocationProgress | None = None
     last_sent_on: date | None = None
     unconvened: tuple[str, ...] = ()
+
+    @property
+    def shows_quorum(self) -> bool:
+        """Return whether to speak of a quorum: at an assembly, or if the statutes set one for this body."""
+        return self.kind in ASSEMBLIES or self.statutes.sets_quorum
+
+    @property
+    def shows_proxies(self) -> bool:
+        """Return whether to speak of proxies: allowed at an assembly, or provided for by the statutes for this body."""
+        return self.statutes.proxies_allowed if self.kind in ASSEMBLIES else self.statutes.sets_proxies
+
+    @property
+    def shows_deadline(self) -> bool:
+        """Return whether to watch the notice: for an assembly, or if the statutes set one for this body."""
+        return self.kind in ASSEMBLIES or self.statutes.sets_notice
+
+    @property
+    def is_informal(self) -> bool:
+        """Return whether this is a bureau, board or commission for which the statutes set none of these rules."""
+        return not (self.shows_quorum or self.shows_proxies or self.shows_deadline)
 
     @property
     def sending_id(self) -> int | None:

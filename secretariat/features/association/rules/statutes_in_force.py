@@ -145,6 +145,20 @@ class Statutes:
         return not self.unsaid.issuperset(names)
 
     @property
+    def sets_quorum(self) -> bool:
+        return self.quorum is not None
+
+    @property
+    def sets_proxies(self) -> bool:
+        """Return whether the statutes themselves provide for proxies; the default is not a rule."""
+        return self.proxies_allowed and self.specifies("proxies_allowed", "max_proxies")
+
+    @property
+    def sets_notice(self) -> bool:
+        """Return whether the statutes set a notice for the convocation; the advised one is not a rule."""
+        return self.specifies("notice_days", "notice_months")
+
+    @property
     def specifies_clear_days(self) -> bool:
         return self.notice_mode is NoticeMode.CLEAR and self.specifies("notice_mode")
 
