@@ -107,8 +107,13 @@ analysis = Analysis(
         "unittest",
         "pydoc_data",
     ],
-    # schwifty discovers its checksum modules by listing their files.
-    module_collection_mode={**{name: "pyc" for name in replaceable}, "schwifty.checksum": "pyz+py"},
+    # schwifty discovers its checksum modules by listing their files. python-docx opens its templates through
+    # docx/parts/.., so that folder must exist.
+    module_collection_mode={
+        **{name: "pyc" for name in replaceable},
+        "schwifty.checksum": "pyz+py",
+        "docx.parts": "pyz+py",
+    },
     noarchive=False,
 )
 

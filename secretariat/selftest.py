@@ -258,6 +258,8 @@ def _check_documents(state: dict[str, Any]) -> str:
     import pypdfium2
 
     from secretariat.features.meetings.convocation_printing import print_convocations
+    from secretariat.pdf.docx_writer import WordDocument, write_docx
+    from secretariat.pdf.letterhead import Letterhead
 
     app, folder = state["app"], state["folder"]
     cards = app.print_cards(folder / "cartes.pdf")
@@ -265,6 +267,10 @@ def _check_documents(state: dict[str, Any]) -> str:
     for name in ("cartes.pdf", "convocations.pdf"):
         with pypdfium2.PdfDocument(folder / name) as document:
             assert document[0].render(scale=0.5).width > 100, name
+    # Every Word document has headers and footers, which python-docx reads from its template files.
+    text = "# Essai\n\n1. [Lien](https://example.org)\n\n| a | b |\n|---|---|"
+    write_docx(folder / "essai.docx", WordDocument(letterhead=Letterhead(name="Essai"), title="Essai", body=text))
+    assert b"word/footer1.xml" in (folder / "essai.docx").read_bytes()
     return f"{cards.cards} cards, {letters.count} convocations"
 
 

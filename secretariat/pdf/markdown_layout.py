@@ -16,6 +16,8 @@ from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_b
 from secretariat.pdf.text_wrapping import TextLine, break_spans
 
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}
+BULLET_SIGNS = ("•", "–")
+MAX_PICTURE_HEIGHT = 70.0  # mm
 _INDENT = 6.0
 _MARKER_GAP = 5.2
 _SHORT_TABLE = 45.0  # mm; a table up to this height stays on one page

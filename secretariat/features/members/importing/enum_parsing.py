@@ -37,7 +37,9 @@ STATUS_HEADERS = ("statut", "etat", "situation", "actif")
 
 W = TypeVar("W")
 _MEMBER_PREFIX = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
-_DUES_STATUSES = frozenset(("a regler", "en retard", "exempte", "non appele", "partiel", "cotisation non demandee", "pas paye"))
+_DUES_STATUSES = frozenset(
+    ("a regler", "en retard", "exempte", "non appele", "partiel", "cotisation non demandee", "pas paye")
+)
 _KINDS_OF_MEMBERS = frozenset(
     (
         "associe",

@@ -8,12 +8,10 @@ from collections.abc import Mapping
 from dataclasses import fields, is_dataclass, replace
 from typing import TypeVar, cast
 
+from secretariat.core.rich_text import escape_markdown_inline as escape_markdown_inline
 from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact, NoteFact, ResolutionFact
 
-_MARKS = re.compile(r"([\\`*_\[\]<>#|]|&(?=#?\w+;)|\{(?=\{))")
-_NUMBER = re.compile(r"^(\d+)([.)])(?=\s|$)")
 _BULLET = re.compile(r"^[-+*]\s+")
-_RULE = re.compile(r"^([-=+])(?=\1*\s*$|\s)")
 
 
 def escape_markdown_line(line: str) -> str:
@@ -22,12 +20,6 @@ def escape_markdown_line(line: str) -> str:
     bullet = _BULLET.match(line)
     start, rest = ("- ", line[bullet.end() :]) if bullet else ("", line)
     return start + escape_markdown_inline(rest)
-
-
-def escape_markdown_inline(text: str) -> str:
-    """Escape a text and put it on one line, for use in a Markdown heading, sentence or cell."""
-    marked = _MARKS.sub(r"\\\1", " ".join(text.splitlines()))
-    return _RULE.sub(r"\\\1", _NUMBER.sub(r"\1\\\2", marked))
 
 
 def escape_markdown_lines(text: str) -> list[str]:

@@ -13,17 +13,17 @@ from PySide6.QtGui import QInputMethodEvent, QKeyEvent, QPainter, QPen, QTextCur
 from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.rich_text import MarkdownRun
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerIndex
-from secretariat.features.meetings.ui.markdown_text_editor import ENTER
 from secretariat.features.meetings.ui.minutes.background_painting import RIGHT_MARGIN, find_fact_bounds, get_block_rect
-from secretariat.features.meetings.ui.minutes.markdown import MarkdownRun
-from secretariat.features.meetings.ui.minutes.text_block_io import get_char_format
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.basic_controls import KeyCap, button, row
 from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.rich_text_blocks import get_char_format
+from secretariat.ui.widgets.rich_text_edit import ENTER
 from secretariat.ui.widgets.text_list import TextList
 
 _WORD = re.compile(r"[^\W\d_]+$")

@@ -10,9 +10,9 @@ from PySide6.QtGui import QFontMetrics, QPainter, QPen, QTextBlock
 from PySide6.QtWidgets import QTextEdit
 
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import CARD_PADDING, FactLayout
-from secretariat.features.meetings.ui.minutes.text_block_io import get_fact_key
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.widgets.rich_text_blocks import get_fact_key
 
 PAGE_WIDTH, LEFT_MARGIN, RIGHT_MARGIN = 752, 84, 60
 BADGE_SIZE = 20

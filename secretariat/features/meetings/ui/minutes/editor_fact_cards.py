@@ -7,6 +7,13 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.rich_text import (
+    MarkdownLine,
+    MarkdownRun,
+    MarkdownTable,
+    Runs,
+    parse_markdown,
+)
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.meetings.minutes.rules.attendance_text import format_quorum_numbers, format_quorum_update
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
@@ -24,17 +31,10 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
     build_resolution_text_blocks,
     format_voting_rule_sentence,
 )
-from secretariat.features.meetings.ui.minutes.markdown import (
-    MarkdownLine,
-    MarkdownRun,
-    MarkdownTable,
-    Runs,
-    parse_markdown_paragraph,
-)
-from secretariat.features.meetings.ui.minutes.text_block_io import INVISIBLE_TONE, MinutesLineStyle
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.widgets.rich_text_blocks import INVISIBLE_TONE, RichLineStyle
 
 CARD_PADDING = 18
 _LABEL_WIDTH = 72
@@ -47,7 +47,7 @@ _ICONS = {
     MinutesEntryKind.OFFICERS: "usercheck",
 }
 
-StyledLines = list[tuple[MarkdownLine | MarkdownTable, MinutesLineStyle]]
+StyledLines = list[tuple[MarkdownLine | MarkdownTable, RichLineStyle]]
 
 
 class FactLayout(NamedTuple):
@@ -88,18 +88,13 @@ def build_fact_layout(entry: MinutesEntry) -> FactLayout:
             else ("user", "ok")
         )
     return FactLayout(
-        _parse_blocks(entry.blocks, MinutesLineStyle(key, colour="text2", left=24) if icon else MinutesLineStyle(key)),
+        _parse_blocks(entry.blocks, RichLineStyle(key, colour="text2", left=24) if icon else RichLineStyle(key)),
         icon=icon,
     )
 
 
-def _parse_blocks(blocks: Iterable[str], style: MinutesLineStyle) -> StyledLines:
-    parts = [
-        part
-        for block in blocks
-        for paragraph in split_paragraphs(block)
-        for part in parse_markdown_paragraph(paragraph)
-    ]
+def _parse_blocks(blocks: Iterable[str], style: RichLineStyle) -> StyledLines:
+    parts = [part for block in blocks for paragraph in split_paragraphs(block) for part in parse_markdown(paragraph)]
     is_item = [isinstance(part, MarkdownLine) and part.number is not None for part in parts]
     return [
         (part, style._replace(bottom=0) if is_item[index : index + 2] == [True, True] else style)
@@ -107,8 +102,8 @@ def _parse_blocks(blocks: Iterable[str], style: MinutesLineStyle) -> StyledLines
     ]
 
 
-def _build_card_style(key: str) -> MinutesLineStyle:
-    return MinutesLineStyle(key, left=CARD_PADDING, right=14, bottom=3)
+def _build_card_style(key: str) -> RichLineStyle:
+    return RichLineStyle(key, left=CARD_PADDING, right=14, bottom=3)
 
 
 def _add_padding(lines: StyledLines) -> StyledLines:

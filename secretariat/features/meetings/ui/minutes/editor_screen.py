@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
+from secretariat.core.rich_text import MarkdownLine, join_run_texts, parse_markdown
 from secretariat.core.routes import MemberRoute, OfficerDetailsRoute
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.routes import IdentitySettingsRoute
@@ -39,7 +40,6 @@ from secretariat.features.meetings.text import OF_MEETING
 from secretariat.features.meetings.ui.minutes.autosave_and_merge import MinutesAutosaver
 from secretariat.features.meetings.ui.minutes.fact_actions import MinutesFactActions
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
-from secretariat.features.meetings.ui.minutes.markdown import MarkdownLine, join_run_texts, parse_markdown_paragraph
 from secretariat.features.meetings.ui.minutes.outline_and_checklist import (
     MinutesOutline,
     MissingItemsPanel,
@@ -293,7 +293,7 @@ class MinutesView(Panel):
             return
         text = " ".join(
             join_run_texts(part.runs)
-            for part in parse_markdown_paragraph(self._conflicts[0].theirs)
+            for part in parse_markdown(self._conflicts[0].theirs)
             if isinstance(part, MarkdownLine)
         )
         quoted = text if len(text) <= _MAX_QUOTE_LENGTH else f"{text[:_MAX_QUOTE_LENGTH].rstrip()}…"

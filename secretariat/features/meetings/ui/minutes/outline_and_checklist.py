@@ -20,13 +20,12 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.rich_text import MarkdownLine, join_run_texts
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind
 from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact
-from secretariat.features.meetings.ui.markdown_text_editor import ENTER
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesSuggestionList
 from secretariat.features.meetings.ui.minutes.background_painting import BADGE_SIZE, paint_badge
-from secretariat.features.meetings.ui.minutes.markdown import MarkdownLine, join_run_texts
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.ui import theme
 from secretariat.ui.ensure_visible import scroll_into_view
@@ -43,6 +42,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.rich_text_edit import ENTER
 from secretariat.ui.widgets.text_list import TextList
 
 _TOP = Qt.AlignmentFlag.AlignTop

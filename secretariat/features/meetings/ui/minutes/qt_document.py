@@ -9,6 +9,13 @@ from typing import NamedTuple
 from PySide6.QtGui import QTextBlock, QTextCursor, QTextDocument
 
 from secretariat.core.locale_formatting import format_time
+from secretariat.core.rich_text import (
+    MarkdownLine,
+    MarkdownRun,
+    MarkdownTable,
+    format_markdown,
+    parse_markdown,
+)
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
@@ -22,25 +29,18 @@ from secretariat.features.meetings.ui.minutes.background_painting import (
     find_fact_bounds,
 )
 from secretariat.features.meetings.ui.minutes.editor_fact_cards import FactLayout, build_fact_layout
-from secretariat.features.meetings.ui.minutes.markdown import (
-    MarkdownLine,
-    MarkdownRun,
-    MarkdownTable,
-    format_markdown_paragraph,
-    parse_markdown_paragraph,
-)
-from secretariat.features.meetings.ui.minutes.text_block_io import (
+from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
+from secretariat.ui import theme
+from secretariat.ui.widgets.rich_text_blocks import (
     FREE_TEXT_STYLE,
-    MinutesBlockWriter,
-    MinutesLineStyle,
-    MinutesSpan,
+    RichLineStyle,
+    RichTextSpan,
+    RichTextWriter,
     get_block_format,
     get_char_format,
     get_fact_key,
     iter_spans,
 )
-from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
-from secretariat.ui import theme
 
 TITLE = "title"
 
@@ -52,6 +52,11 @@ class CursorPosition(NamedTuple):
     rank: int
     offset: int
     trailing_spaces: str  # these are not saved with the paragraph
+
+
+def _is_nested(part: MarkdownLine | MarkdownTable | None) -> bool:
+    """Return whether a line is stored in the paragraph of the list item above it."""
+    return isinstance(part, MarkdownLine) and part.depth > 0
 
 
 class MinutesDocument:
@@ -78,9 +83,9 @@ class MinutesDocument:
         margins.setTopMargin(look.px(28))
         margins.setBottomMargin(look.px(160))  # space for the suggestion list under the last line
         document.rootFrame().setFrameFormat(margins)
-        writer = MinutesBlockWriter(cursor)
-        writer.write(MarkdownLine((MarkdownRun(titles[0]),)), MinutesLineStyle(TITLE, step="title", bottom=0))
-        writer.write(MarkdownLine((MarkdownRun(titles[1]),)), MinutesLineStyle(TITLE, step="small", colour="text2"))
+        writer = RichTextWriter(cursor)
+        writer.write(MarkdownLine((MarkdownRun(titles[0]),)), RichLineStyle(TITLE, step="title", bottom=0))
+        writer.write(MarkdownLine((MarkdownRun(titles[1]),)), RichLineStyle(TITLE, step="small", colour="text2"))
         hour = ""
         for rank, paragraph in enumerate(split_paragraphs(body)):
             if (entry := self.entries.get(parse_fact_reference(paragraph))) is not None:
@@ -91,9 +96,9 @@ class MinutesDocument:
                 hour = match[1]
                 continue
             else:
-                parts = parse_markdown_paragraph(paragraph)
+                parts = parse_markdown(paragraph)
                 self._sources |= {parts[0]: (parts, paragraph)} if parts else {}
-                lines = [(part, MinutesLineStyle(f"hour {rank}") if hour else FREE_TEXT_STYLE) for part in parts]
+                lines = [(part, RichLineStyle(f"hour {rank}") if hour else FREE_TEXT_STYLE) for part in parts]
                 self.painted |= {f"hour {rank}": PaintedFact(FactLayout(lines), hour)} if hour else {}
             hour = ""
             for part, style in lines:
@@ -101,10 +106,10 @@ class MinutesDocument:
         cursor.endEditBlock()
         document.setUndoRedoEnabled(True)
 
-    def read_paragraphs(self) -> list[tuple[str, MinutesSpan]]:
+    def read_paragraphs(self) -> list[tuple[str, RichTextSpan]]:
         """Return ``(Markdown, span)`` for each paragraph. The Markdown is empty for the title and blank lines."""
         spans = list(iter_spans(self._document))
-        result: list[tuple[str, MinutesSpan]] = []
+        result: list[tuple[str, RichTextSpan]] = []
         index = 0
         while index < len(spans):
             span, count = spans[index], 1
@@ -112,10 +117,12 @@ class MinutesDocument:
                 source = format_fact_reference(span.key) if span.key in self.entries else ""
             else:
                 parts, source = self._sources.get(span.part, ((), ""))
-                if parts and parts == tuple(other.part for other in spans[index : index + len(parts)]):
-                    count = len(parts)
-                else:
-                    source = format_markdown_paragraph(span.part)
+                is_unedited = parts and parts == tuple(other.part for other in spans[index : index + len(parts)])
+                count = len(parts) if is_unedited else 1
+                while index + count < len(spans) and _is_nested(spans[index + count].part):
+                    count, is_unedited = count + 1, False
+                if not is_unedited:
+                    source = format_markdown(other.part for other in spans[index : index + count] if other.part)
             result.append((source, span._replace(end=spans[index + count - 1].end)))
             index += count
         return result

@@ -22,7 +22,6 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
-from secretariat.features.meetings.ui.markdown_text_editor import ENTER, RichTextEditor
 from secretariat.features.meetings.ui.minutes.background_painting import (
     PAGE_WIDTH,
     find_fact_bounds,
@@ -30,9 +29,10 @@ from secretariat.features.meetings.ui.minutes.background_painting import (
     paint_page,
 )
 from secretariat.features.meetings.ui.minutes.qt_document import CursorPosition, MinutesDocument
-from secretariat.features.meetings.ui.minutes.text_block_io import get_fact_key
 from secretariat.ui import theme
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.rich_text_blocks import get_fact_key
+from secretariat.ui.widgets.rich_text_edit import ENTER, RichTextEdit
 
 _KEY, _MOVE = QKeySequence.StandardKey, QTextCursor.MoveOperation
 _DELETION_KEYS = (
@@ -45,14 +45,13 @@ _DELETION_KEYS = (
 )
 
 
-class MinutesTextEdit(RichTextEditor):
+class MinutesTextEdit(RichTextEdit):
     """Edit the text of minutes while protecting the generated facts.
 
     ``edited`` fires at each user change and ``laid_out`` after the document is rebuilt. ``key_filter`` sees each key
     first, so that suggestion lists can consume it.
     """
 
-    edited = Signal()
     laid_out = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
@@ -67,9 +66,6 @@ class MinutesTextEdit(RichTextEditor):
         self._numbers: Mapping[str, tuple[int, ...]] = {}
         self._render_args: tuple[Sequence[MinutesEntry], tuple[str, str], bool] | None = None
         self._body: str | None = None  # cached Markdown; None after an edit
-        self._is_loading = False
-        self.textChanged.connect(self._on_text_changed)
-        theme.current().changed.connect(self._on_theme_changed)
 
     # Content
 
@@ -221,13 +217,7 @@ class MinutesTextEdit(RichTextEditor):
         cursor = self.textCursor()
         move = next((move for key, move in _DELETION_KEYS if event.matches(key)), None)
         if move is None and event.key() == Qt.Key.Key_Backspace and not event.matches(_KEY.Undo):
-            if (
-                cursor.atBlockStart()
-                and cursor.currentList()
-                and not get_fact_key(cursor.block())
-                and not cursor.hasSelection()
-            ):
-                self.toggle_list()
+            if not get_fact_key(cursor.block()) and self.remove_paragraph_style():
                 return True
             move = _MOVE.PreviousCharacter
         if move is not None:
@@ -264,7 +254,7 @@ class MinutesTextEdit(RichTextEditor):
             part.mergeCharFormat(text_format)
 
     def is_in_free_text(self) -> bool:
-        """Return whether the cursor and the whole selection are in editable text."""
+        """Return whether the cursor and the whole selection are outside the facts, in a text that is not locked."""
         return not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:

@@ -23,8 +23,9 @@ from PySide6.QtGui import (
     QTextTableFormat,
 )
 
-from secretariat.features.meetings.ui.minutes.markdown import (
+from secretariat.core.rich_text import (
     BULLET,
+    LINE_BREAK,
     MarkdownLine,
     MarkdownRun,
     MarkdownTable,
@@ -40,7 +41,7 @@ INVISIBLE_TONE = "unseen"
 """Tone of transparent text that is painted over but stays available to screen readers and search."""
 
 
-class MinutesLineStyle(NamedTuple):
+class RichLineStyle(NamedTuple):
     """Hold the style of a line.
 
     ``key`` identifies the line's fact, ``step`` and ``colour`` name a theme font and colour, and the margins and the
@@ -57,7 +58,7 @@ class MinutesLineStyle(NamedTuple):
     hangs: int = 0
 
 
-FREE_TEXT_STYLE = MinutesLineStyle()
+FREE_TEXT_STYLE = RichLineStyle()
 
 
 def get_fact_key(block: QTextBlock) -> str:
@@ -65,13 +66,13 @@ def get_fact_key(block: QTextBlock) -> str:
     return block.blockFormat().stringProperty(_FACT_KEY_PROPERTY) if block.isValid() else ""
 
 
-def get_block_format(look: MinutesLineStyle = FREE_TEXT_STYLE, heading: int = 0) -> QTextBlockFormat:
+def get_block_format(look: RichLineStyle = FREE_TEXT_STYLE, heading: int = 0) -> QTextBlockFormat:
     """Return the cached Qt paragraph format for a line style and a heading level."""
     return _build_block_format(look, heading, theme.current().size)
 
 
 @lru_cache(maxsize=1024)
-def _build_block_format(look: MinutesLineStyle, heading: int, _size: int) -> QTextBlockFormat:
+def _build_block_format(look: RichLineStyle, heading: int, _size: int) -> QTextBlockFormat:
     px, text_format = theme.current().px, QTextBlockFormat()
     text_format.setHeadingLevel(heading)
     text_format.setLeftMargin(px(look.left + look.hangs))
@@ -88,7 +89,7 @@ def _build_block_format(look: MinutesLineStyle, heading: int, _size: int) -> QTe
 
 
 def get_char_format(
-    run: MarkdownRun = MarkdownRun(""), look: MinutesLineStyle = FREE_TEXT_STYLE, heading: int = 0
+    run: MarkdownRun = MarkdownRun(""), look: RichLineStyle = FREE_TEXT_STYLE, heading: int = 0
 ) -> QTextCharFormat:
     """Return the cached Qt character format for a run, a line style and a heading level."""
     face = run._replace(text="")
@@ -108,6 +109,12 @@ def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _sc
     text_format.setProperty(QTextFormat.Property.FontPixelSize, font.pixelSize())
     text_format.setFontWeight(QFont.Weight.DemiBold if run.is_bold else font.weight())
     text_format.setFontItalic(run.is_italic)
+    if run.link:
+        text_format.setAnchor(True)
+        text_format.setAnchorHref(run.link)
+        text_format.setToolTip(run.link)
+        text_format.setFontUnderline(True)
+        text_format.setForeground(look.color("accent_text"))
     if run.tone == INVISIBLE_TONE:
         text_format.setForeground(Qt.GlobalColor.transparent)
     elif run.tone or colour:
@@ -118,27 +125,47 @@ def _build_char_format(run: MarkdownRun, step: str, colour: str, _size: int, _sc
     return text_format
 
 
-def build_list_format(number: int) -> QTextListFormat:
-    """Build the format of a bulleted list (``BULLET``) or of a numbered list that starts at ``number``."""
-    text_format = QTextListFormat()
-    text_format.setStyle(QTextListFormat.Style.ListDisc if number == BULLET else QTextListFormat.Style.ListDecimal)
+def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues: bool = False) -> None:
+    """Make the cursor's paragraphs list items, with a ``BULLET`` or from ``number``.
+
+    They join the list above if their number follows its last one or, with ``continues``, if it is of the same kind.
+    """
+    above = cursor.document().findBlock(cursor.selectionStart()).previous()
+    while get_list_depth(above) > depth:
+        above = above.previous()
+    last = get_list_number(above) if get_list_depth(above) == depth else None
+    if last is not None and (number == (last and last + 1) or (continues and bool(number) == bool(last))):
+        joined = QTextBlockFormat()
+        joined.setObjectIndex(above.blockFormat().objectIndex())
+        cursor.mergeBlockFormat(joined)
+        return
+    styles, text_format = QTextListFormat.Style, QTextListFormat()
+    text_format.setStyle(styles.ListDecimal if number else (styles.ListDisc, styles.ListCircle)[depth % 2])
     text_format.setStart(number or 1)
-    return text_format
+    text_format.setIndent(depth + 1)
+    cursor.createList(text_format)
 
 
-class MinutesBlockWriter:
+def remove_list_item(cursor: QTextCursor) -> None:
+    """Turn the cursor's list items into plain paragraphs."""
+    paragraph_format = QTextBlockFormat()
+    paragraph_format.setObjectIndex(-1)
+    cursor.mergeBlockFormat(paragraph_format)
+
+
+class RichTextWriter:
     """Insert lines and tables at a cursor. The first line goes into the cursor's current block."""
 
     def __init__(self, cursor: QTextCursor) -> None:
         self.cursor = cursor
         self._is_fresh = True
 
-    def write(self, part: MarkdownLine | MarkdownTable, look: MinutesLineStyle = FREE_TEXT_STYLE) -> None:
+    def write(self, part: MarkdownLine | MarkdownTable, look: RichLineStyle = FREE_TEXT_STYLE) -> None:
         """Insert a line or a table at the cursor."""
         if isinstance(part, MarkdownTable):
             self._write_table(part, look)
             return
-        cursor, current_list = self.cursor, self.cursor.currentList()
+        cursor = self.cursor
         paragraph_format, character_format = (
             get_block_format(look, part.heading),
             get_char_format(look=look, heading=part.heading),
@@ -150,15 +177,11 @@ class MinutesBlockWriter:
             cursor.setBlockCharFormat(character_format)
         self._is_fresh = False
         if part.number is not None:
-            last = get_list_number(cursor.block().previous())
-            if current_list is not None and last is not None and part.number == (last and last + 1):
-                current_list.add(cursor.block())
-            else:
-                cursor.createList(build_list_format(part.number))
+            set_list_item(cursor, part.number, part.depth)
         for run in part.runs:
             cursor.insertText(run.text, get_char_format(run, look, part.heading))
 
-    def _write_table(self, grid: MarkdownTable, look: MinutesLineStyle) -> None:
+    def _write_table(self, grid: MarkdownTable, look: RichLineStyle) -> None:
         colours, text_format = theme.current(), QTextTableFormat()
         text_format.setHeaderRowCount(1)
         text_format.setBorderCollapse(True)
@@ -202,7 +225,13 @@ def get_list_number(block: QTextBlock) -> int | None:
     )
 
 
-class MinutesSpan(NamedTuple):
+def get_list_depth(block: QTextBlock) -> int:
+    """Return the number of list items that enclose a block; 0 outside a list."""
+    text_list = block.textList() if block.isValid() else None
+    return max(0, text_list.format().indent() - 1) if text_list is not None else 0
+
+
+class RichTextSpan(NamedTuple):
     """Hold the document range of one fact (``key``) or of one free-text line or table (``part``)."""
 
     key: str
@@ -211,12 +240,12 @@ class MinutesSpan(NamedTuple):
     end: int
 
 
-def iter_spans(document: QTextDocument) -> Iterator[MinutesSpan]:
+def iter_spans(document: QTextDocument) -> Iterator[RichTextSpan]:
     """Yield the facts, free-text lines and tables of a document in order."""
     tables = {
         frame.firstPosition(): frame for frame in document.rootFrame().childFrames() if isinstance(frame, QTextTable)
     }
-    fact: MinutesSpan | None = None
+    fact: RichTextSpan | None = None
     block = document.begin()
     while block.isValid():
         key, start = get_fact_key(block), block.position()
@@ -226,17 +255,19 @@ def iter_spans(document: QTextDocument) -> Iterator[MinutesSpan]:
             yield fact
             fact = None
         if key:
-            fact = MinutesSpan(key, None, fact.start if fact else start, end)
+            fact = RichTextSpan(key, None, fact.start if fact else start, end)
         else:
-            yield MinutesSpan("", _to_markdown_table(table) if table is not None else _read_line(block), start, end)
+            yield RichTextSpan("", _to_markdown_table(table) if table is not None else read_line(block), start, end)
         block = document.findBlock(end).next() if table is not None else block.next()
     if fact is not None:
         yield fact
 
 
-def _read_line(block: QTextBlock) -> MarkdownLine:
+def read_line(block: QTextBlock) -> MarkdownLine:
+    """Return the text, style and list position of a paragraph."""
     heading = block.blockFormat().headingLevel()
-    return MarkdownLine(normalize_runs(_iter_runs(block, is_heading=bool(heading))), heading, get_list_number(block))
+    runs = normalize_runs(_iter_runs(block, is_heading=bool(heading)))
+    return MarkdownLine(runs, heading, get_list_number(block), get_list_depth(block))
 
 
 def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[MarkdownRun]:
@@ -250,6 +281,7 @@ def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[Markd
             text,
             character_format.fontWeight() >= QFont.Weight.DemiBold and not is_heading,
             character_format.fontItalic(),
+            link=character_format.anchorHref(),
         )
 
 
@@ -258,7 +290,7 @@ def _to_markdown_table(table: QTextTable) -> MarkdownTable:
         cell = table.cellAt(row, column)
         block, cell_runs = cell.firstCursorPosition().block(), []
         while block.isValid() and block.position() <= cell.lastPosition():
-            cell_runs += [*_iter_runs(block), MarkdownRun(" ")]
+            cell_runs += [*_iter_runs(block), MarkdownRun(LINE_BREAK)]
             block = block.next()
         return normalize_runs(cell_runs)
 

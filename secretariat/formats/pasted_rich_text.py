@@ -1,0 +1,293 @@
+"""Read text copied from a word processor or a browser, keeping only the formatting that Markdown can store."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field, replace
+from html.parser import HTMLParser
+
+from secretariat.core.rich_text import (
+    BULLET,
+    LINE_BREAK,
+    MAX_LIST_DEPTH,
+    MarkdownLine,
+    MarkdownPart,
+    MarkdownRun,
+    MarkdownTable,
+    Runs,
+    clean_link,
+    join_run_texts,
+    normalize_runs,
+)
+
+_HEADINGS = {"h1": 1, "h2": 2, "h3": 3, "h4": 3, "h5": 3, "h6": 3}
+_BLOCKS = {*_HEADINGS, "p", "div", "li", "ul", "ol", "dt", "dd", "pre", "blockquote", "section", "article", "caption"}
+_TABLE_TAGS = {"table", "tr", "td", "th"}
+_HIDDEN = {"style", "script", "title", "xml", "template", "svg", "object", "iframe", "select", "noscript", "del"}
+_VOID = {"br", "hr", "img", "meta", "link", "col", "input", "wbr", "area", "base", "source", "embed"}
+_MAX_SPAN = 50
+_PLAIN = MarkdownRun("")
+# Control characters, and those that Qt uses for pictures and frames.
+_UNPRINTABLE = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x9f\xad\u200b\ufdd0\ufdd1\ufeff\ufffc\ufffe\uffff]")
+# « o » and the private-use characters are Word's bullets; « o » is also a word, so it needs Word's tab.
+_TYPED_MARKER = re.compile(r"(?:[-–*•◦▪■●○·\uf0a7\uf0b7\uf0d8\uf0fc]|[o§](?=\t)|([1-9]\d?)[.)])\s+(?=\S)|•(?=\S)")
+
+
+def read_pasted_text(text: str) -> list[MarkdownPart]:
+    """Read plain text, one paragraph per line. Lines that start with « - », « • » or « 1. » are list items."""
+    lines = [line for line in _UNPRINTABLE.sub("", text).splitlines() if line.strip()]
+    return _convert_typed_lists(
+        (MarkdownLine(normalize_runs([MarkdownRun(line)])), len(line.expandtabs(4)) - len(line.expandtabs(4).lstrip()))
+        for line in lines
+    )
+
+
+def read_pasted_html(html: str) -> list[MarkdownPart]:
+    """Read HTML as lines and tables. Fonts, colours and pictures are dropped, and nothing is loaded."""
+    reader = _PastedHtmlReader()
+    # Word puts its list markers between conditions, which are not valid HTML.
+    html = re.sub(r"<!(?:--)?\[if !supportLists\](?:--)?>", "<marker>", html)
+    reader.feed(html.replace("<![endif]>", "</marker>").replace("<![", "<!x["))
+    reader.finish()
+    return _convert_typed_lists(reader.parts)
+
+
+def _convert_typed_lists(parts: Iterable[tuple[MarkdownPart, float]]) -> list[MarkdownPart]:
+    """Turn paragraphs that start with a typed marker into list items, nested by the indent given with each."""
+    result: list[MarkdownPart] = []
+    indents: list[float] = []
+    for part, indent in parts:
+        if isinstance(part, MarkdownTable):
+            indents = []
+            result.append(part)
+            continue
+        line = part
+        match = None if part.heading or part.number is not None else _TYPED_MARKER.match(join_run_texts(part.runs))
+        if match:
+            indents = [*(outer for outer in indents if outer < indent), indent]
+            depth = min(len(indents) - 1, MAX_LIST_DEPTH)
+            line = MarkdownLine(_remove_prefix(part.runs, match.end()), 0, int(match[1] or BULLET), depth)
+        else:
+            indents = []
+        result.append(line._replace(runs=tuple(run._replace(text=run.text.replace("\t", " ")) for run in line.runs)))
+    return result
+
+
+def _remove_prefix(runs: Runs, length: int) -> Runs:
+    kept = []
+    for run in runs:
+        kept.append(run._replace(text=run.text[max(0, length) :]))
+        length -= len(run.text)
+    return normalize_runs(kept)
+
+
+def _read_number(text: str | None, default: int) -> int:
+    match = re.match(r"\d{1,6}", (text or "").strip())
+    return int(match[0]) if match else default
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _OpenElement:
+    """Hold an open tag and the formatting that its content inherits."""
+
+    tag: str = ""
+    style: MarkdownRun = _PLAIN
+    heading: int = 0
+    word_level: int = 0  # level of a paragraph in one of Word's lists, from 1
+    indent: float = 0.0
+    is_hidden: bool = False
+    is_marker: bool = False
+    is_right: bool = False
+    keeps_spaces: bool = False
+
+
+@dataclass(slots=True)
+class _PastedCell:
+    lines: list[tuple[MarkdownLine, float]] = field(default_factory=list)
+    is_right: bool = False
+
+    def to_runs(self) -> Runs:
+        """Return the cell's paragraphs as one text with line breaks, and list markers as characters."""
+        runs: list[MarkdownRun] = []
+        for line, _indent in self.lines:
+            marker = {None: "", BULLET: "• "}.get(line.number, f"{line.number}. ")
+            runs += [MarkdownRun(LINE_BREAK + marker), *line.runs]
+        return normalize_runs(runs)
+
+
+class _PastedHtmlReader(HTMLParser):
+    """Collect lines, each with its left margin, and tables. A table inside a cell is reduced to its lines."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.parts: list[tuple[MarkdownPart, float]] = []
+        self._open = [_OpenElement()]
+        self._runs: list[MarkdownRun] = []
+        self._marker = ""
+        self._next_numbers: list[int] = []  # of each open list
+        self._item: tuple[int, int] | None = None  # number and depth of the item that awaits its text
+        self._cells: dict[tuple[int, int], _PastedCell] = {}
+        self._cell: _PastedCell | None = None
+        self._row = -1
+
+    def finish(self) -> None:
+        """End the elements that the fragment left open."""
+        self.close()
+        self._close_from(1)
+        self._end_line()
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        if tag in _VOID:
+            if tag == "br" and not self._open[-1].is_hidden:
+                self._runs.append(self._open[-1].style._replace(text=LINE_BREAK))
+            return
+        attributes = {name: value or "" for name, value in attrs}
+        css = dict(re.findall(r"([\w-]+)\s*:\s*([^;]*[^;\s])", attributes.get("style", "").lower()))
+        if tag in _BLOCKS or tag in _TABLE_TAGS:
+            self._end_line()
+        if tag == self._open[-1].tag and tag in ("p", "li", "td", "th"):  # their end tags are optional
+            self._close_from(len(self._open) - 1)
+        self._open.append(self._inherit(tag, attributes, css))
+        if tag in ("ul", "ol"):
+            self._next_numbers.append(max(1, _read_number(attributes.get("start"), 1)) if tag == "ol" else BULLET)
+        elif tag == "li":
+            self._begin_item(attributes)
+        elif tag == "tr" and self._count_tables() == 1:
+            self._row += 1
+        elif tag in ("td", "th") and self._count_tables() == 1:
+            self._begin_cell(attributes)
+
+    def handle_endtag(self, tag: str) -> None:
+        for index in range(len(self._open) - 1, 0, -1):
+            if self._open[index].tag == tag:
+                self._close_from(index)
+                break
+
+    def handle_comment(self, data: str) -> None:
+        if data == "[endif]":
+            self.handle_endtag("marker")
+
+    def handle_data(self, data: str) -> None:
+        element, text = self._open[-1], _UNPRINTABLE.sub("", data)
+        if element.is_marker:
+            self._marker += text
+        elif not element.is_hidden:
+            if element.keeps_spaces:
+                text = LINE_BREAK.join(f"{text}.".splitlines())[:-1]
+            else:
+                text = re.sub(r"[ \t\r\n\f\v\u2029]+", " ", text)
+                if not self._runs or self._runs[-1].text.endswith((" ", LINE_BREAK)):
+                    text = text.lstrip(" ")
+            if text:
+                self._runs.append(element.style._replace(text=text))
+
+    def _inherit(self, tag: str, attributes: dict[str, str], css: dict[str, str]) -> _OpenElement:
+        outer = self._open[-1]
+        weight, slant = css.get("font-weight"), css.get("font-style")
+        is_bold = outer.style.is_bold or tag in ("b", "strong")
+        style = MarkdownRun(
+            "",
+            weight.startswith("bold") or _read_number(weight, 0) >= 600 if weight else is_bold,
+            slant != "normal" if slant else outer.style.is_italic or tag in ("i", "em"),
+            link=clean_link(attributes.get("href", "")) if tag == "a" else outer.style.link,
+        )
+        element = replace(
+            outer,
+            tag=tag,
+            style=style,
+            heading=_HEADINGS.get(tag, 1 if attributes.get("class") == "MsoTitle" else outer.heading),
+            is_hidden=outer.is_hidden or tag in _HIDDEN or css.get("display") == "none",
+            is_marker=outer.is_marker or tag == "marker" or css.get("mso-list") == "ignore",
+            is_right=css.get("text-align", attributes.get("align", "right" * outer.is_right)) == "right",
+            keeps_spaces=tag == "pre" or (outer.keeps_spaces and tag not in _BLOCKS),
+        )
+        if tag not in _BLOCKS:
+            return element
+        level = re.search(r"level(\d)", css.get("mso-list", ""))
+        margin = re.match(r"\d+(\.\d+)?", css.get("margin-left", ""))
+        return replace(element, word_level=int(level[1]) if level else 0, indent=float(margin[0]) if margin else 0.0)
+
+    def _count_tables(self) -> int:
+        return sum(element.tag == "table" for element in self._open)
+
+    def _begin_item(self, attributes: dict[str, str]) -> None:
+        numbers = self._next_numbers or [BULLET]
+        number = numbers[-1] and max(1, _read_number(attributes.get("value"), numbers[-1]))
+        numbers[-1] = number and number + 1
+        # Online word processors give the level in an attribute instead of nesting their lists.
+        level = _read_number(attributes.get("data-aria-level") or attributes.get("aria-level"), len(numbers))
+        self._item = (number, max(level, 1) - 1)
+
+    def _begin_cell(self, attributes: dict[str, str]) -> None:
+        """Start a cell. A merged cell keeps its text in its first position and leaves the others empty."""
+        self._row, column = max(self._row, 0), 0
+        while (self._row, column) in self._cells:
+            column += 1
+        rows, columns = (max(1, min(_MAX_SPAN, _read_number(attributes.get(key), 1))) for key in ("rowspan", "colspan"))
+        for row in range(self._row, self._row + rows):
+            self._cells |= {(row, rank): _PastedCell() for rank in range(column, column + columns)}
+        self._cell = self._cells[self._row, column]
+
+    def _close_from(self, index: int) -> None:
+        while len(self._open) > index:
+            tag = self._open[-1].tag
+            if tag in _BLOCKS or tag in _TABLE_TAGS:
+                self._end_line()
+            self._open.pop()
+            if tag in ("ul", "ol"):
+                self._next_numbers.pop()
+            elif tag == "li":
+                self._item = None
+            elif tag == "table" and not self._count_tables():
+                self._end_table()
+
+    def _end_line(self) -> None:
+        element, runs, marker = self._open[-1], normalize_runs(self._runs), self._marker.strip()
+        self._runs, self._marker = [], ""
+        if not runs:
+            return
+        number, depth = self._item or (None, 0)
+        is_continued = self._item is None and any(outer.tag == "li" for outer in self._open)
+        self._item = None
+        if element.heading:
+            label = f"{number}." if number else marker if any(map(str.isalnum, marker)) else ""
+            plain = (run._replace(is_bold=False) for run in (MarkdownRun(f"{label} "), *runs))
+            line = MarkdownLine(normalize_runs(plain), element.heading)
+        elif marker and number is None:
+            line = _build_word_item(marker, runs, max(element.word_level, 1) - 1)
+        else:
+            line = MarkdownLine(runs, 0, number, min(depth, MAX_LIST_DEPTH))
+        if self._cell is not None:
+            self._cell.lines.append((line, element.indent))
+            self._cell.is_right = element.is_right
+        elif is_continued and self.parts and isinstance(last := self.parts[-1][0], MarkdownLine) and not line.heading:
+            self.parts[-1] = (last._replace(runs=normalize_runs((*last.runs, MarkdownRun(LINE_BREAK), *runs))), 0.0)
+        else:
+            self.parts.append((line, element.indent))
+
+    def _end_table(self) -> None:
+        cells, row_count = self._cells, self._row + 1
+        self._cells, self._cell, self._row = {}, None, -1
+        width = max((column + 1 for _row, column in cells), default=0)
+        rows = [[cells.get((row, column), _PastedCell()) for column in range(width)] for row in range(row_count)]
+        if width == 1:  # a frame around text, as in e-mails, or a single cell of a spreadsheet
+            self.parts += [line for (cell,) in rows for line in cell.lines]
+        elif any(cell.lines for cell in cells.values()):
+            texts = tuple(tuple(cell.to_runs() for cell in row) for row in rows)
+            right = tuple(_is_right_aligned(column) for column in zip(*(rows[1:] or rows), strict=True))
+            self.parts.append((MarkdownTable(texts, right), 0.0))
+
+
+def _is_right_aligned(column: Sequence[_PastedCell]) -> bool:
+    return {cell.is_right for cell in column if cell.lines} == {True}
+
+
+def _build_word_item(marker: str, runs: Runs, depth: int) -> MarkdownLine:
+    """Build the item that Word wrote as a paragraph. Markers such as « a) » or « 2.1 » stay in its text."""
+    depth = min(depth, MAX_LIST_DEPTH)
+    if match := re.fullmatch(r"([1-9]\d{0,5})[.)°/-]?", marker):
+        return MarkdownLine(runs, 0, int(match[1]), depth)
+    if len(marker) == 1:
+        return MarkdownLine(runs, 0, BULLET, depth)
+    return MarkdownLine(normalize_runs((MarkdownRun(f"{marker} "), *runs)), 0, BULLET if depth else None, depth)

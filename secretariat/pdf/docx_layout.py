@@ -1,0 +1,377 @@
+"""Build a Word document with python-docx, using the sizes and colours of the PDFs."""
+
+from __future__ import annotations
+
+import io
+import re
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from itertools import groupby
+from typing import Any
+
+import docx
+from docx.enum.style import WD_STYLE_TYPE
+from docx.enum.text import WD_ALIGN_PARAGRAPH, WD_LINE_SPACING, WD_TAB_ALIGNMENT
+from docx.opc.constants import RELATIONSHIP_TYPE
+from docx.oxml import parse_xml
+from docx.oxml.ns import nsdecls, qn
+from docx.shared import Mm, Pt, RGBColor
+from docx.text.paragraph import Paragraph
+from PIL import Image
+
+from secretariat.core.i18n import _
+from secretariat.core.rich_text import (
+    BULLET,
+    LINE_BREAK,
+    MAX_LIST_DEPTH,
+    MarkdownLine,
+    MarkdownTable,
+    Runs,
+    compute_column_weights,
+    format_printed_address,
+    join_run_texts,
+    parse_markdown,
+)
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, initials
+from secretariat.pdf.markdown_layout import BULLET_SIGNS, MARGIN_TIME_PATTERN, MAX_PICTURE_HEIGHT
+from secretariat.pdf.signature_blocks import DocumentSignatory
+from secretariat.pdf.styles import (
+    ACCENT,
+    BORDER,
+    HAIRLINE,
+    INK,
+    INK_FAINT,
+    INK_SOFT,
+    MARGIN,
+    PAGE_HEIGHT,
+    PAGE_WIDTH,
+    PANEL,
+    TEXT_WIDTH,
+    WARNING,
+    WHITE,
+)
+
+_FONT = "Arial"  # the closest to the PDFs' Inter among the fonts that every computer has
+_NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
+_LIST_INDENT = 6.0
+_EMBLEM_SIDE = 11.0
+_SIGNATURES_PER_ROW = 3
+# Name: (size in pt, is bold, colour, line height in mm, space before in mm)
+_STYLES = {
+    "Normal": (10.0, False, INK, 5.0, 0.0),
+    "Body Text": (10.0, False, INK, 5.0, 1.8),
+    "Title": (14.0, True, INK, 6.6, 0.0),
+    "Subtitle": (9.5, False, INK_SOFT, 4.9, 0.0),
+    "Heading 1": (13.0, True, INK, 6.4, 3.4),
+    "Heading 2": (11.5, True, INK, 5.8, 3.4),
+    "Heading 3": (10.5, True, INK, 5.4, 3.4),
+    "List Bullet": (10.0, False, INK, 5.0, 1.8),
+    "List Number": (10.0, False, INK, 5.0, 1.8),
+    "Caption": (8.5, False, INK_SOFT, 4.4, 1.0),
+    "Table Text": (9.0, False, INK, 4.4, 0.0),
+    "Header": (8.5, False, INK_SOFT, 4.4, 0.0),
+    "Footer": (7.5, False, INK_FAINT, 3.6, 0.0),
+}
+
+
+class DocxLayout:
+    """Fill an A4 document that starts with a letterhead, and has running heads and numbered footers."""
+
+    def __init__(self, head: Letterhead, title: str, mark: str) -> None:
+        self.file: Any = docx.Document()
+        self._lists: dict[int, tuple[int, int]] = {}  # depth: (Word's list identifier, next number)
+        self._define_styles()
+        self._set_properties(head, title)
+        self._bullets = self._define_list(BULLET)
+        section = self.file.sections[0]
+        section.page_width, section.page_height = Mm(PAGE_WIDTH), Mm(PAGE_HEIGHT)
+        section.left_margin = section.right_margin = Mm(MARGIN)
+        section.top_margin, section.bottom_margin = Mm(24), Mm(22)
+        section.header_distance, section.footer_distance = Mm(13), Mm(5 if mark else 8)
+        section.different_first_page_header_footer = True
+        _add_letterhead(section.first_page_header, head)
+        running_head = section.header.paragraphs[0]
+        _add_rule(running_head, "bottom")
+        _add_text(running_head, head.name, is_bold=True, colour=INK)
+        _add_text(running_head, f"\t{title}")
+        for footer in (section.first_page_footer, section.footer):
+            _fill_footer(footer, head, mark)
+
+    def add_title(self, title: str, lines: Sequence[str]) -> None:
+        """Add the title and the lines of details under it."""
+        for style, text in (("Title", title), *(("Subtitle", line) for line in lines)):
+            paragraph = self.file.add_paragraph(style=style)
+            _add_text(paragraph, text)
+        paragraph.paragraph_format.space_after = Mm(4.8)
+
+    def add_markdown(self, text: str, images: Mapping[str, bytes]) -> None:
+        """Add Markdown text. A time that the PDF prints in the margin starts its paragraph."""
+        hour, self._lists = "", {}
+        for part in parse_markdown(text):
+            if isinstance(part, MarkdownTable) or part.number is None:
+                self._lists = {}
+            if isinstance(part, MarkdownTable):
+                self._add_table(part)
+            elif (match := MARGIN_TIME_PATTERN.fullmatch(join_run_texts(part.runs))) and f"\n{match[0]}" in f"\n{text}":
+                hour = match[1]
+            elif len(part.runs) == 1 and part.runs[0].image in images:
+                self._add_figure(images[part.runs[0].image], part.runs[0].text)
+            elif part.runs:
+                paragraph = self._add_paragraph(part)
+                if hour and part.number is None:
+                    paragraph.paragraph_format.first_line_indent = Mm(-14)
+                    paragraph.paragraph_format.tab_stops.add_tab_stop(Mm(0))
+                if hour:
+                    gap = "\t" if part.number is None else " "
+                    _add_text(paragraph, hour + gap, size=8.0, colour=INK_SOFT).bold = False
+                hour = ""
+                _add_runs(paragraph, part.runs)
+
+    def add_signatures(self, people: Sequence[DocumentSignatory]) -> None:
+        """Add signatories three per row, on the same page as the last paragraph."""
+        if not people:
+            return
+        self.file.paragraphs[-1].paragraph_format.keep_with_next = True
+        count = min(_SIGNATURES_PER_ROW, len(people))
+        widths = [100.0, TEXT_WIDTH - 100.0] if count == 1 else [TEXT_WIDTH / count] * count
+        table = _add_grid(self.file, -(-len(people) // count), widths)
+        for rank, person in enumerate(people):
+            cell = table.cell(rank // count, 1 if count == 1 else rank % count)
+            names = cell.paragraphs[0]
+            names.paragraph_format.space_before = Mm(4.5)
+            _add_text(names, f"{person.role}\n" if person.role else "")
+            _add_text(names, person.name, is_bold=True)
+            if person.image:
+                alternative = _("Signature of {name}", name=person.name or person.role)
+                _add_picture(cell.add_paragraph(), person.image, 40.0, 16.0, alternative)
+            else:
+                names.paragraph_format.space_after = Mm(20)
+
+    def _define_styles(self) -> None:
+        styles = self.file.styles
+        for fonts in styles.element.xpath(".//w:rFonts"):
+            fonts.attrib.clear()
+            fonts.attrib.update({qn(f"w:{script}"): _FONT for script in ("ascii", "hAnsi", "cs")})
+        for language in styles.element.xpath(".//w:lang"):
+            language.set(qn("w:val"), "fr-FR")
+        styles.add_style("Table Text", WD_STYLE_TYPE.PARAGRAPH, builtin=False).base_style = styles["Normal"]
+        link = styles.add_style("Hyperlink", WD_STYLE_TYPE.CHARACTER, builtin=True).font
+        link.color.rgb, link.underline = _to_rgb(ACCENT), True
+        for name, (size, is_bold, colour, pitch, before) in _STYLES.items():
+            style = styles[name]
+            for unwanted in style.element.xpath("w:rPr | w:pPr/*[not(self::w:outlineLvl or self::w:numPr)]"):
+                unwanted.getparent().remove(unwanted)
+            style.font.size, style.font.bold, style.font.color.rgb = Pt(size), is_bold, _to_rgb(colour)
+            layout = style.paragraph_format
+            layout.space_before, layout.space_after, layout.line_spacing = Mm(before), Mm(0), Mm(pitch)
+            layout.line_spacing_rule = WD_LINE_SPACING.AT_LEAST
+            layout.keep_with_next, layout.widow_control = is_bold, True
+            if name in ("Header", "Footer"):
+                layout.tab_stops.add_tab_stop(Mm(TEXT_WIDTH), WD_TAB_ALIGNMENT.RIGHT)
+
+    def _set_properties(self, head: Letterhead, title: str) -> None:
+        """Replace what the library's template says about itself."""
+        properties = self.file.core_properties
+        properties.title, properties.author = (_NOT_XML.sub("", text)[:255] for text in (title, head.name))
+        properties.comments, properties.language = "", "fr-FR"
+        properties.created = properties.modified = datetime.now(UTC)
+        relations = self.file.part.package.rels
+        for key in [key for key, relation in relations.items() if relation.reltype == RELATIONSHIP_TYPE.THUMBNAIL]:
+            del relations[key]
+        for setting in self.file.settings.element.xpath(".//w:compatSetting[@w:name='compatibilityMode']"):
+            setting.set(qn("w:val"), "15")  # or Word shows « Mode de compatibilité »
+
+    def _define_list(self, start: int) -> int:
+        """Define bullets (``BULLET``) or a numbering from ``start``, and return Word's identifier for it."""
+        numbering = self.file.part.numbering_part.element
+        identifier = 1 + max(map(int, numbering.xpath("w:abstractNum/@w:abstractNumId")))
+        levels = "".join(
+            f'<w:lvl w:ilvl="{depth}"><w:start w:val="{start or 1}"/>'
+            f'<w:numFmt w:val="{"decimal" if start else "bullet"}"/>'
+            f'<w:lvlText w:val="{f"%{depth + 1}." if start else BULLET_SIGNS[depth % len(BULLET_SIGNS)]}"/>'
+            f'<w:pPr><w:ind w:left="{Mm(_LIST_INDENT * (depth + 1)).twips}" w:hanging="{Mm(5.6).twips}"/></w:pPr>'
+            "</w:lvl>"
+            for depth in range(MAX_LIST_DEPTH + 1)
+        )
+        definition = _parse(f'<w:abstractNum w:abstractNumId="{identifier}">{levels}</w:abstractNum>')
+        numbering.xpath("w:abstractNum")[-1].addnext(definition)
+        return int(numbering.add_num(identifier).numId)
+
+    def _add_paragraph(self, line: MarkdownLine) -> Any:
+        if line.heading or line.number is None:
+            return self.file.add_paragraph(style=f"Heading {line.heading}" if line.heading else "Body Text")
+        depth = min(line.depth, MAX_LIST_DEPTH)
+        identifier, expected = self._lists.get(depth, (0, BULLET))
+        if line.number == BULLET:
+            identifier = self._bullets
+        elif line.number != expected:
+            identifier = self._define_list(line.number)
+        self._lists = {outer: state for outer, state in self._lists.items() if outer < depth}
+        self._lists[depth] = (identifier, line.number and line.number + 1)
+        paragraph = self.file.add_paragraph(style="List Number" if line.number else "List Bullet")
+        numbering = paragraph._p.get_or_add_pPr().get_or_add_numPr()
+        numbering.get_or_add_ilvl().val, numbering.get_or_add_numId().val = depth, identifier
+        return paragraph
+
+    def _add_figure(self, content: bytes, caption: str) -> None:
+        paragraph = self.file.add_paragraph(style="Body Text")
+        paragraph.alignment, paragraph.paragraph_format.keep_with_next = WD_ALIGN_PARAGRAPH.CENTER, bool(caption)
+        _add_picture(paragraph, content, TEXT_WIDTH, MAX_PICTURE_HEIGHT, caption)
+        if caption:
+            paragraph = self.file.add_paragraph(style="Caption")
+            paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+            _add_text(paragraph, caption)
+
+    def _add_table(self, source: MarkdownTable) -> None:
+        weights = compute_column_weights(source.rows)
+        _set_spacer(self.file.add_paragraph(), 2.4).paragraph_format.keep_with_next = True
+        table = _add_grid(self.file, len(source.rows), [TEXT_WIDTH * part / sum(weights) for part in weights], 1.2)
+        text_style = self.file.styles["Table Text"].style_id
+        for rank, (row, cells) in enumerate(zip(table.rows, source.rows, strict=True)):
+            if not rank:
+                row._tr.get_or_add_trPr().append(_parse("<w:tblHeader/>"))
+            for cell, runs, is_right in zip(row.cells, cells, source.right, strict=True):
+                border = f'<w:bottom w:val="single" w:sz="4" w:color="{(HAIRLINE if rank else BORDER)[1:]}"/>'
+                cell._tc.get_or_add_tcPr().append(_parse(f"<w:tcBorders>{border}</w:tcBorders>"))
+                paragraph = cell.paragraphs[0]
+                paragraph._p.style = text_style
+                paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT if is_right else None
+                if not rank or rank < len(source.rows) - 1 < 7:  # a short table stays on one page
+                    paragraph.paragraph_format.keep_with_next = True
+                if rank:
+                    _add_runs(paragraph, runs)
+                else:
+                    _shade(cell, PANEL)
+                    _add_runs(paragraph, tuple(run._replace(is_bold=True) for run in runs), colour=INK_SOFT)
+        _set_spacer(self.file.add_paragraph(), 1.2)
+
+
+def _parse(xml: str) -> Any:
+    return parse_xml(re.sub(r"^<[\w:]+", rf"\g<0> {nsdecls('w')}", xml))
+
+
+def _to_rgb(colour: str) -> RGBColor:
+    return RGBColor.from_string(colour[1:].upper())
+
+
+def _add_text(paragraph: Paragraph, text: str, *, is_bold: bool = False, size: float = 0.0, colour: str = "") -> Any:
+    run = paragraph.add_run(_NOT_XML.sub("", text).replace(LINE_BREAK, "\n"))
+    if is_bold:
+        run.bold = True
+    if size:
+        run.font.size = Pt(size)
+    if colour:
+        run.font.color.rgb = _to_rgb(colour)
+    return run
+
+
+def _add_runs(paragraph: Any, runs: Runs, colour: str = "") -> None:
+    for link, group in groupby(runs, key=lambda run: run.link):
+        linked, parent = tuple(group), paragraph._p
+        if link:
+            parent = _parse("<w:hyperlink/>")
+            parent.set(qn("r:id"), paragraph.part.relate_to(link, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
+            paragraph._p.append(parent)
+        for source in linked:
+            run = _add_text(paragraph, source.text, is_bold=source.is_bold, colour=colour)
+            if source.is_italic:
+                run.italic = True
+            if link:
+                run.style = "Hyperlink"
+                parent.append(run._r)
+        if link:
+            _add_text(paragraph, format_printed_address(join_run_texts(linked), link))
+
+
+def _add_picture(paragraph: Any, content: bytes, max_width: float, max_height: float, alternative: str) -> float:
+    """Add a picture as large as fits a box in mm, and return its width."""
+    with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
+        width = min(max_width, max_height * picture.width / picture.height)
+        height, file = width * picture.height / picture.width, io.BytesIO(content)
+        if picture.format == "JPEG" and content[6:10] != b"JFIF":  # python-docx misreads other kinds of JPEG
+            file = io.BytesIO()
+            picture.convert("RGB").save(file, "JPEG", quality=90)
+    shape = paragraph.add_run().add_picture(file, Mm(width), Mm(height))
+    shape._inline.docPr.set("descr", _NOT_XML.sub("", alternative))
+    return width
+
+
+def _add_grid(container: Any, row_count: int, widths: Sequence[float], padding: float = 0.0) -> Any:
+    """Add a table without borders whose rows are not split between pages. Lengths are in mm."""
+    is_body = hasattr(container, "sections")
+    table = container.add_table(row_count, len(widths), *(() if is_body else (Mm(TEXT_WIDTH),)))
+    table.autofit = False
+    sides = "".join(
+        f'<w:{side} w:w="{Mm(padding).twips}" w:type="dxa"/>' for side in ("top", "left", "bottom", "right")
+    )
+    table._tbl.tblPr.find(qn("w:tblLayout")).addnext(_parse(f"<w:tblCellMar>{sides}</w:tblCellMar>"))
+    _set_widths(table, widths)
+    for row in table.rows:
+        row._tr.get_or_add_trPr().append(_parse("<w:cantSplit/>"))
+    return table
+
+
+def _set_widths(table: Any, widths: Sequence[float]) -> None:
+    for column, width in zip(table.columns, widths, strict=True):
+        column.width = Mm(width)
+    for row in table.rows:
+        for cell, width in zip(row.cells, widths, strict=True):
+            cell.width = Mm(width)
+
+
+def _shade(cell: Any, colour: str) -> None:
+    cell._tc.get_or_add_tcPr().append(_parse(f'<w:shd w:val="clear" w:color="auto" w:fill="{colour[1:]}"/>'))
+
+
+def _set_spacer(paragraph: Any, height: float) -> Any:
+    """Give an empty paragraph an exact height in mm. Word tables have no margins above and below."""
+    paragraph.paragraph_format.line_spacing = Mm(height)
+    paragraph.paragraph_format.line_spacing_rule = WD_LINE_SPACING.EXACTLY
+    return paragraph
+
+
+def _add_rule(paragraph: Any, side: str) -> None:
+    border = f'<w:{side} w:val="single" w:sz="4" w:space="5" w:color="{HAIRLINE[1:]}"/>'
+    paragraph._p.get_or_add_pPr().append(_parse(f"<w:pBdr>{border}</w:pBdr>"))
+
+
+def _add_letterhead(header: Any, head: Letterhead) -> None:
+    table = _add_grid(header, 1, (_EMBLEM_SIDE, TEXT_WIDTH - _EMBLEM_SIDE))
+    emblem, names = table.rows[0].cells
+    width, paragraph = _EMBLEM_SIDE, emblem.paragraphs[0]
+    if head.logo:
+        alternative = _("Logo of {name}", name=head.name)
+        width = _add_picture(paragraph, head.logo, _EMBLEM_SIDE * MAX_LOGO_ASPECT_RATIO, _EMBLEM_SIDE, alternative)
+    else:
+        _shade(emblem, head.accent)
+        paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
+        paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(2.7)
+        _add_text(paragraph, initials(head.name), is_bold=True, size=14.0, colour=WHITE)
+    _set_widths(table, (width, TEXT_WIDTH - width))
+    name, details = names.paragraphs[0], names.add_paragraph(style="Header")
+    name.paragraph_format.left_indent = details.paragraph_format.left_indent = Mm(3.5)
+    name.paragraph_format.space_before = Mm(0.8)
+    name.paragraph_format.tab_stops.add_tab_stop(Mm(TEXT_WIDTH - width), WD_TAB_ALIGNMENT.RIGHT)
+    _add_text(name, head.name, is_bold=True, size=12.0)
+    if head.is_demonstration:
+        _add_text(name, f"\t{_('Demonstration').upper()}", is_bold=True, size=8.5, colour=WARNING)
+    _add_text(details, " · ".join(text for text in (head.tagline, *head.address_lines[:2]) if text))
+    table._tbl.addnext(_set_spacer(header.paragraphs[0], 12.0)._p)  # a header must end with a paragraph
+
+
+def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
+    first, second = (*(head.footer_lines or (head.name,)), "")[:2]
+    paragraph = footer.paragraphs[0]
+    _add_rule(paragraph, "top")
+    _add_text(paragraph, f"{first}\t")
+    for piece in re.split("(NUMPAGES|PAGE)", _("Page {page} of {count}", page="PAGE", count="NUMPAGES")):
+        if piece in ("PAGE", "NUMPAGES"):
+            paragraph._p.append(_parse(f'<w:fldSimple w:instr="{piece}"><w:r><w:t>1</w:t></w:r></w:fldSimple>'))
+        else:
+            _add_text(paragraph, piece)
+    _add_text(paragraph, f"\n{second}")
+    if head.is_demonstration:
+        _add_text(paragraph, f"\t{_('Demonstration: not a real document')}", is_bold=True, size=6.5, colour=WARNING)
+    if mark:
+        _add_text(paragraph, f"\n{mark}", size=6.5, colour=INK_SOFT)

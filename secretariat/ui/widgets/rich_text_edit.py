@@ -1,0 +1,380 @@
+"""Provide a text editor limited to formatting that Markdown can store: headings, emphasis, lists, tables, links."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+
+from PySide6.QtCore import QEvent, QMimeData, Qt, QUrl, Signal
+from PySide6.QtGui import (
+    QFont,
+    QImage,
+    QKeyEvent,
+    QKeySequence,
+    QTextCharFormat,
+    QTextCursor,
+)
+from PySide6.QtWidgets import QHBoxLayout, QTextEdit, QToolButton, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.rich_text import (
+    BULLET,
+    LINE_BREAK,
+    MAX_LIST_DEPTH,
+    MarkdownLine,
+    MarkdownPart,
+    MarkdownRun,
+    MarkdownTable,
+    format_markdown,
+    parse_markdown,
+)
+from secretariat.formats.pasted_rich_text import read_pasted_html, read_pasted_text
+from secretariat.ui import theme
+from secretariat.ui.widgets.rich_text_blocks import (
+    RichTextWriter,
+    get_block_format,
+    get_char_format,
+    get_list_depth,
+    get_list_number,
+    iter_spans,
+    read_line,
+    remove_list_item,
+    set_list_item,
+)
+
+_TYPED_STYLE = re.compile(r"[-*•]|1\.|#{1,3}")
+_BOLD, _ITALIC = (Qt.Key.Key_G, Qt.Key.Key_B), (Qt.Key.Key_I,)
+_TABS = (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
+ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
+
+
+class RichTextEdit(QTextEdit):
+    """Edit formatted text that is stored as Markdown. Pasted text loses its fonts, colours and pictures.
+
+    Ctrl+G or Ctrl+B toggles bold and Ctrl+I italics. « - » or « 1. » starts a list, Tab at the start of an item nests
+    it, and « # » starts a heading. ``edited`` fires at each change, except those of ``set_markdown``.
+    """
+
+    edited = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setTabChangesFocus(True)
+        self.document().setIndentWidth(theme.current().px(22))
+        self._is_loading = False
+        self.textChanged.connect(self._on_text_changed)
+        theme.current().changed.connect(self._on_theme_changed)
+
+    def set_markdown(self, text: str) -> None:
+        """Replace the text and clear the undo history."""
+        self._is_loading = True
+        self.clear()
+        cursor = QTextCursor(self.document())
+        cursor.beginEditBlock()
+        writer = RichTextWriter(cursor)
+        for part in parse_markdown(text) or (MarkdownLine(()),):
+            writer.write(part)
+        cursor.endEditBlock()
+        self.document().clearUndoRedoStacks()
+        self.moveCursor(QTextCursor.MoveOperation.Start)
+        self._is_loading = False
+
+    def markdown(self) -> str:
+        """Return the text as Markdown, without empty paragraphs or a final newline."""
+        return format_markdown(span.part for span in iter_spans(self.document()) if span.part is not None)
+
+    def _on_text_changed(self) -> None:
+        if not self._is_loading:
+            self.edited.emit()
+
+    def _on_theme_changed(self) -> None:
+        """Lay the text out again, because its sizes and colours are those of the former theme."""
+        position = self.textCursor().position()
+        self.set_markdown(self.markdown())
+        cursor = self.textCursor()
+        cursor.setPosition(min(position, self.document().characterCount() - 1))
+        self.setTextCursor(cursor)
+
+    def is_in_free_text(self) -> bool:
+        """Return whether the paragraphs under the cursor may be restyled."""
+        return not self.isReadOnly()
+
+    def toggle_bold(self) -> None:
+        text_format = QTextCharFormat()
+        text_format.setFontWeight(
+            QFont.Weight.Normal if self.fontWeight() >= QFont.Weight.DemiBold else QFont.Weight.DemiBold
+        )
+        self.apply_format(text_format)
+
+    def toggle_italic(self) -> None:
+        text_format = QTextCharFormat()
+        text_format.setFontItalic(not self.fontItalic())
+        self.apply_format(text_format)
+
+    def apply_format(self, text_format: QTextCharFormat) -> None:
+        """Apply a character format to the selection, or to the text typed next."""
+        self.mergeCurrentCharFormat(text_format)
+
+    def toggle_list(self, number: int = BULLET) -> None:
+        """Turn the selected paragraphs into a bulleted list or one numbered from ``number``, or back."""
+        cursor = self.textCursor()
+        if cursor.currentTable() is not None:
+            return
+        current = get_list_number(cursor.block())
+        if current is not None and bool(current) == bool(number):
+            remove_list_item(cursor)
+            return
+        cursor.beginEditBlock()
+        if cursor.blockFormat().headingLevel():
+            self.set_heading(0)
+        set_list_item(cursor, number, get_list_depth(cursor.block()), continues=True)
+        cursor.endEditBlock()
+
+    def toggle_heading(self) -> None:
+        """Turn the current paragraph into a heading, or back."""
+        self.set_heading(0 if self.textCursor().blockFormat().headingLevel() else 2)
+
+    def set_heading(self, level: int) -> None:
+        """Make the current paragraph a heading of level 1 to 3, or plain text with 0."""
+        cursor = self.textCursor()
+        if cursor.currentTable() is not None:
+            return
+        runs, start = read_line(cursor.block()).runs, cursor.block().position()
+        offset = cursor.position() - start
+        cursor.beginEditBlock()
+        cursor.setPosition(start)
+        cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock, QTextCursor.MoveMode.KeepAnchor)
+        cursor.removeSelectedText()
+        remove_list_item(cursor)
+        RichTextWriter(cursor).write(MarkdownLine(runs, level))
+        cursor.endEditBlock()
+        cursor.setPosition(min(start + offset, cursor.position()))
+        self.setTextCursor(cursor)
+
+    def remove_paragraph_style(self) -> bool:
+        """At the start of a list item, move it one level out, as Backspace does. Return whether it was one."""
+        cursor = self.textCursor()
+        if not cursor.atBlockStart() or cursor.hasSelection() or cursor.currentList() is None:
+            return False
+        if not self._nest_item(-1):
+            remove_list_item(cursor)
+        return True
+
+    def _nest_item(self, step: int) -> bool:
+        """Move the current list item one level in (1) or out (-1). Return False if it cannot go there."""
+        cursor = self.textCursor()
+        block, above = cursor.block(), cursor.block().previous()
+        number, depth = get_list_number(block), get_list_depth(block) + step
+        deepest = min(get_list_depth(above) + 1, MAX_LIST_DEPTH) if get_list_number(above) is not None else 0
+        if number is None or depth < 0 or (step > 0 and depth > deepest):
+            return False
+        while get_list_depth(above) > depth:
+            above = above.previous()
+        sibling = get_list_number(above) if get_list_depth(above) == depth else None
+        set_list_item(cursor, min(1, number if sibling is None else sibling), depth, continues=True)
+        return True
+
+    def insert_table(self, rows: int = 3, columns: int = 3) -> None:
+        """Insert an empty table with a header row below the current paragraph."""
+        cursor = self.textCursor()
+        if cursor.currentTable() is None:
+            cursor.clearSelection()
+            cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
+            first = cursor.position() + 1
+            cursor.beginEditBlock()
+            RichTextWriter(cursor).write(MarkdownTable((((),) * columns,) * rows, (False,) * columns))
+            cursor.setBlockFormat(get_block_format())
+            cursor.endEditBlock()
+            cursor.setPosition(first)
+            self.setTextCursor(cursor)
+
+    def insertFromMimeData(self, source: QMimeData) -> None:
+        """Paste without colours, fonts and pictures, as one undo step."""
+        plain = source.text()
+        parts = (read_pasted_html(source.html()) if source.hasHtml() else []) or read_pasted_text(plain)
+        cursor = self.textCursor()
+        cursor.beginEditBlock()
+        cursor.removeSelectedText()
+        if plain[:1] in (" ", "\u00a0") and not cursor.atBlockStart():  # parts are stripped
+            cursor.insertText(plain[0])
+        is_phrase = len(parts) == 1 and isinstance(parts[0], MarkdownLine)
+        if is_phrase and cursor.block().text() and not source.hasHtml():
+            parts = [MarkdownLine((MarkdownRun(plain.strip()),))] if parts[0] != _as_paragraph(parts[0]) else parts
+        if cursor.currentTable() is not None or (
+            is_phrase and (cursor.block().text() or parts[0] == _as_paragraph(parts[0]))
+        ):
+            _insert_inline(cursor, parts)
+        elif parts:
+            _insert_paragraphs(cursor, parts)
+        if plain[-1:] in (" ", "\u00a0") and parts:
+            cursor.insertText(plain[-1])
+        cursor.endEditBlock()
+        self.setTextCursor(cursor)
+        self.ensureCursorVisible()
+
+    def loadResource(self, _kind: int, _name: QUrl | str) -> QImage:
+        """Refuse to load any resource named in the text, because a path may point to another computer."""
+        return QImage()
+
+    def event(self, event: QEvent) -> bool:
+        """Claim the bold and italic shortcuts, and Tab in tables and lists."""
+        if isinstance(event, QKeyEvent) and not self.isReadOnly():
+            if event.type() == QEvent.Type.ShortcutOverride and _is_ctrl_shortcut(event, (*_BOLD, *_ITALIC)):
+                event.accept()
+                return True
+            if event.type() == QEvent.Type.KeyPress and event.key() in _TABS and self._handle_tab(event):
+                return True
+        return super().event(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Handle the bold, italic and list keys, and leave Escape to the parent."""
+        if event.key() == Qt.Key.Key_Escape:
+            event.ignore()
+        elif self.isReadOnly():
+            super().keyPressEvent(event)
+        elif _is_ctrl_shortcut(event, _BOLD) or event.matches(QKeySequence.StandardKey.Bold):
+            self.toggle_bold()
+        elif _is_ctrl_shortcut(event, _ITALIC):
+            self.toggle_italic()
+        elif not (
+            (event.text() == " " and self._apply_typed_style())
+            or (event.key() in ENTER and self._handle_enter(event))
+            or (event.key() == Qt.Key.Key_Backspace and self.is_in_free_text() and self.remove_paragraph_style())
+        ):
+            if event.text():
+                self._leave_link()
+            super().keyPressEvent(event)
+
+    def _leave_link(self) -> None:
+        """Keep what is typed after a link out of it."""
+        cursor = self.textCursor()
+        link = cursor.charFormat().anchorHref()
+        if link and not cursor.hasSelection():
+            is_last = cursor.atBlockEnd() or not cursor.movePosition(QTextCursor.MoveOperation.NextCharacter)
+            if is_last or cursor.charFormat().anchorHref() != link:
+                self.setCurrentCharFormat(get_char_format(heading=cursor.blockFormat().headingLevel()))
+
+    def _handle_tab(self, event: QKeyEvent) -> bool:
+        """Move between cells or nest a list item. Return False to let the key move the focus."""
+        cursor, is_forward = self.textCursor(), event.key() == Qt.Key.Key_Tab
+        if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            return False
+        moves = QTextCursor.MoveOperation
+        if cursor.movePosition(moves.NextCell if is_forward else moves.PreviousCell):
+            self.setTextCursor(cursor)
+            return True
+        return self.is_in_free_text() and self.textCursor().atBlockStart() and self._nest_item(1 if is_forward else -1)
+
+    def _apply_typed_style(self) -> bool:
+        """Replace a marker typed at the start of a paragraph with a list or a heading."""
+        cursor = self.textCursor()
+        typed = cursor.block().text()[: cursor.positionInBlock()]
+        if not _TYPED_STYLE.fullmatch(typed) or cursor.currentList() or cursor.currentTable() or cursor.hasSelection():
+            return False
+        if cursor.blockFormat().headingLevel():  # « 1. » is the number of the heading
+            return False
+        cursor.beginEditBlock()
+        cursor.movePosition(QTextCursor.MoveOperation.StartOfBlock, QTextCursor.MoveMode.KeepAnchor)
+        cursor.removeSelectedText()
+        if typed.startswith("#"):
+            self.set_heading(max(2, len(typed)))
+        else:
+            set_list_item(cursor, 1 if typed == "1." else BULLET)
+        cursor.endEditBlock()
+        return True
+
+    def _handle_enter(self, event: QKeyEvent) -> bool:
+        """Start an unformatted paragraph or, in a table, move to the next row, adding one if needed.
+
+        Return False to leave the key to Qt.
+        """
+        cursor = self.textCursor()
+        table = cursor.currentTable()
+        if event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
+            return False
+        if not cursor.block().text() and self.remove_paragraph_style():
+            return True
+        if table is not None:
+            cell = table.cellAt(cursor)
+            row, column = cell.row() + 1, cell.column()
+            if row == table.rows():
+                table.appendRows(1)
+            self.setTextCursor(table.cellAt(row, column).lastCursorPosition())
+            return True
+        if cursor.currentList() is not None or cursor.hasSelection() or not cursor.atBlockEnd():
+            return False
+        cursor.insertBlock(get_block_format(), get_char_format())
+        self.setTextCursor(cursor)
+        return True
+
+
+class RichTextToolbar(QWidget):
+    """Show the formatting buttons of an editor. They leave the focus in the text."""
+
+    def __init__(self, editor: RichTextEdit, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.editor = editor
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.setSpacing(theme.current().px(2))
+        for text, action in (
+            (_("Title"), RichTextEdit.toggle_heading),
+            (_("Bold"), RichTextEdit.toggle_bold),
+            (_("Italic"), RichTextEdit.toggle_italic),
+            (_("Bullets"), RichTextEdit.toggle_list),
+            (_("Numbering"), lambda target: target.toggle_list(1)),
+            (_("Table"), RichTextEdit.insert_table),
+        ):
+            button = QToolButton(self)
+            button.setText(text)
+            button.setAutoRaise(True)
+            button.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+            button.clicked.connect(lambda _checked=False, action=action: self._apply(action))
+            row.addWidget(button)
+        row.addStretch()
+
+    def _apply(self, action: Callable[[RichTextEdit], None]) -> None:
+        if self.editor.is_in_free_text():
+            action(self.editor)
+            self.editor.setFocus()
+
+
+def _as_paragraph(part: MarkdownPart) -> MarkdownLine:
+    """Return a line without its heading level and list marker, or the text of a table with one line per row."""
+    if isinstance(part, MarkdownLine):
+        return MarkdownLine(part.runs)
+    runs: list[MarkdownRun] = []
+    for row in part.rows:
+        for rank, cell in enumerate(row):
+            runs += [MarkdownRun(" " if rank else LINE_BREAK), *cell]
+    return MarkdownLine(tuple(runs[1:]))
+
+
+def _insert_inline(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:
+    """Insert text into the cursor's paragraph, which keeps its style."""
+    heading = cursor.blockFormat().headingLevel()
+    for rank, part in enumerate(parts):
+        number = part.number if isinstance(part, MarkdownLine) and len(parts) > 1 else None
+        start = LINE_BREAK * bool(rank) + {None: "", BULLET: "• "}.get(number, f"{number}. ")
+        for run in (MarkdownRun(start), *_as_paragraph(part).runs):
+            cursor.insertText(run.text, get_char_format(run, heading=heading))
+
+
+def _insert_paragraphs(cursor: QTextCursor, parts: Sequence[MarkdownPart]) -> None:
+    """Insert lines and tables. Only a plain paragraph joins the text before or after the cursor."""
+    if not cursor.atBlockEnd() and (parts[-1] != _as_paragraph(parts[-1]) or cursor.atBlockStart()):
+        # The text after the cursor keeps the style of its paragraph.
+        cursor.insertBlock()
+        cursor.movePosition(QTextCursor.MoveOperation.PreviousCharacter)
+    is_plain = not cursor.blockFormat().headingLevel() and parts[0] == _as_paragraph(parts[0])
+    if not cursor.block().text():
+        remove_list_item(cursor)
+    elif not is_plain and isinstance(parts[0], MarkdownLine):
+        cursor.insertBlock(get_block_format(), get_char_format())
+    writer = RichTextWriter(cursor)
+    for part in parts:
+        writer.write(part)
+
+
+def _is_ctrl_shortcut(event: QKeyEvent, keys: tuple[Qt.Key, ...]) -> bool:
+    return event.key() in keys and event.modifiers() == Qt.KeyboardModifier.ControlModifier
