@@ -182,16 +182,21 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
         )
 
 
+def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:
+    """Add a person who is not a member and is known only by name."""
+    name = split_full_name(full_name)
+    contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
+    values = build_person_values(0, contact)
+    del values["id"]
+    return unit.add(Party(**values))
+
+
 def _add_unknown_officers(unit: WriteUnit, command: NameOfficers) -> set[tuple[MandateFunction, int]]:
     """Add each person given by name once, and return the ``(office, person id)`` pairs of all the officers."""
     new_ids: dict[str, int] = {}
     for _office, person in command.officers:
         if isinstance(person, str) and name_key(person) not in new_ids:
-            name = split_full_name(person)
-            contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
-            values = build_person_values(0, contact)
-            del values["id"]
-            new_ids[name_key(person)] = unit.add(Party(**values)).id
+            new_ids[name_key(person)] = add_person_by_name(unit, person).id
     return {
         (office, new_ids[name_key(person)] if isinstance(person, str) else person)
         for office, person in command.officers

@@ -225,6 +225,12 @@ class MeetingDetail:
     sending_progress: ConvocationProgress | None = None
     last_sent_on: date | None = None
     unconvened: tuple[str, ...] = ()
+    has_results: bool = False  # of a vote or an election; loaded only for a meeting that is past or closed
+
+    @property
+    def is_typed_up(self) -> bool:
+        """Return whether the meeting is past and was neither convened nor opened in the program."""
+        return self.state is MeetingState.DRAFT and self.held_on < self.today
 
     @property
     def shows_quorum(self) -> bool:
@@ -383,6 +389,7 @@ class MeetingAttendanceRow:
     presence: AttendanceStatus | None
     represented_by: str
     votes: int
+    no_vote_reason: str = ""  # Empty for a voter or a guest.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

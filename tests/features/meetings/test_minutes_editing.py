@@ -34,6 +34,7 @@ from secretariat.features.meetings.service.base_and_state_checks import MinutesL
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.rules import Channel
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.minutes_generation import flat, held
@@ -207,7 +208,9 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
         "Aucune voix": lambda: writing.correct_vote(voted(meeting, at(15, 40), 0)),
         "entre les deux": lambda: writing.correct_vote(voted(meeting, at(14, 0), 3)),
         "un titre": lambda: replace(voted(meeting, at(15, 40), 3), title=" "),
-        "déjà enregistré": lambda: writing.confirm_not_put(first),
+        "déjà enregistré": lambda: writing.correct_vote(
+            replace(voted(meeting, at(15, 40), 3), resolution_id=first, stated=StatedResult())
+        ),
         "identiques": lambda: WriteResolution(resolution_id=first, text="Oui.", presented_text="Oui. "),
         "Écrivez le texte": lambda: WriteResolution(resolution_id=first, text=" "),
         "16 h 30 serait hors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),

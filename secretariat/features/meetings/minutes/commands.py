@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime, time
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import name_key
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
-from secretariat.features.meetings.voting.rules.enums import BallotChoice
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.members.rules import Channel
 
 
@@ -70,7 +73,10 @@ class CorrectVote:
     """Correct the vote on ``resolution_id``, or add a forgotten for-or-against vote to an agenda item.
 
     ``counts`` covers only the votes cast at the meeting; advance votes are kept. ``casting`` is the chair's choice in a
-    tie.
+    tie, and ``settled`` the proposal chosen among tied ones.
+
+    A result typed up afterwards has ``stated``. It needs no counts if it is unanimous or has an ``outcome``, and ``at``
+    then only orders it.
     """
 
     meeting_id: int
@@ -81,11 +87,82 @@ class CorrectVote:
     title: str = ""
     text: str = ""
     casting: BallotChoice | None = None
+    settled: str = ""
+    stated: StatedResult | None = None
+    outcome: ResolutionState | None = None
     spot: MinutesPosition | None = None
 
     def __post_init__(self) -> None:
         if self.resolution_id is None and not self.title.strip():
             raise ValidationError({"title": UserError(N_("Give the resolution a title."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatedCandidate:
+    """Describe a candidate of an election typed up afterwards.
+
+    ``person`` is a party id, or the full name of somebody to add. ``votes`` has one count per round, None if unknown.
+    """
+
+    person: int | str
+    organisation_id: int | None = None
+    votes: tuple[int | None, ...] = ()
+    is_elected: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatedBallots:
+    """Hold the ballots of one round of an election typed up afterwards; None is unknown."""
+
+    ballot_count: int | None = None
+    blank_count: int | None = None
+    null_count: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TypeUpElection:
+    """Record who stood and who was elected after the meeting, or correct the election with ``election_id``.
+
+    ``body_id`` may be the kind of a committee to create. Without ``seats``, no seat is reported as vacant.
+    """
+
+    meeting_id: int
+    body_id: int | CommitteeKind
+    candidates: tuple[StatedCandidate, ...]
+    election_id: int | None = None
+    agenda_item_id: int | None = None
+    seats: int | None = None
+    rounds: tuple[StatedBallots, ...] = (StatedBallots(),)
+    stated: StatedResult = field(default_factory=StatedResult)
+    spot: MinutesPosition | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        people = [candidate.person for candidate in self.candidates]
+        elected_count = sum(candidate.is_elected for candidate in self.candidates)
+        if not people:
+            check.add_error("person_0", N_("Type the name of at least one candidate."))
+        elif len({name_key(person) if isinstance(person, str) else person for person in people}) < len(people):
+            check.add_error("person_0", N_("The same person is listed twice. Remove one of the two lines."))
+        if self.seats is not None and elected_count > self.seats:
+            check.add_error("seats", N_("More people are elected than there are seats. Untick those who were not."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WriteTopic:
+    """Rename the agenda item ``item_id`` from the minutes, or add one after ``after_id`` (first if None)."""
+
+    meeting_id: int
+    title: str
+    presenter: str = ""
+    item_id: int | None = None
+    after_id: int | None = None
+    over: tuple[str, str] | None = None  # The stored title and presenter, to detect concurrent edits.
+
+    def __post_init__(self) -> None:
+        if not self.title.strip():
+            raise ValidationError({"title": UserError(N_("Give the item a title."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,7 +196,7 @@ class RecordExternalConvocation:
 class CorrectOpening:
     """Correct a meeting's opening officers, room, and opening and closing times; None keeps a value.
 
-    For a meeting that was not run live, ``ends`` is the only time stored.
+    A meeting that was not run live stores only ``hours``, its optional start and end.
     """
 
     meeting_id: int
@@ -129,7 +206,7 @@ class CorrectOpening:
     room: str | None = None
     opened_at: datetime | None = None
     closed_at: datetime | None = None
-    ends: time | None = None
+    hours: tuple[time | None, time | None] | None = None
     # ``get_opening_values`` as displayed, to detect concurrent edits.
     over: Mapping[str, object] | None = None
 

@@ -30,6 +30,6 @@ def get_opening_values(facts: MeetingFacts, detail: LiveMeetingDetail) -> dict[s
         "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
         "tellers": detail.tellers,
         "room": detail.meeting.room,
-        "opened_at": facts.opened_at,
-        "closed_at": facts.closed_at,
+        "opened_at": facts.opened_at or detail.meeting.starts,
+        "closed_at": facts.closed_at or detail.meeting.ends,
     }

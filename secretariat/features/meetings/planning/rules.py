@@ -227,7 +227,7 @@ def compute_earliest_second_meeting(first_on: date, statutes: Statutes) -> date:
     return compute_earliest_second_meeting_date(first_on, days, statutes.notice_mode) if days else first_on
 
 
-_ItemSpec = tuple[str, str, Ballot, AgendaSubject]
+_ItemSpec = tuple[str, Ballot, AgendaSubject]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -235,7 +235,6 @@ class DefaultAgendaItem:
     """Describe a default item; ``title`` may contain ``{year}``, ``{past_year}`` and ``{next_year}``."""
 
     title: str
-    presenter: str = ""
     ballot: Ballot = Ballot.OPEN
     subject: AgendaSubject = AgendaSubject.OTHER
     part: AssemblyPart = AssemblyPart.ORDINARY
@@ -274,31 +273,29 @@ SUGGESTION_LABELS = get_choice_labels(AgendaSuggestionKind)
 
 def _build_items(part: AssemblyPart, *specs: _ItemSpec) -> tuple[DefaultAgendaItem, ...]:
     return tuple(
-        DefaultAgendaItem(title=title, presenter=presenter, ballot=ballot, subject=subject, part=part)
-        for title, presenter, ballot, subject in specs
+        DefaultAgendaItem(title=title, ballot=ballot, subject=subject, part=part) for title, ballot, subject in specs
     )
 
 
 PREVIOUS_MINUTES = DefaultAgendaItem(
     title=N_("Approval of the minutes of the previous assembly"),
-    presenter=N_("President"),
     subject=AgendaSubject.MINUTES,
 )
-_FORMALITIES: _ItemSpec = (N_("Powers for formalities"), "", Ballot.OPEN, AgendaSubject.FORMALITIES)
-_OTHER_BUSINESS: _ItemSpec = (N_("Any other business"), "", Ballot.NONE, AgendaSubject.QUESTIONS)
+_FORMALITIES: _ItemSpec = (N_("Powers for formalities"), Ballot.OPEN, AgendaSubject.FORMALITIES)
+_OTHER_BUSINESS: _ItemSpec = (N_("Any other business"), Ballot.NONE, AgendaSubject.QUESTIONS)
 _ORDINARY: tuple[_ItemSpec, ...] = (
-    (N_("President’s report"), N_("President"), Ballot.OPEN, AgendaSubject.REPORT),
-    (N_("Activity report {past_year}"), N_("Secretary"), Ballot.OPEN, AgendaSubject.ACTIVITY),
-    (N_("Accounts {past_year}"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.ACCOUNTS),
-    (N_("Discharge of the directors"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.DISCHARGE),
-    (N_("Allocation of the result"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.RESULT),
-    (N_("Budget {year}"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.BUDGET),
-    (N_("Membership fees {next_year}"), N_("Treasurer"), Ballot.OPEN, AgendaSubject.DUES),
-    (N_("Election of directors"), "", Ballot.OPEN, AgendaSubject.ELECTION),
+    (N_("President’s report"), Ballot.OPEN, AgendaSubject.REPORT),
+    (N_("Activity report {past_year}"), Ballot.OPEN, AgendaSubject.ACTIVITY),
+    (N_("Accounts {past_year}"), Ballot.OPEN, AgendaSubject.ACCOUNTS),
+    (N_("Discharge of the directors"), Ballot.OPEN, AgendaSubject.DISCHARGE),
+    (N_("Allocation of the result"), Ballot.OPEN, AgendaSubject.RESULT),
+    (N_("Budget {year}"), Ballot.OPEN, AgendaSubject.BUDGET),
+    (N_("Membership fees {next_year}"), Ballot.OPEN, AgendaSubject.DUES),
+    (N_("Election of directors"), Ballot.OPEN, AgendaSubject.ELECTION),
 )
 _EXTRAORDINARY: tuple[_ItemSpec, ...] = (
-    (N_("Reasons for the changes of the statutes"), N_("President"), Ballot.NONE, AgendaSubject.OTHER),
-    (N_("Changes of the statutes"), N_("President"), Ballot.OPEN, AgendaSubject.STATUTES),
+    (N_("Reasons for the changes of the statutes"), Ballot.NONE, AgendaSubject.OTHER),
+    (N_("Changes of the statutes"), Ballot.OPEN, AgendaSubject.STATUTES),
     _FORMALITIES,
 )
 DEFAULT_AGENDAS: dict[MeetingKind, tuple[DefaultAgendaItem, ...]] = {
@@ -310,19 +307,19 @@ DEFAULT_AGENDAS: dict[MeetingKind, tuple[DefaultAgendaItem, ...]] = {
     ),
     MeetingKind.BOARD: _build_items(
         AssemblyPart.ORDINARY,
-        (N_("Admissions and departures"), N_("Secretary"), Ballot.OPEN, AgendaSubject.ADMISSIONS),
-        (N_("State of the accounts and of the dues"), N_("Treasurer"), Ballot.NONE, AgendaSubject.OTHER),
-        (N_("Projects and events"), "", Ballot.NONE, AgendaSubject.OTHER),
-        (N_("Date of the next meeting"), "", Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Admissions and departures"), Ballot.OPEN, AgendaSubject.ADMISSIONS),
+        (N_("State of the accounts and of the dues"), Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Projects and events"), Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Date of the next meeting"), Ballot.NONE, AgendaSubject.OTHER),
         _OTHER_BUSINESS,
     ),
     MeetingKind.BUREAU: _build_items(
         AssemblyPart.ORDINARY,
-        (N_("Current business"), "", Ballot.NONE, AgendaSubject.OTHER),
-        (N_("Preparation of the next board"), N_("Secretary"), Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Current business"), Ballot.NONE, AgendaSubject.OTHER),
+        (N_("Preparation of the next board"), Ballot.NONE, AgendaSubject.OTHER),
         _OTHER_BUSINESS,
     ),
     MeetingKind.COMMISSION: _build_items(
-        AssemblyPart.ORDINARY, (N_("Progress of the work"), "", Ballot.NONE, AgendaSubject.OTHER), _OTHER_BUSINESS
+        AssemblyPart.ORDINARY, (N_("Progress of the work"), Ballot.NONE, AgendaSubject.OTHER), _OTHER_BUSINESS
     ),
 }

@@ -62,6 +62,8 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
     SPECIAL_RULE_SUBJECTS,
     adapt_opening_quorum,
 )
+from secretariat.features.meetings.voting.models import Election, Resolution
+from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.features.members.rules import Channel
 
 _HELD_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED})
@@ -216,12 +218,21 @@ def load_meeting_detail(
             default=None,
         ),
         unconvened=missing,
+        has_results=(meeting.held_on < today or meeting.state is MeetingState.CLOSED)
+        and _has_results(session, meeting.id),
         sending=sending,
         roll_frozen_at=frozen_at,
         presences=compute_attendance_weights(attended, statutes.quorum_base),
         gaps=load_convocation_gaps(session, meeting, len(agenda)),
         latest_on=_compute_latest_date(meeting, statutes, association),
     )
+
+
+def _has_results(session: Session, meeting_id: int) -> bool:
+    is_decided = Resolution.state.in_((ResolutionState.ADOPTED, ResolutionState.REJECTED))
+    decided = select(Resolution.id).where(Resolution.meeting_id == meeting_id, is_decided)
+    closed = select(Election.id).where(Election.meeting_id == meeting_id, Election.is_closed)
+    return session.scalar(decided.union_all(closed).limit(1)) is not None
 
 
 def _compute_latest_date(meeting: Meeting, statutes: Statutes, association: AssociationDetail) -> date | None:

@@ -66,6 +66,7 @@ def _build_roll_row(entry: RollEntry, attendance: Attendance | None, is_assembly
         title="" if is_assembly else entry.college,
         presence=attendance.presence if attendance else None,
         represented_by=attendance.represented_by if attendance else "",
+        no_vote_reason="" if entry.may_vote else format_reasons(entry.reasons[:1]),
     )
 
 

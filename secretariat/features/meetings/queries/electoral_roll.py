@@ -281,6 +281,14 @@ def load_voters(session: Session, on: date, checks_dues: bool, *, held_on: date)
     return rows
 
 
+def load_category_votes(session: Session, statutes: Statutes) -> dict[int, int]:
+    """Return the number of votes by membership id, for the members who have more than one."""
+    query = select(Membership.id, Category.votes).join(Category, Category.id == Membership.category_id)
+    return (
+        {} if statutes.one_vote_each else {row[0]: row[1] for row in session.execute(query.where(Category.votes > 1))}
+    )
+
+
 def load_join_dates(session: Session) -> dict[int, date]:
     """Return the start date of each party's latest membership, by party id."""
     query = select(Membership.party_id, Membership.joined_on).where(Membership.joined_on.is_not(None))

@@ -6,15 +6,20 @@ from collections.abc import Sequence
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
-from secretariat.features.meetings.queries.electoral_roll import load_college_weights, serialize_reasons
+from secretariat.features.meetings.queries.electoral_roll import (
+    load_category_votes,
+    load_college_weights,
+    serialize_reasons,
+)
 from secretariat.features.meetings.rows import MeetingAttendanceRow, RollDetail
-from secretariat.features.meetings.rules import AttendanceStatus, RollEntry
+from secretariat.features.meetings.rules import AttendanceStatus, RollEntry, find_guardian_note
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.members.models import Party
 
@@ -108,6 +113,38 @@ class RollActions(MeetingsServiceBase):
             check_minutes_not_signed(unit.get(Meeting, attendance.meeting_id))
             self._check_against_check_ins(unit, attendance.meeting_id, [attendance.party_id], None)
             unit.delete(attendance)
+
+    def clear_presences(self, meeting_id: int, attendance_ids: Sequence[int]) -> None:
+        """Delete several attendance records in one undoable step."""
+        with self._store.write(N_("Attendance recorded")) as unit:
+            check_minutes_not_signed(unit.get(Meeting, meeting_id))
+            rows = [
+                row for row in queries.load_attendance_records(unit.session, meeting_id) if row.id in attendance_ids
+            ]
+            self._check_against_check_ins(unit, meeting_id, [row.party_id for row in rows], None)
+            for row in rows:
+                unit.delete(row)
+
+    def admit_voters(self, meeting_id: int, party_ids: Sequence[int]) -> None:
+        """State that members could vote at a meeting that is typed up, whatever their records say of that day."""
+        with self._store.write(N_("Right to vote confirmed")) as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            check_minutes_not_signed(meeting)
+            self._check_against_check_ins(unit, meeting_id, party_ids, AttendanceStatus.PRESENT)
+            if (detail := self._load_roll(unit, meeting)).frozen_at is None:
+                save_frozen_roll(unit, meeting, detail)
+            roll = queries.load_roll_record(unit.session, meeting_id)
+            assert roll is not None
+            votes = load_category_votes(unit.session, queries.load_meeting_statutes(unit.session, meeting))
+            attendance = {row.party_id: row for row in queries.load_attendance_records(unit.session, meeting_id)}
+            for line in load_records_by(unit.session, RollLine.roll_id, roll.id):
+                if line.party_id in party_ids and not line.may_vote:
+                    note = find_guardian_note(line.reasons)
+                    line.may_vote, line.votes = True, votes.get(line.membership_id or 0, 1)
+                    line.reasons = [] if note is None else [list(note)]
+                    line.correction = _("Right to vote confirmed")
+                    if line.party_id in attendance:
+                        attendance[line.party_id].votes = line.votes
 
     def _check_against_check_ins(
         self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: AttendanceStatus | None

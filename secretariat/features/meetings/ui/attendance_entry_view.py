@@ -1,7 +1,8 @@
-"""Record who attended a meeting: one list of expected people, each marked with a single key press."""
+"""Record who attended a meeting: one list of expected people, each ticked or marked with a single key press."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -15,13 +16,14 @@ from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import is_name_prefix, search_key
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
-from secretariat.features.meetings.rules import PRESENCE_LABELS, AttendanceStatus
+from secretariat.features.meetings.rules import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
 from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, set_accepts_scans
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     button,
@@ -34,9 +36,10 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
-from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
-from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _PRESENCE_STYLES = {
@@ -62,6 +65,10 @@ class _AttendanceTableRow:
     search_key: str
 
 
+def _is_attending(line: _AttendanceTableRow) -> bool:
+    return line.row.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
+
+
 def _format_presence(line: _AttendanceTableRow) -> str:
     if line.row.presence is None:
         return _("Not recorded")
@@ -73,6 +80,7 @@ def _format_presence(line: _AttendanceTableRow) -> str:
 
 def _build_columns() -> tuple[TableColumn, ...]:
     return (
+        checkbox_column(_is_attending),
         TableColumn(
             key="number",
             title=lambda: pgettext("column", "No."),
@@ -87,7 +95,7 @@ def _build_columns() -> tuple[TableColumn, ...]:
             kind="two_lines",
             width=260,
             stretch=2,
-            second=lambda line: line.row.organisation or line.row.title,
+            second=lambda line: line.row.organisation or line.row.title or line.row.no_vote_reason,
             sort=lambda line: line.row.sort_key,
         ),
         TableColumn(
@@ -108,10 +116,16 @@ def _build_columns() -> tuple[TableColumn, ...]:
 class AttendanceView(MeetingSubview, ScanHandler):
     """Show the attendance list of a meeting. The letter shortcuts work only while the table has the focus."""
 
+    minutes_requested = Signal()
+
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
         self._meeting_id = 0
-        super().__init__(_("Attendance"), parent=parent)
+        self.next_button = button(_("Continue to the minutes"), "primary", icon="right")
+        super().__init__(_("Attendance"), self.next_button, parent=parent)
+        self.next_button.clicked.connect(self.minutes_requested)
+        self._may_admit = False
+        self._holder_names: list[str] = []
         self._live = LiveQuery(self, context)
         self.search = SearchField(_("Type three letters, then Enter…"), widths=(120, 248))
         set_accepts_scans(self.search)
@@ -137,8 +151,15 @@ class AttendanceView(MeetingSubview, ScanHandler):
         marks.addWidget(self.clear_button)
         self.guest = make_placeholder_edit(_("Guest or unexpected person"), width=248)
         guest = row(self.guest, button(_("Add as present"), icon="plus", on=self._add_guest), None, spacing=6)
-        tools = row((self.search, 9), 8, self.chips, None)
-        fill_layout(self.body, tools, (card, 1), marks, guest)
+        self.tick_all = button(_("Tick all"), compact=True, on=lambda: self._tick(self.model.shown_rows(), True))
+        self.no_vote_strip = ResultStrip("warn", "")
+        self.admit_ticked = button(_("They could vote"), compact=True, on=partial(self._admit, everybody=False))
+        self.admit_all = button(_("All members could"), compact=True, on=partial(self._admit, everybody=True))
+        for action in (self.admit_ticked, self.admit_all):
+            self.no_vote_strip.add_action(action)
+        tools = row((self.search, 9), 8, self.chips, None, self.tick_all)
+        fill_layout(self.body, tools, self.no_vote_strip, (card, 1), marks, guest)
+        self.table.ticked.connect(self._tick)
         self.search.searched.connect(self.model.set_search)
         self.search.list_focus_requested.connect(self._leave_search)
         self.chips.chosen.connect(self._filter)
@@ -153,6 +174,9 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.holder.clear()
             self.guest.clear()
         self._meeting_id = detail.id
+        is_to_write = detail.held_on <= detail.today and detail.minutes_state not in LOCKED_MINUTES
+        self._may_admit = is_to_write and detail.state is not MeetingState.OPEN
+        self.next_button.setVisible(is_to_write)
         self.header.set_texts(_("Attendance"), detail.title)
         self._live.set_query(lambda app: app.meetings.attendance(detail.id), self._show_attendance)
 
@@ -192,6 +216,36 @@ class AttendanceView(MeetingSubview, ScanHandler):
 
         act(self._context, work, owner=self)
         self.table.step(1)
+
+    def _tick(self, lines: Sequence[_AttendanceTableRow], is_ticked: bool) -> None:
+        """Mark rows as present, or clear their attendance. Rows that are already so keep their mark."""
+        rows = [line.row for line in lines if _is_attending(line) != is_ticked]
+        meeting_id, service = self._meeting_id, self._app.meetings
+        party_ids = [attendee.party_id for attendee in rows if attendee.party_id is not None]
+        if is_ticked and party_ids:
+            command = RecordPresence(meeting_id=meeting_id, presence=AttendanceStatus.PRESENT, party_id=party_ids[0])
+            act(self._context, lambda _p: service.record_presences(party_ids, command), owner=self)
+        elif not is_ticked and (ids := [attendee.attendance_id for attendee in rows if attendee.attendance_id]):
+            act(self._context, lambda _p: service.clear_presences(meeting_id, ids), owner=self)
+
+    def _admit(self, *, everybody: bool) -> None:
+        """Confirm the right to vote of the ticked members, or of all of them."""
+        meeting_id = self._meeting_id
+        party_ids = [
+            line.row.party_id
+            for line in self.model.rows
+            if line.row.no_vote_reason and (everybody or _is_attending(line))
+        ]
+        act(self._context, lambda _p: self._app.meetings.admit_voters(meeting_id, party_ids), owner=self)
+
+    def _show_voteless(self, lines: Sequence[_AttendanceTableRow]) -> None:
+        """Say how many ticked members had no vote on the day of the meeting according to their records, and why."""
+        reasons = [line.row.no_vote_reason for line in lines if line.row.no_vote_reason and _is_attending(line)]
+        title = ngettext(
+            "{count} ticked member had no vote that day", "{count} ticked members had no vote that day", len(reasons)
+        )
+        detail = _("According to your records: {reasons}.", reasons=", ".join(list(dict.fromkeys(reasons))[:2]))
+        self.no_vote_strip.set_result("warn", title if reasons and self._may_admit else "", detail)
 
     def _clear_attendance(self) -> None:
         """Remove the selected guest, or put the selected member back to « Not recorded »."""
@@ -242,26 +296,22 @@ class AttendanceView(MeetingSubview, ScanHandler):
             )
             for attendee in rows
         ]
-        attending_count = sum(
-            attendee.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
-            for attendee in rows
-        )
+        attending_count = sum(map(_is_attending, lines))
         missing = sum(attendee.presence is None for attendee in rows)
         self.chips.set_counts({"all": len(rows), "there": attending_count, "missing": missing})
         self.model.replace(lines)
-        votes = sum(
-            attendee.votes
-            for attendee in rows
-            if attendee.presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
-        )
+        self._show_voteless(lines)
+        if (names := [attendee.name for attendee in rows if attendee.party_id is not None]) != self._holder_names:
+            self._holder_names = names
+            self.holder.setCompleter(make_completer(names, self.holder, _("Proposals")))
+        votes = sum(line.row.votes for line in lines if _is_attending(line))
         title = self.header.subtitle.text().split(" · ")[0]
         votes_text = ngettext("{count} vote", "{count} votes", votes)
         self.header.subtitle.setText(f"{title} · {votes_text}")
 
     def _filter(self, key: str) -> None:
-        attending = (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
         tests = {
-            "there": lambda line: line.row.presence in attending,
+            "there": _is_attending,
             "missing": lambda line: line.row.presence is None,
         }
         self.model.set_filter("presence", tests.get(key))
@@ -297,13 +347,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.table.select_id(visible_rows[0].id)
 
 
-class _AttendanceTable(RowTableView):
+class _AttendanceTable(CheckableTableView):
     """Emit ``typed(letter, presence or None)`` on a letter key instead of jumping to a row."""
 
     typed = Signal(str, object)
 
     def __init__(self, model: RowTableModel) -> None:
-        super().__init__(model, row_height=46, name=_("Attendance"))
+        super().__init__(model, _is_attending, row_height=46, name=_("Attendance"))
+        self.setSelectionMode(self.SelectionMode.ExtendedSelection)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.text().isalnum() and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:

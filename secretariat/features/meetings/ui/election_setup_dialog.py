@@ -100,7 +100,7 @@ class ElectionSetupDialog(ModalDialog):
         holder.setLayout(self._rows)
         self.person = with_accessible_name(CommitteePersonField(), _("Candidate"))
         self.received = with_accessible_name(
-            DateEdit(DateTense.PAST, detail.today, today=lambda: detail.today), _("Received on"), max_width=140
+            DateEdit(DateTense.PAST, today=lambda: detail.today), _("Received on"), max_width=140
         )
         self.list_name = make_placeholder_edit(_("Name of the list"), max_width=150)
         for combo in (body, method_field):

@@ -18,6 +18,7 @@ from secretariat.features.meetings.rows import ConvocationProgress, MeetingDetai
 from secretariat.features.meetings.rules import (
     LOCKED_MINUTES,
     MINUTES_LABELS,
+    AttendanceStatus,
     Ballot,
     MeetingState,
     MinutesState,
@@ -86,7 +87,7 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     if meeting.unconvened:
         return PillSpec(text=format_to_convene_count(len(meeting.unconvened)), tone="warn", sign="act")
     text, tone, sign = {
-        MeetingState.DRAFT: (_("Not convened"), "neutral", "none"),
+        MeetingState.DRAFT: (_("To write"), "warn", "act"),
         MeetingState.CONVENED: (_("Convened"), "ok", "done"),
         MeetingState.OPEN: (_("In session"), "info", "part"),
         MeetingState.QUORUM_FAILED: (_("Quorum not reached"), "bad", "act"),
@@ -168,6 +169,7 @@ def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
     is_skipped = is_begun and meeting.convened_on is None
     is_ready = bool(meeting.agenda) and not meeting.gaps
     voted = sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
+    has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
     is_written = meeting.minutes_state in LOCKED_MINUTES
     items = ngettext("{count} item", "{count} items", len(meeting.agenda)) if is_ready else _("to complete")
     due_on = _("until {date}", date=format_short_day_month(meeting.proxies_due_on)) if meeting.proxies_due_on else ""
@@ -180,7 +182,7 @@ def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
             _("not convened") if is_skipped else _format_convocation_status(meeting, is_convened),
             None if is_skipped else is_convened,
         ),
-        (MeetingStep.PROXIES, _("Proxies"), due_on, None if is_skipped else is_begun),
+        (MeetingStep.PROXIES, _("Proxies"), due_on, None if is_skipped or (is_held and not has_proxies) else is_begun),
         (
             MeetingStep.ATTEND,
             _("Sign in"),
@@ -191,11 +193,13 @@ def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
             MeetingStep.VOTE,
             pgettext("step", "Vote"),
             ngettext("{count} resolution", "{count} resolutions", voted),
-            is_held,
+            is_held and meeting.has_results,
         ),
         (MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, is_written),
     ]
     left_out = set() if meeting.statutes.proxies_allowed else {MeetingStep.PROXIES}
+    if meeting.is_typed_up:
+        left_out |= {MeetingStep.PREPARE, MeetingStep.CONVENE, MeetingStep.PROXIES}
     if meeting.kind not in ASSEMBLIES and not voted:
         left_out.add(MeetingStep.VOTE)
     visible_steps = [entry for entry in steps if entry[0] not in left_out]

@@ -27,7 +27,7 @@ from secretariat.features.meetings.routes import (
     NewMeetingRoute,
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState
+from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
 from secretariat.features.meetings.ui.decisions_view import DecisionsView
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.labels_and_status_pills import is_held_today
@@ -352,11 +352,15 @@ class MeetingsPage(Page, ScanHandler):
             self.register.open_meeting(detail)
             self.right.setCurrentWidget(self.register)
         else:
-            if step is MeetingStep.VOTE:
-                self.context.notify(_("Votes are written in the minutes, under each resolution."))
             self.minutes.open_meeting(detail)
             self.right.setCurrentWidget(self.minutes)
             self.minutes.take_focus()
+
+    def _write_minutes(self) -> None:
+        """Open the minutes of the meeting shown, and begin them if they are empty."""
+        self.go_to_step(MeetingStep.MINUTES)
+        if self.view.detail is not None and self.view.detail.minutes_state is MinutesState.NONE:
+            self.minutes.begin_writing()
 
     def show_meeting(self) -> None:
         """Return to the meeting overview and focus the list."""
@@ -401,7 +405,9 @@ class MeetingsPage(Page, ScanHandler):
         """Return the attendance view."""
         from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
 
-        return self._add_subview(AttendanceView(self.context))
+        view = self._add_subview(AttendanceView(self.context))
+        view.minutes_requested.connect(self._write_minutes)
+        return view
 
     @cached_property
     def proxies(self) -> ProxiesView:
@@ -536,7 +542,14 @@ class MeetingEditorController(QObject):
     def save_meeting(self, command: SaveMeeting) -> None:
         """Save a meeting and show it."""
         page = self._page
-        page.editor.execute_command(page.context, command, page.app.meetings.save_meeting, page.show_saved)
+        is_past = command.held_on is not None and command.held_on < page.context.today()
+
+        def show(meeting_id: int) -> None:
+            page.show_saved(meeting_id)
+            if is_past and command.meeting_id is None and command.kind in ASSEMBLIES:
+                page.go_to(MeetingRoute(meeting_id, MeetingStep.ATTEND))
+
+        page.editor.execute_command(page.context, command, page.app.meetings.save_meeting, show)
 
     def save_item(self, command: SaveAgendaItem) -> None:
         """Save an agenda item."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
+from typing import Any
 
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
@@ -224,6 +225,7 @@ class ElectionRow:
     needs_next: bool
     ends_on: date | None
     term_months: int | None
+    stated: Mapping[str, Any] | None = None  # A serialised ``StatedResult``.
 
     @property
     def active_candidates(self) -> tuple[CandidateRow, ...]:

@@ -39,6 +39,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AnnexFact,
     AttendanceFact,
+    AwaitedFact,
     DecisionFact,
     HeldProxiesFact,
     ItemFact,
@@ -52,8 +53,18 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import Format
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.features.meetings.models import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, QuorumFigures, find_guardian_note
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
+from secretariat.features.meetings.rows import AgendaRow
+from secretariat.features.meetings.rules import (
+    AttendanceStatus,
+    Ballot,
+    MeetingState,
+    QuorumFigures,
+    find_guardian_note,
+)
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    get_standard_resolution_text,
+)
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.features.meetings.voting.queries import (
@@ -85,7 +96,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     quorum = count_quorum(detail.figures, detail.statutes, opening, attended)
     votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
     since, until = detail.opened_at or now, detail.closed_at or now
-    instants = {note.id: note.at if since <= note.at <= until else None for note in detail.notes}
+    instants = {note.id: note.at if detail.opened_at and since <= note.at <= until else None for note in detail.notes}
 
     def build_notes(item_id: int | None) -> tuple[NoteFact, ...]:
         return tuple(
@@ -94,12 +105,19 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             if note.agenda_item_id == item_id and note.text
         )
 
+    def find_awaited(row: AgendaRow) -> AwaitedFact | None:
+        is_typed_up = detail.opened_at is None and meeting.held_on <= today
+        has_record = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
+        if not is_typed_up or has_record or row.ballot is Ballot.NONE:
+            return None
+        return AwaitedFact(item_id=row.id, title=row.title, is_election=row.subject is AgendaSubject.ELECTION)
+
     items = tuple(
         ItemFact(
             id=row.id,
             number=row.position,
             title=row.title,
-            presenter=format_presenter(names, row.presenter),
+            presenter=format_presenter(names, row.presenter, was_live=detail.opened_at is not None),
             is_late=row.is_late and meeting.convened_on is not None,
             announced_on=row.announced_on,
             last_sending_on=detail.meeting.sending.adding_until,
@@ -107,6 +125,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             notes=build_notes(row.id),
             resolutions=votes.get_item_resolutions(row.id),
             elections=votes.get_item_elections(row.id),
+            awaited=find_awaited(row),
         )
         for row, part in zip(
             detail.meeting.agenda,

@@ -149,16 +149,19 @@ def build_surname_sort_key(name: str) -> str:
     return normalize(f"{name.split(' ')[-1]} {name}")
 
 
-def format_presenter(names: ParticipantNames, presenter: str) -> str:
+def format_presenter(names: ParticipantNames, presenter: str, *, was_live: bool) -> str:
     """Format an agenda item's presenter, replacing an office by the names of its holders who attended.
 
-    If none attended, the office is named with its article.
+    If none attended, the office is named with its article. Unless the meeting was run live, an office is only a plan
+    that earlier versions put on every agenda, and is left out.
     """
     function = next(
         (office for office, label in FUNCTION_LABELS.items() if normalize(_(label)) == normalize(presenter)), None
     )
     if function is None:
         return presenter
+    if not was_live:
+        return ""
     holder_ids = [
         row.person_id
         for row in names.mandates

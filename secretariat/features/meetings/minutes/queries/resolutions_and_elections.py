@@ -160,8 +160,11 @@ class VoteFactsLoader:
         timed_votes += [
             (round_.closed_at or round_.opened_at, 1_000 + round_.number, round_)
             for round_ in rounds
-            if round_.state is RoundState.CLOSED
+            if round_.state is RoundState.CLOSED and round_.figures is not None
         ]
+        for round_ in rounds:
+            if round_.state is RoundState.CLOSED and round_.figures is None:  # Typed up, at no known time.
+                self._rounds.setdefault(round_.election_id, []).append(self._build_round_fact(round_, ()))
         for at, _rank, record in sorted(timed_votes, key=lambda timed_vote: timed_vote[:2]):
             if isinstance(record, Resolution):
                 is_vote = record.state in _VOTED and self._drop_if_after_closing(at) is not None
@@ -281,6 +284,8 @@ class VoteFactsLoader:
             is_remote=False,
             instant=fact.instant if stated.at is not None else None,
             is_unanimous=stated.is_unanimous,
+            empty_boxes=stated.empty_boxes,
+            is_missing=record.state is ResolutionState.PENDING,  # A further round is due.
             is_partial=bool(stated.empty_boxes) and has_uncounted and not stated.is_unanimous,
             present_count=fact.present_count if fact.advance_count else 0,
             vote_count=fact.vote_count if fact.advance_count else 0,
@@ -349,6 +354,7 @@ class VoteFactsLoader:
             is_approved=kind is ElectionKind.APPROVAL,
             is_typed_up=record.figures is None,
             has_quorum=self._detail.opened_at is None
+            or record.figures is None
             or add_advance_voters(self._session, self._detail).snapshot(record.closed_at).quorum.is_reached,
             is_absolute=bool(figures.get("is_absolute")),
             needed=figures.get("needed"),

@@ -27,6 +27,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ItemFact,
     MeetingFacts,
     ResolutionFact,
+    RoundFact,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.rules.names_and_numbers import format_resolution_ordinal
@@ -48,6 +49,7 @@ class MinutesFixTarget(enum.Enum):
     CONVOCATION = enum.auto()  # date and channel
     RESOLUTION = enum.auto()
     VOTE = enum.auto()
+    RESULT = enum.auto()  # of the vote or election that the entry stands for
     MANDATES = enum.auto()
     SITTING = enum.auto()
     ATTENDANCE = enum.auto()
@@ -125,6 +127,9 @@ def compute_minutes_checks(
                 )
         for election in item.elections:
             results += _iter_election_checks(election, item, facts, context)
+        if item.awaited is not None and is_linked:
+            key = build_entry_key(MinutesEntryKind.AWAITED, item.id)
+            results.append(_build_missing_result_check(item.title, item.awaited.is_election, item, key))
     is_closed = facts.closed_at is not None
     results.append(
         _build_check(
@@ -141,13 +146,24 @@ def compute_minutes_checks(
     return (*results, _build_check(N_("the text of the minutes"), text, MinutesFixTarget.TEXT))
 
 
-_SIGNING = (N_("who chaired"), N_("who kept the minutes"))
+_SIGNING = (N_("who chaired"),)
+# The law of 1901 asks for none of these in minutes, and paper notes often lack them.
+_ADVISED = (
+    N_("the address of the association"),
+    N_("the place of the meeting"),
+    N_("the day on which the convocation was sent"),
+    N_("how the convocation was sent"),
+    N_("who kept the minutes"),
+    N_("the hour of the closing"),
+)
 
 
 def _build_check(
     message: str, value: object, goal: MinutesFixTarget, *, key: str = MinutesEntryKind.OPENING.value, hint: str = ""
 ) -> MinutesCheck:
-    return MinutesCheck(reason=(message, {}), is_met=bool(value), goal=goal, key=key, hint=hint)
+    return MinutesCheck(
+        reason=(message, {}), is_met=bool(value), goal=goal, key=key, hint=hint, is_required=message not in _ADVISED
+    )
 
 
 def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCheck]:
@@ -172,7 +188,7 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     has_agenda = facts.agenda or re.search(_normalize_for_search(_("Agenda")) + " ?:", text)
     yield _build_check(N_("the agenda"), has_agenda, MinutesFixTarget.TEXT, hint=_("to write: “Agenda: …”"))
     yield _build_check(_SIGNING[0], facts.chair, MinutesFixTarget.OPENING, hint=opening)
-    yield _build_check(_SIGNING[1], facts.secretary, MinutesFixTarget.OPENING, hint=opening)
+    yield _build_check(N_("who kept the minutes"), facts.secretary, MinutesFixTarget.OPENING, hint=opening)
     attendance_hint = _("in the attendance list")
     yield _build_check(
         N_("who attended"), facts.attendance.is_recorded, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
@@ -205,6 +221,17 @@ def _format_item_hint(item: ItemFact, *more: str) -> str:
     return " · ".join((_("item {number}", number=item.number) if item.number else item.title, *more))
 
 
+def _build_missing_result_check(title: str, is_election: bool, item: ItemFact, key: str) -> MinutesCheck:
+    message = N_("the result of the election “{title}”") if is_election else N_("the result of the vote “{title}”")
+    return MinutesCheck(
+        reason=(message, {"title": title}),
+        is_met=False,
+        goal=MinutesFixTarget.RESULT,
+        key=key,
+        hint=_format_item_hint(item),
+    )
+
+
 def is_for_or_against(fact: ResolutionFact) -> bool:
     """Return whether a resolution is a simple text vote, rather than between proposals or on a slate."""
     return not fact.stage.question.letters and fact.election is None
@@ -224,7 +251,7 @@ def _iter_resolution_checks(
         # In a meeting run live, a pending resolution is reported as not voted; otherwise its fate is unknown.
         is_required=fact.state is ResolutionState.OPEN or facts.opened_at is None,
     )
-    if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
+    if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact) and not fact.is_typed_up:
         yield replace(
             base_check,
             reason=(N_("the text of resolution {number}"), values),
@@ -233,7 +260,10 @@ def _iter_resolution_checks(
             is_required=fact.state in _VOTED,
             suggestion=context.usual_texts.get(fact.id),
         )
-    yield replace(base_check, hint=_format_item_hint(item, _("not put to the vote? To be confirmed")))
+    if fact.is_missing:
+        yield replace(base_check, goal=MinutesFixTarget.RESULT)
+    else:
+        yield replace(base_check, hint=_format_item_hint(item, _("not put to the vote? To be confirmed")))
     if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
         yield _build_no_quorum_check(base_check, item, (N_("the quorum at the vote on resolution {number}"), values))
     # Secret ballots count only actual voters.
@@ -252,14 +282,21 @@ def _build_no_quorum_check(base_check: MinutesCheck, item: ItemFact, reason: Rea
 def _iter_election_checks(
     fact: ElectionFact, item: ItemFact, facts: MeetingFacts, context: MinutesCheckContext | None
 ) -> Iterator[MinutesCheck]:
-    if not fact.rounds:
+    key = build_entry_key(MinutesEntryKind.ELECTION, fact.id)
+    if fact.is_missing:
+        yield _build_missing_result_check(fact.title, True, item, key)
+        return
+    if fact.is_typed_up and any(map(_has_loser_ahead, fact.rounds)):
+        check = _build_missing_result_check(fact.title, True, item, key)
+        yield replace(check, is_required=False, hint=_("Someone is elected with fewer votes than another candidate."))
+    if not fact.rounds and not fact.is_typed_up:
         # Its votes may still be imported.
         if context is not None and fact.candidates and facts.opened_at is not None:
             yield MinutesCheck(
                 reason=(N_("the result of the election “{title}”"), {"title": fact.title}),
                 is_met=False,
-                goal=MinutesFixTarget.SITTING,
-                key=build_entry_key(MinutesEntryKind.ELECTION, fact.id),
+                goal=MinutesFixTarget.SITTING if facts.closed_at is None else MinutesFixTarget.RESULT,
+                key=key,
                 hint=_format_item_hint(item),
                 subject_id=fact.id,
                 is_required=False,
@@ -280,6 +317,12 @@ def _iter_election_checks(
         )
     if context is not None:
         yield from _iter_winner_checks(fact, item, facts, context, base_check.key)
+
+
+def _has_loser_ahead(fact: RoundFact) -> bool:
+    """Return whether a candidate who was not elected in a round has more votes than one who was."""
+    winning = [candidate.votes for candidate in fact.candidates if candidate.is_elected]
+    return bool(winning) and any(other.votes > min(winning) for other in fact.candidates if not other.is_elected)
 
 
 def _iter_winner_checks(

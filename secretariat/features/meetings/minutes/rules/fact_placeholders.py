@@ -28,6 +28,7 @@ class MinutesEntryKind(enum.StrEnum):
     PAUSE = "pause"
     VOTE = "vote"
     ELECTION = "election"
+    AWAITED = "awaited"  # A vote or election of the agenda for which nothing is recorded yet.
     DECISIONS = "decisions"
     CLOSING = "closing"
     END = "end"

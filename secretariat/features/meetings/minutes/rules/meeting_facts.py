@@ -176,6 +176,7 @@ class ResolutionFact:
     is_typed_up: bool = False
     is_unanimous: bool = False  # The user stated it, with or without figures.
     is_partial: bool = False  # Empty boxes hide some votes: print the counts above zero, and deduce no unanimity.
+    empty_boxes: tuple[BallotChoice, ...] = ()
     is_missing: bool = False  # Nobody entered the result: do not say that the vote did not take place.
 
 
@@ -278,6 +279,15 @@ class AnnexFact:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AwaitedFact:
+    """Hold an agenda item whose vote or election has no record yet, in a meeting that was not run live."""
+
+    item_id: int
+    title: str
+    is_election: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ItemFact:
     """Hold an agenda item with its notes and votes.
 
@@ -297,6 +307,7 @@ class ItemFact:
     notes: tuple[NoteFact, ...] = ()
     resolutions: tuple[ResolutionFact, ...] = ()
     elections: tuple[ElectionFact, ...] = ()
+    awaited: AwaitedFact | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -111,7 +111,9 @@ def _is_agenda_exhausted(facts: MeetingFacts) -> bool:
     """Return whether every planned vote was held."""
     left = (ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT)
     if facts.has_failed or any(
-        election.candidates and not election.rounds for item in facts.all_items for election in item.elections
+        election.candidates and not (election.rounds or election.is_typed_up)
+        for item in facts.all_items
+        for election in item.elections
     ):
         return False
     return not any(resolution.state in left for item in facts.all_items for resolution in item.resolutions)
@@ -270,6 +272,12 @@ def _iter_item_entries(item: ItemFact, facts: MeetingFacts) -> Iterator[MinutesE
             yield from map(_build_movement_entry, first.movements)
             election = replace(election, rounds=(replace(first, movements=()), *later))
         yield _build_election_entry(election)
+    if item.awaited is not None:
+        yield MinutesEntry(
+            key=build_entry_key(MinutesEntryKind.AWAITED, item.id),
+            blocks=(_("[Result to be completed]"),),
+            fact=item.awaited,
+        )
 
 
 def _build_vote_entry(fact: ResolutionFact, facts: MeetingFacts) -> MinutesEntry:

@@ -32,6 +32,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFac
 from secretariat.features.meetings.minutes.service.attendance_and_timeline_corrections import (
     ProceedingsCorrectionActions,
 )
+from secretariat.features.meetings.minutes.service.typed_up_elections_and_topics import TypedUpActions
 from secretariat.features.meetings.minutes.service.vote_corrections import RecountActions, VoteCorrectionActions
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.printed_ballots import write_ballots_pdf
@@ -52,7 +53,7 @@ class NoSuchResolutionError(UserError):
     """Raised when a meeting has no resolution with a given number."""
 
 
-class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, RecountActions):
+class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, RecountActions, TypedUpActions):
     """Load minutes and print a meeting's documents. The editing actions come from the base classes."""
 
     def load_search_texts(self) -> dict[int, str]:

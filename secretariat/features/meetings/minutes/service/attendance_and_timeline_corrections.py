@@ -185,6 +185,8 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             # Otherwise the successors sign.
             if live_meeting is None or not queries.load_officer_handovers(unit.session, meeting.id):
                 minutes.chaired_by, minutes.secretary = chair, secretary
+            if live_meeting is None and command.tellers.strip():
+                live_meeting = unit.add(LiveMeeting(meeting_id=meeting.id))
             if live_meeting is not None:
                 live_meeting.chaired_by, live_meeting.secretary, live_meeting.tellers = (
                     chair,
@@ -201,8 +203,8 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                     command.opened_at or live_meeting.opened_at,
                     command.closed_at or live_meeting.closed_at,
                 )
-            elif command.ends is not None:
-                meeting.ends = command.ends
+            elif command.hours is not None:
+                meeting.starts, meeting.ends = command.hours
             self._touch_minutes(unit, meeting)
 
     def _correct_times(

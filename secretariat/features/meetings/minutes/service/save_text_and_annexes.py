@@ -157,3 +157,10 @@ def get_or_create_minutes(unit: WriteUnit, meeting: Meeting) -> MeetingMinutes:
     return minutes or unit.add(
         MeetingMinutes(meeting_id=meeting.id, body="", chaired_by="", secretary="", saved_at=unit.now)
     )
+
+
+def replace_awaited_reference(unit: WriteUnit, meeting: Meeting, item_id: int | None, key: str) -> None:
+    """Put the entry with ``key`` where the minutes awaited the result of an agenda item."""
+    minutes = get_or_create_minutes(unit, meeting)
+    awaited = format_fact_reference(build_entry_key(MinutesEntryKind.AWAITED, item_id))
+    minutes.body = minutes.body.replace(awaited, format_fact_reference(key))

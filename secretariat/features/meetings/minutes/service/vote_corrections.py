@@ -27,6 +27,7 @@ from secretariat.features.meetings.minutes.service.attendance_and_timeline_corre
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import (
     MinutesTextActions,
     lock_unsigned_meeting,
+    replace_awaited_reference,
 )
 from secretariat.features.meetings.minutes.service.vote_recalculation import (
     ROUNDS_DIFFER_MESSAGE,
@@ -50,23 +51,29 @@ from secretariat.features.meetings.voting.rules.election_winners import (
     compute_round_outcome,
 )
 from secretariat.features.meetings.voting.rules.electorate import ADVANCE_CHANNELS
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteChannel
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
 from secretariat.features.meetings.voting.rules.for_against_majority import (
+    HALF,
     MajorityBaseTotals,
+    Verdict,
     VoteTally,
+    compute_votes_needed,
     serialize_fraction,
 )
 from secretariat.features.meetings.voting.rules.resolution_outcome import decide_stage
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service.base_and_state_checks import (
     InvalidVoteTimeError,
     NoQuorumError,
     VoteStateError,
     build_not_a_voter_error,
 )
+from secretariat.features.meetings.voting.service.election_results import apply_slate_result
 from secretariat.features.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
 from secretariat.features.meetings.voting.service.resolution_setup import add_resolution
 from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
+from secretariat.features.meetings.voting.service.vote_reset import start_next_round
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over: count it in the sitting.")
 
@@ -218,11 +225,17 @@ class VoteCorrectionActions(MinutesTextActions):
         """
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
-            _check_vote_time(unit, meeting, command)
+            _check_vote_time(unit, meeting, command, self._today(unit))
             if command.resolution_id is None:
                 resolution = add_resolution(unit, meeting, command.agenda_item_id, collapse_spaces(command.title))
             else:
                 resolution = unit.get(Resolution, command.resolution_id)
+            if command.stated is not None:
+                _save_stated_vote(unit, meeting, resolution, command, command.stated)
+                key = build_entry_key(MinutesEntryKind.VOTE, resolution.id)
+                replace_awaited_reference(unit, meeting, resolution.agenda_item_id, key)
+                self._touch_minutes(unit, meeting, key, command.spot)
+                return resolution.id
             stored = VoteFigures.from_json(resolution.figures) if resolution.figures else None
             stage, named = (
                 queries.get_current_stage(resolution),
@@ -252,19 +265,6 @@ class VoteCorrectionActions(MinutesTextActions):
             self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.VOTE, resolution.id), command.spot)
             return resolution.id
 
-    def confirm_not_put(self, resolution_id: int) -> None:
-        """Confirm that a resolution left pending was not put to the vote."""
-        with self._store.write("") as unit:
-            resolution = unit.get(Resolution, resolution_id)
-            meeting = lock_unsigned_meeting(unit, resolution.meeting_id)
-            unit.label(N_("Resolution {number} not put to the vote"), number=resolution.number)
-            if resolution.state is not ResolutionState.PENDING:
-                raise VoteStateError(
-                    N_("What became of resolution {number} is recorded already."), number=resolution.number
-                )
-            resolution.state = ResolutionState.NOT_PUT
-            self._touch_minutes(unit, meeting)
-
     def set_mandate_end(self, election_id: int, ends_on: date) -> None:
         """Set the date on which the mandates of an election's winners end."""
         with self._store.write("") as unit:
@@ -282,12 +282,78 @@ class VoteCorrectionActions(MinutesTextActions):
             self._touch_minutes(unit, meeting)
 
 
-def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote) -> None:
+_DECIDED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+
+
+def _save_stated_vote(
+    unit: WriteUnit, meeting: Meeting, resolution: Resolution, command: CorrectVote, stated: StatedResult
+) -> None:
+    """Store a result typed up afterwards. A missing quorum is left to the checks of the minutes."""
+    if resolution.figures is not None and resolution.stated is None:
+        raise VoteStateError(N_("What became of resolution {number} is recorded already."), number=resolution.number)
+    was_decided, tally = resolution.state in _DECIDED, sum((count.tally for count in command.counts), VoteTally())
+    outcome = command.outcome or (ResolutionState.ADOPTED if stated.is_unanimous else None)
+    if outcome is not None and outcome not in _DECIDED and (tally.total or stated.is_unanimous):
+        raise VoteStateError(
+            N_("This vote did not take place but has a result. Empty the boxes, or change the result.")
+        )
+    if stated.is_unanimous and (tally.for_count if outcome is ResolutionState.REJECTED else tally.against_count):
+        raise VoteStateError(N_("These figures are not unanimous. Correct them, or untick “Unanimously”."))
+    if resolution.election_id is not None and was_decided and outcome not in (None, resolution.state):
+        raise ResultWouldChangeError(WINNERS_DIFFER_MESSAGE)
+    check_counts_fit_ballot(queries.get_current_stage(resolution), command.counts)
+    replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
+    resolution.text, resolution.stated = command.text.strip(), stated.to_json()
+    resolution.title = collapse_spaces(command.title) or resolution.title
+    resolution.method, resolution.settled = stated.method or resolution.method, command.settled
+    if any(count.tally.total for count in queries.load_counts(unit.session, resolution.id)):
+        figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
+        resolution.opened_at = command.at
+        if figures.ranking is not None and figures.ranking.staying and not was_decided:
+            unit.label(N_("Resolution {number}: round closed"), number=resolution.number)
+            start_next_round(unit, resolution, figures)
+            return
+        save_corrected_result(unit, resolution, _apply_stated_outcome(figures, stated, outcome))
+    elif outcome is None:
+        raise VoteStateError(N_("Type the votes, tick “Unanimously”, or choose the result."))
+    else:
+        unit.label(N_("Result of “{title}” recorded"), title=resolution.title)
+        resolution.state, resolution.figures = outcome, None
+        resolution.opened_at = resolution.closed_at = None
+    if not was_decided and resolution.state in _DECIDED:
+        apply_slate_result(unit, meeting, resolution)
+
+
+def _apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: ResolutionState | None) -> VoteFigures:
+    """Let the stated outcome decide where empty boxes leave it open.
+
+    Raises ``VoteStateError`` if the figures contradict the outcome, or if neither of them tells the result.
+    """
+    rule, empty = figures.rule, set(stated.empty_boxes) if figures.difference else set()
+    needed = compute_votes_needed(figures.votes_present, rule.fraction or HALF, rule.is_strict or rule.fraction is None)
+    if figures.is_adopted:
+        is_open = BallotChoice.AGAINST in empty and figures.tally.for_count < needed
+    else:
+        is_open = BallotChoice.FOR in empty
+    if outcome is None and is_open:
+        raise VoteStateError(
+            N_("These figures are not enough to tell the result. Complete them, or choose the result.")
+        )
+    is_adopted = figures.is_adopted if outcome is None else outcome is ResolutionState.ADOPTED
+    if is_adopted != figures.is_adopted and not is_open:
+        raise VoteStateError(N_("The figures give the opposite result. Correct the figures or the result."))
+    if is_open:
+        verdict = Verdict.REACHED if is_adopted else Verdict.NOT_REACHED
+        figures = replace(figures, is_adopted=is_adopted, verdict=verdict, needed=0)
+    return replace(figures, is_unanimous=stated.is_unanimous or (figures.is_unanimous and not empty))
+
+
+def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote, today: date) -> None:
     if meeting.state in _UNDECIDED:
         raise VoteStateError(N_("A vote is added here only to a meeting that was held to its end."))
     live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
     if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
         if not live_meeting.opened_at <= command.at <= live_meeting.closed_at:
             raise build_outside_meeting_error(meeting, live_meeting.opened_at, live_meeting.closed_at)
-    elif command.at > unit.now:
+    elif meeting.held_on > today or (command.stated is None and command.at > unit.now):
         raise InvalidVoteTimeError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)

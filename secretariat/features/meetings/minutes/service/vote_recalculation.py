@@ -155,6 +155,8 @@ def save_corrected_result(unit: WriteUnit, resolution: Resolution, figures: Vote
 
 def check_tally_within_votes(resolution: Resolution, tally: VoteTally, votes: int) -> None:
     """Raise ``TooManyVotesError`` if a tally exceeds the votes that could be cast."""
+    if tally.total and not votes:
+        raise TooManyVotesError(N_("No voter is ticked as present. Complete the attendance list before the figures."))
     if tally.total > votes:
         raise TooManyVotesError(
             N_(

@@ -117,7 +117,7 @@ def _suggest_approvals(session: Session, meeting: Meeting) -> list[AgendaSuggest
             about=f"{AgendaSuggestionKind.APPROVAL.value}:{earlier.id}",
             details=get_standard_resolution_text(AgendaSubject.MINUTES, meeting.kind),
             why=earlier.reference,
-            presenter=_(PREVIOUS_MINUTES.presenter),
+            presenter="",
             ballot=Ballot.OPEN,
             part=AssemblyPart.ORDINARY,
         )
@@ -371,7 +371,6 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
                 meeting_id=meeting.id,
                 position=position,
                 title=_(item.title, **years),
-                presenter=_(item.presenter) if item.presenter else "",
                 details=get_standard_resolution_text(item.subject, meeting.kind),
                 ballot=get_default_ballot(item.subject, item.ballot, elections_are_secret=is_secret),
                 subject=item.subject,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from difflib import SequenceMatcher
-from typing import NamedTuple
+from typing import NamedTuple, TypeGuard
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.rich_text import (
@@ -21,6 +21,7 @@ from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import sp
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_fact
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
+    AwaitedFact,
     ElectionFact,
     MovementFact,
     MovementFactKind,
@@ -31,7 +32,7 @@ from secretariat.features.meetings.minutes.rules.vote_text import (
     build_resolution_text_blocks,
     format_voting_rule_sentence,
 )
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.widgets.rich_text_blocks import INVISIBLE_TONE, RichLineStyle
@@ -69,6 +70,8 @@ class FactLayout(NamedTuple):
 def build_fact_layout(entry: MinutesEntry) -> FactLayout:
     """Build the lines and decoration with which the minutes editor displays a fact."""
     fact, key = entry.fact, entry.key
+    if is_result_missing(fact):
+        return _build_empty_boxes_card(entry, fact)
     if isinstance(fact, ResolutionFact):
         return _build_resolution_card(entry, fact)
     if isinstance(fact, ElectionFact):
@@ -91,6 +94,31 @@ def build_fact_layout(entry: MinutesEntry) -> FactLayout:
         _parse_blocks(entry.blocks, RichLineStyle(key, colour="text2", left=24) if icon else RichLineStyle(key)),
         icon=icon,
     )
+
+
+def is_result_missing(fact: object) -> TypeGuard[AwaitedFact | ResolutionFact | ElectionFact]:
+    """Return whether a fact is a vote or an election that waits for its result to be typed up."""
+    return isinstance(fact, AwaitedFact) or (isinstance(fact, (ResolutionFact, ElectionFact)) and fact.is_missing)
+
+
+def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionFact | ElectionFact) -> FactLayout:
+    inside, box = _build_card_style(entry.key), "[      ]".replace(" ", "\u00a0")
+    election = fact.election if isinstance(fact, ResolutionFact) else fact if isinstance(fact, ElectionFact) else None
+    is_election = election is not None or (isinstance(fact, AwaitedFact) and fact.is_election)
+    if is_election:
+        names = [candidate.text for candidate in election.candidates] if election else []
+        labels = names or [_("Candidates"), _("Votes")]
+    else:
+        labels = [capitalise_first(_(choice.label)) for choice in tuple(BallotChoice)[:3]]
+    title = _("Election") if is_election else _("Vote")
+    pill = PillSpec(text=_("Click to enter the result"), tone="warn", sign="act")
+    heading = MarkdownLine((MarkdownRun(title, is_bold=True), MarkdownRun(f" {pill.text}", tone=INVISIBLE_TONE)))
+    boxes = "    ".join(f"{label}\u00a0{box}" for label in (*labels, _("Unanimously")))
+    lines: StyledLines = [(heading, inside._replace(bottom=8))]
+    if fact.title != entry.item:
+        lines.append((MarkdownLine((MarkdownRun(fact.title),)), inside))
+    lines.append((MarkdownLine((MarkdownRun(boxes),)), inside._replace(colour="text2")))
+    return FactLayout(_add_padding(lines), None, "neutral", pill, len(title))
 
 
 def _parse_blocks(blocks: Iterable[str], style: RichLineStyle) -> StyledLines:
@@ -139,7 +167,7 @@ def _build_resolution_card(entry: MinutesEntry, fact: ResolutionFact) -> FactLay
             )
     elif text:
         lines += _parse_blocks(text, inside)
-    elif fact.state in _VOTED and is_for_or_against(fact):
+    elif fact.state in _VOTED and is_for_or_against(fact) and not fact.is_typed_up:
         lines.append((MarkdownLine((MarkdownRun(_("The text put to the vote is missing.")),)), small))
     remarks = [block for block in entry.blocks[1:] if block not in text]
     head = ""
@@ -150,7 +178,7 @@ def _build_resolution_card(entry: MinutesEntry, fact: ResolutionFact) -> FactLay
             if name
             else _("changed in the sitting")
         )
-    if fact.tally is None or not _is_simple_result(fact, fact.tally):
+    if fact.tally is None or fact.is_typed_up or not _is_simple_result(fact, fact.tally):
         return FactLayout(_add_padding(lines + _parse_blocks(remarks, small)), None, tone, pill, len(title), head)
     # The footer shows in figures what the printed minutes state in sentences.
     quorum_sentence = format_quorum_update(typed.quorum) if typed.quorum is not None and typed.quorum.is_reached else ""

@@ -110,10 +110,10 @@ class MinutesView(Panel):
         self._key = KeyCap("F4")
         for widget in (self.outline_button, self.side_button, self._key):
             self.top.tools.addWidget(widget)
-        self.begin = button(_("Begin"), "primary", icon="edit", on=self._begin)
+        self.begin = button(_("Begin"), "primary", icon="edit", on=self.begin_writing)
         empty = EmptyState("note", _("No sitting is recorded."), _("Write the minutes from the agenda."), (self.begin,))
         self.detached_strip = ResultStrip("info", "")
-        self.follow_button = button(_("Follow what is recorded"), compact=True, on=self._begin)
+        self.follow_button = button(_("Follow what is recorded"), compact=True, on=self.begin_writing)
         self.detached_strip.add_action(self.follow_button)
         self.conflict_strip = ResultStrip("warn", "")
         self.keep_mine = button(_("Keep mine"), compact=True, on=lambda: self._resolve_conflict(is_mine=True))
@@ -271,7 +271,8 @@ class MinutesView(Panel):
                 _("Saved at {hour}", hour=format_time(self._context.to_local_time(saved_at).time())) if saved_at else ""
             )
 
-    def _begin(self) -> None:
+    def begin_writing(self) -> None:
+        """Generate the minutes from what is recorded."""
         if self.detail is not None:
             self.save_now()
             act(self._context, partial(self._write_from_facts, self.detail.id), owner=self)

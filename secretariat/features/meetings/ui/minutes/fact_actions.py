@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
@@ -24,18 +25,22 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AnnexFact,
+    AwaitedFact,
     ElectionFact,
+    ItemFact,
     NoteFact,
     PauseFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.routes import LiveMeetingRoute
+from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.features.meetings.ui.minutes import fact_dialogs as facts
+from secretariat.features.meetings.ui.minutes import typed_up_dialogs as typed_up
 from secretariat.features.meetings.ui.minutes import vote_dialogs as counts
 from secretariat.features.meetings.ui.minutes import vote_dialogs as votes
 from secretariat.features.meetings.ui.minutes.autocomplete_popups import MinutesCompleter, MinutesSuggestion
+from secretariat.features.meetings.ui.minutes.editor_fact_cards import is_result_missing
 from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.actions import act
@@ -69,9 +74,14 @@ class MinutesFactActions(QObject):
         self._context, self._text, self._save = context, text, save
         self.page: MinutesEditorData | None = None
         self.suggestions = MinutesCompleter(text, hour=self._compute_cursor_time, correct=self.correct_current_fact)
-        self.suggestions.correction = lambda: (
-            _("Correct in the sitting") if self._build_correction_suggestions() else ""
-        )
+        self.suggestions.correction = lambda: _("Edit") if self._build_correction_suggestions() else ""
+        text.fact_clicked.connect(self._open_missing_result)
+
+    def _open_missing_result(self) -> None:
+        """Open the boxes of the vote or election under the cursor, if it has no result yet."""
+        entry = self._text.current_fact()
+        if entry is not None and is_result_missing(entry.fact):
+            self._run_at_cursor(partial(typed_up.open_result_dialog, fact=entry.fact))
 
     def show_page(self, page: MinutesEditorData, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
         """Set the facts to work on and return the additions that can be inserted into the text."""
@@ -79,13 +89,19 @@ class MinutesFactActions(QObject):
         is_closed, state = page.live_meeting.closed_at is not None, page.live_meeting.meeting.state
         is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
         has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
+        is_after = is_linked_to_facts and is_held
+        add_movement = facts.open_movement_dialog if is_closed else self._write_movement
+        add_pause = facts.open_pause_dialog if is_closed else self._write_pause
         additions = [
             MinutesSuggestion(text, partial(self._run_at_cursor, call), icon=icon, cap=f"/ {letter}")
             for letter, text, icon, call, is_offered in (
+                ("N", _("New item"), "plus", typed_up.open_topic_dialog, is_after),
+                ("V", _("Vote"), "vote", self._add_vote, is_after),
+                ("E", _("Election"), "usercheck", typed_up.open_election_dialog, is_after),
+                ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),
                 ("M", _("Text changed in the sitting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
-                ("P", _("Arrival or departure"), "user", facts.open_movement_dialog, is_linked_to_facts and is_closed),
-                ("V", _("Forgotten vote"), "vote", self._add_vote, is_linked_to_facts and is_held),
-                ("S", _("Suspension"), "pause", facts.open_pause_dialog, is_linked_to_facts and is_closed),
+                ("P", _("Arrival or departure"), "user", add_movement, is_after or (is_linked_to_facts and is_closed)),
+                ("S", _("Suspension"), "pause", add_pause, is_after or (is_linked_to_facts and is_closed)),
                 ("A", _("Annex"), "file", facts.open_annex_dialog, is_linked_to_facts),
                 ("T", _("Standard text"), "list", self._add_sentence, True),
                 ("O", _("Observer"), "people", facts.open_observer_dialog, is_linked_to_facts),
@@ -171,7 +187,8 @@ class MinutesFactActions(QObject):
         unvoted = [
             resolution
             for resolution in self._find_item_resolutions(location)
-            if resolution.tally is None and is_for_or_against(resolution)
+            if resolution.state not in (ResolutionState.ADOPTED, ResolutionState.REJECTED)
+            and is_for_or_against(resolution)
         ]
         suggestions = [
             MinutesSuggestion(
@@ -187,6 +204,12 @@ class MinutesFactActions(QObject):
                 MinutesSuggestion(_("Another text"), partial(votes.open_vote_count_dialog, location), icon="plus"),
             ]
         )
+
+    def _write_movement(self, location: facts.MinutesLocation) -> object:
+        return typed_up.open_movement_sentence_dialog(location, self._insert_sentence)
+
+    def _write_pause(self, location: facts.MinutesLocation) -> object:
+        return typed_up.open_pause_sentence_dialog(location, self._insert_sentence)
 
     def _add_sentence(self, location: facts.MinutesLocation) -> None:
         meeting = location.page.live_meeting.meeting
@@ -225,6 +248,19 @@ class MinutesFactActions(QObject):
         self, entry: MinutesEntry, page: MinutesEditorData
     ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
         fact, is_open = entry.fact, page.live_meeting.meeting.state is MeetingState.OPEN
+        if is_result_missing(fact):
+            return [("", partial(typed_up.open_result_dialog, fact=fact))]
+        if isinstance(fact, ItemFact) and fact.id and not is_open:
+            return [("", partial(typed_up.open_topic_dialog, item_id=fact.id))]
+        if isinstance(fact, ResolutionFact) and fact.is_typed_up and is_for_or_against(fact):
+            return [("", partial(votes.open_vote_count_dialog, fact=fact))]
+        if isinstance(fact, ElectionFact) and not is_open and (fact.is_typed_up or not fact.rounds):
+            result = _("Candidates and result"), partial(typed_up.open_election_dialog, election_id=fact.id)
+            return [result, *counts.iter_election_corrections(replace(fact, rounds=()))]
+        if entry.kind is MinutesEntryKind.DECISIONS:
+            return [("", partial(self._go_to_step, MeetingStep.DECISIONS))]
+        if entry.kind is MinutesEntryKind.ATTENDANCE and page.live_meeting.opened_at is None:
+            return [("", partial(self._go_to_step, MeetingStep.ATTEND))]
         if isinstance(fact, ResolutionFact):
             corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
                 (_("Text of the resolution"), partial(votes.open_resolution_text_dialog, fact=fact))
@@ -267,6 +303,9 @@ class MinutesFactActions(QObject):
             ]
         return []
 
+    def _go_to_step(self, step: MeetingStep, location: facts.MinutesLocation) -> None:
+        self._context.go_to(MeetingRoute(location.meeting_id, step))
+
     def open_fix(self, check: MinutesCheck) -> None:
         """Open the dialog or page that supplies the item reported missing by ``check``."""
         location = self._save_and_locate_cursor()
@@ -284,6 +323,10 @@ class MinutesFactActions(QObject):
             votes.open_mandate_end_dialog(
                 location, check.subject_id, check.suggestion if isinstance(check.suggestion, date) else None
             )
+        elif check.goal is MinutesFixTarget.RESULT:
+            fact_to_complete = next(entry.fact for entry in location.page.entries if entry.key == check.key)
+            assert isinstance(fact_to_complete, (AwaitedFact, ResolutionFact, ElectionFact))
+            typed_up.open_result_dialog(location, fact_to_complete)
         elif check.goal is MinutesFixTarget.RESOLUTION:
             votes.open_resolution_text_dialog(location, next(matches))
         elif (

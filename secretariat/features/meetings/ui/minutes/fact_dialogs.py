@@ -224,11 +224,10 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
     form = dialog.form
     form.add("chaired_by", _("Chair of the meeting"), location.build_person_field(), 6)
     form.add("secretary", _("Secretary of the meeting"), location.build_person_field(), 6)
-    if detail.opened_at is not None:
-        form.add("tellers", _("Tellers"), QLineEdit())
+    form.add("tellers", _("Tellers"), QLineEdit())
     form.add("room", _("Room"), QLineEdit(), 6)
-    if is_closed:
-        form.add("opened_at", _("Opened at"), TimeEdit(), 3, required=True)
+    if is_closed or (detail.opened_at is None and not detail.meeting.issued_count):  # Else the hour was announced.
+        form.add("opened_at", _("Opened at"), TimeEdit(), 3, required=is_closed)
     if is_closed or detail.opened_at is None:
         form.add("closed_at", _("Closed at"), TimeEdit(), 3, required=is_closed)
 
@@ -239,7 +238,9 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
             room=values["room"],
             chaired_by=location.resolve_full_name("chaired_by", values["chaired_by"]),
             secretary=location.resolve_full_name("secretary", values["secretary"]),
-            ends=values.get("closed_at"),
+            hours=(values.get("opened_at", detail.meeting.starts), values["closed_at"])
+            if detail.opened_at is None
+            else None,
             opened_at=location.to_instant(values["opened_at"], detail.opened_at) if is_closed else None,
             closed_at=location.to_instant(values["closed_at"], detail.closed_at) if is_closed else None,
             over=initial_values,

@@ -53,6 +53,7 @@ class MinutesTextEdit(RichTextEdit):
     """
 
     laid_out = Signal()
+    fact_clicked = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -258,7 +259,7 @@ class MinutesTextEdit(RichTextEdit):
         return not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
-        """Start a paragraph when the user clicks between two facts."""
+        """Start a paragraph when the user clicks between two facts, or report a click on a fact."""
         super().mouseReleaseEvent(event)
         cursor = self.textCursor()
         if event.button() == Qt.MouseButton.LeftButton and not self.isReadOnly() and not cursor.hasSelection():
@@ -267,6 +268,8 @@ class MinutesTextEdit(RichTextEdit):
                 following = above.next()
                 is_typed = following.isValid() and not get_fact_key(following)
                 self.setTextCursor(QTextCursor(following) if is_typed else self.page.insert_paragraph_after(above))
+            elif self.current_fact() is not None:
+                self.fact_clicked.emit()
 
     def _find_block_above_gap(self, block: QTextBlock, y: float) -> QTextBlock | None:
         if not get_fact_key(block):

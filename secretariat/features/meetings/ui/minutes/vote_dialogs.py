@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from datetime import date
+from datetime import date, datetime
 from functools import partial
 from typing import Any
+from zoneinfo import ZoneInfo
 
-from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
+from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
@@ -25,10 +27,11 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.voting.commands import RecordRound
-from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
-from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure, VotingMethod
+from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.text import format_proposal_name
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
@@ -71,54 +74,139 @@ def open_resolution_text_dialog(
     return dialog.open_with(name, values, build_command, location.context.opened.minutes.write_resolution, "text")
 
 
-def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | None = None) -> FactDialog:
-    """Open a dialog to enter the counts and time of the vote on a resolution.
+_OUTCOMES = (ResolutionState.ADOPTED, ResolutionState.REJECTED, ResolutionState.WITHDRAWN, ResolutionState.NOT_PUT)
 
-    Without ``fact``, add a vote that was not recorded at all during the meeting.
+
+def add_procedure_field(dialog: FactDialog, span: int) -> None:
+    """Add the optional way of voting to a dialog, under the key ``method``."""
+    options = [(None, _("Not specified")), *((method.value, _(method.label)) for method in VoteProcedure)]
+    dialog.form.add("method", _("Way of voting"), ComboField(options), span)
+
+
+def read_stated_result(typed: Mapping[str, Any], empty_boxes: Sequence[BallotChoice] = ()) -> StatedResult:
+    """Build the statement of a result from the values of its dialog."""
+    return StatedResult(
+        is_unanimous=bool(typed.get("is_unanimous")),
+        method=VoteProcedure(typed["method"]) if typed["method"] else None,
+        at=typed.get("at"),
+        empty_boxes=tuple(empty_boxes),
+    )
+
+
+def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | None = None) -> FactDialog:
+    """Open a dialog to enter the result of a vote; without ``fact``, of one that has no record yet.
+
+    Everything is optional, except when correcting the counts of a vote that was recorded live.
     """
-    writing = location.context.opened.minutes
-    is_voted = fact is not None and fact.tally is not None
+    writing, meeting = location.context.opened.minutes, location.page.live_meeting
+    is_live = fact is not None and fact.tally is not None and not fact.is_typed_up
     tallies = _get_tallies_by_college(location, fact)
-    choices = [BallotChoice.FOR, BallotChoice.AGAINST, BallotChoice.ABSTENTION]
-    if any(tally.blank_count or tally.null_count for tally in tallies.values()):
-        choices += [BallotChoice.BLANK, BallotChoice.NULL]
-    dialog = _create_vote_dialog(location, fact, len(tallies), is_voted=is_voted)
-    near = fact.instant if fact is not None and is_voted else location.at
-    values: dict[str, Any] = {"at": location.to_local_time(near)}
-    if fact is None:
-        values |= _suggest_resolution(location)
-    values |= _add_count_fields(dialog, tallies, choices)
-    dialog.form.add("at", _("Hour"), TimeEdit(), 4, required=True)
-    if location.page.live_meeting.statutes.casting_vote:
-        options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in choices[:2])]
-        dialog.form.add("casting", _("In a tie, the chair voted"), ComboField(options), 8)
-    if fact is not None and fact.state is ResolutionState.PENDING:
-        dialog.add_secondary_action(_("It was not put to the vote"), partial(writing.confirm_not_put, fact.id), "minus")
+    dialog = _create_vote_dialog(location, fact, len(tallies), is_live=is_live)
+    form = dialog.form
+    values: dict[str, Any] = _add_count_fields(dialog, tallies, fact)
+    near = fact.instant if fact is not None and fact.instant and fact.tally else location.at
+    if not is_live:
+        form.add("is_unanimous", _("Without figures"), QCheckBox(_("Unanimously")), 4)
+        outcomes = [
+            (None, _("From the votes")),
+            *((state.value, capitalise_first(_(state.label))) for state in _OUTCOMES),
+        ]
+        form.add("outcome", _("Result"), ComboField(outcomes), 8)
+        add_procedure_field(dialog, 8)
+        values |= _suggest_resolution(location) if fact is None else _get_stated_values(fact)
+    form.add("at", _("Hour"), TimeEdit(), 4, required=is_live)
+    # In a meeting run live, the hour tells who could vote.
+    if (fact is not None and fact.instant and fact.tally) or (meeting.opened_at and not (fact and fact.is_typed_up)):
+        values["at"] = location.to_local_time(near)
+    if meeting.statutes.casting_vote:
+        options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in tuple(BallotChoice)[:2])]
+        form.add("casting", _("In a tie, the chair voted"), ComboField(options), 8)
+        values["casting"] = _CASTING_BY_VERDICT.get(fact.verdict) if fact is not None and fact.verdict else None
+    if not is_live:
+        form.add("title", _("Title"), QLineEdit(), required=True)
+        form.add("text", _("Text voted"), QPlainTextEdit())
+        if fact is not None or "title" in values:
+            add_removal_actions(dialog, location, resolution_id=fact.id if fact else None)
+    _show_blank_and_null_if_needed(dialog, tallies)
 
     def build_command(typed: dict[str, Any]) -> CorrectVote:
         def tally(rank: int) -> VoteTally:
-            return sum(
-                (VoteTally().with_added_votes(option, typed[f"{option.value}_{rank}"] or 0) for option in choices),
-                VoteTally(),
-            )
+            return VoteTally(
+                **{f"{choice.value}_count": typed[f"{choice.value}_{rank}"] or 0 for choice in BallotChoice}
+            )  # type: ignore[arg-type]
 
-        counts = tuple(GroupTally(college=college, tally=tally(rank)) for rank, college in enumerate(tallies))
+        ranks = range(len(tallies))
+        empty = [choice for choice in BallotChoice if any(typed[f"{choice.value}_{rank}"] is None for rank in ranks)]
         return CorrectVote(
             meeting_id=location.meeting_id,
             resolution_id=fact.id if fact else None,
             agenda_item_id=location.item_id,
             title=typed.get("title", ""),
             text=typed.get("text", ""),
-            at=location.to_instant(typed["at"], near),
-            counts=counts,
+            at=_resolve_time(location, typed, near),
+            counts=tuple(GroupTally(college=college, tally=tally(rank)) for rank, college in enumerate(tallies)),
             casting=BallotChoice(typed["casting"]) if typed.get("casting") else None,
+            stated=None if is_live else read_stated_result(typed, empty),
+            outcome=ResolutionState(typed["outcome"]) if typed.get("outcome") else None,
             spot=None if fact else location.spot,
         )
 
-    first = "for_0" if is_voted else ""
-    return dialog.open_with(
-        location.build_draft_name("vote", fact.id if fact else None), values, build_command, writing.correct_vote, first
+    draft_name = (
+        location.build_draft_name("vote", fact.id) if fact else location.build_draft_name("new", location.item_id)
     )
+    return dialog.open_with(draft_name, values, build_command, writing.correct_vote, "for_0")
+
+
+_CASTING_BY_VERDICT = {Verdict.CASTING_FOR: BallotChoice.FOR.value, Verdict.CASTING_AGAINST: BallotChoice.AGAINST.value}
+
+
+def _resolve_time(location: MinutesLocation, typed: Mapping[str, Any], near: datetime) -> datetime:
+    """Return the instant of a vote. Without a typed hour, it only orders the vote and is never printed."""
+    if typed.get("at") is None:
+        return near
+    if location.page.live_meeting.opened_at is not None:
+        return location.to_instant(typed["at"], near)
+    facts = location.page.facts
+    return datetime.combine(facts.held_on, typed["at"], ZoneInfo(facts.time_zone))
+
+
+def _get_stated_values(fact: ResolutionFact) -> dict[str, Any]:
+    has_outcome = fact.state in _OUTCOMES and (fact.tally is None or fact.is_partial or fact.is_unanimous)
+    return {
+        "title": fact.title,
+        "text": fact.text,
+        "is_unanimous": fact.is_unanimous,
+        "outcome": fact.state.value if has_outcome and fact.is_typed_up else None,
+        "method": fact.method.value if fact.method and fact.is_typed_up else None,
+    }
+
+
+def _show_blank_and_null_if_needed(dialog: FactDialog, tallies: Mapping[str, VoteTally]) -> None:
+    """Show the boxes for blank and null votes only if some are recorded, or once a written ballot is chosen."""
+    form = dialog.form
+
+    def update(_key: str = "") -> None:
+        method = form.value("method") if "method" in form.fields else None
+        keys = [f"{choice}_{rank}" for choice in ("blank", "null") for rank in range(len(tallies))]
+        is_needed = method in (VoteProcedure.SECRET, VoteProcedure.PAPER) or any(map(form.value, keys))
+        for key in keys:
+            form.fields[key].setVisible(is_needed)
+
+    form.changed.connect(update)
+    QTimer.singleShot(0, form, update)  # once the values and any draft are in the form
+
+
+def add_removal_actions(
+    dialog: FactDialog, location: MinutesLocation, *, resolution_id: int | None = None, election_id: int | None = None
+) -> None:
+    """Add the buttons that say that no vote took place, or that the whole agenda item should go."""
+    writing, item_id = location.context.opened.minutes, location.item_id
+    if item_id is not None:
+        dialog.add_secondary_action(_("Delete the item"), partial(writing.remove_topic, item_id))
+    drop = partial(
+        writing.drop_result, location.meeting_id, item_id, resolution_id=resolution_id, election_id=election_id
+    )
+    dialog.add_secondary_action(_("No vote"), drop, "minus")
 
 
 def _get_tallies_by_college(location: MinutesLocation, fact: ResolutionFact | None) -> dict[str, VoteTally]:
@@ -134,22 +222,13 @@ def _get_tallies_by_college(location: MinutesLocation, fact: ResolutionFact | No
 
 
 def _create_vote_dialog(
-    location: MinutesLocation, fact: ResolutionFact | None, college_count: int, *, is_voted: bool
+    location: MinutesLocation, fact: ResolutionFact | None, college_count: int, *, is_live: bool
 ) -> FactDialog:
-    """Create the dialog of a vote, with fields for the title and the text where the resolution lacks them."""
-    subtitle = format_resolution_label(fact) if fact is not None else ""
+    subtitle = format_resolution_label(fact) if fact is not None else _suggest_resolution(location).get("title", "")
     if fact is not None and fact.advance_count:
         subtitle = _("{resolution} · without the votes cast in advance, which stay", resolution=subtitle)
-    needs_text = fact is None or (not fact.text and not fact.rounds)
-    height = 290 + 70 * (college_count + (fact is None)) + 130 * needs_text
-    dialog = location.build_dialog(
-        _("Count of the vote") if is_voted else _("Forgotten vote"), subtitle, min(height, 620)
-    )
-    if fact is None:
-        dialog.form.add("title", _("Title"), QLineEdit(), required=True)
-    if needs_text:
-        dialog.form.add("text", _("Text voted"), QPlainTextEdit())
-    return dialog
+    height = min(290 + 70 * college_count, _MAX_HEIGHT) if is_live else _MAX_HEIGHT
+    return location.build_dialog(_("Count of the vote") if is_live else _("Vote"), subtitle, height)
 
 
 def _suggest_resolution(location: MinutesLocation) -> dict[str, str]:
@@ -162,17 +241,23 @@ def _suggest_resolution(location: MinutesLocation) -> dict[str, str]:
 
 
 def _add_count_fields(
-    dialog: FactDialog, tallies: Mapping[str, VoteTally], choices: Sequence[BallotChoice]
+    dialog: FactDialog, tallies: Mapping[str, VoteTally], fact: ResolutionFact | None
 ) -> dict[str, int | None]:
     """Add one field per college and choice to the dialog, and return their initial values by field name."""
     values: dict[str, int | None] = {}
     for rank, (college, tally) in enumerate(tallies.items()):
         if college:
             dialog.form.add_section(college, rule=False)
-        for choice in choices:
+        for choice in BallotChoice:
             field_name = f"{choice.value}_{rank}"
-            dialog.form.add(field_name, _(choice.label).capitalize(), CountEdit(minimum=0, max_digits=6), 4)
-            values[field_name] = tally.get_votes(choice) if tally.total else None
+            dialog.form.add(
+                field_name,
+                _(choice.label).capitalize(),
+                CountEdit(minimum=0, max_digits=6),
+                6 if choice in _NEUTRAL_CHOICES[1:] else 4,
+            )
+            is_known = tally.total and fact is not None and choice not in fact.empty_boxes
+            values[field_name] = tally.get_votes(choice) if is_known else None
     return values
 
 
@@ -201,7 +286,7 @@ def iter_resolution_corrections(fact: ResolutionFact) -> Iterator[Correction]:
     Yield nothing for counts imported from a file after the meeting.
     """
     count = _("Count of the vote")
-    if fact.tally is not None and fact.instant is None:
+    if fact.tally is not None and fact.instant is None and not fact.is_typed_up:
         return
     for stage, _figures in fact.rounds[: fact.stage.number - 1]:
         yield (
@@ -273,23 +358,32 @@ def open_proposal_counts_dialog(location: MinutesLocation, fact: ResolutionFact,
 
     For the last round, only the votes cast in the room are edited.
     """
-    (stage, figures), writing = fact.rounds[number - 1], location.context.opened.minutes
+    stage, figures = fact.rounds[number - 1] if number <= len(fact.rounds) else (fact.stage, None)
+    writing, is_stated = location.context.opened.minutes, fact.is_typed_up or fact.is_missing
     is_last, subtitle = number == fact.stage.number, format_resolution_label(fact)
-    tallies = {result.college: result.tally for result in figures.by_college} or {"": figures.tally}
-    if is_last and fact.advance_count:
+    if figures is None:
+        tallies = _get_tallies_by_college(location, None)
+    else:
+        tallies = {result.college: result.tally for result in figures.by_college} or {"": figures.tally}
+    if figures is not None and is_last and fact.advance_count:
         subtitle = _("{resolution} · without the votes cast in advance, which stay", resolution=subtitle)
         tallies = dict.fromkeys(tallies, VoteTally()) if figures.by_college else {"": fact.in_room or VoteTally()}
     rows = len(tallies) * (
         2 * len(stage.letters) + 1 if stage.voting_method is VotingMethod.MENTIONS else len(stage.letters) // 3 + 2
     )
-    dialog = location.build_dialog(_("Count of the vote"), subtitle, min(200 + 70 * rows, _MAX_HEIGHT))
+    dialog = location.build_dialog(_("Count of the vote"), subtitle, min(200 + 70 * (rows + is_stated), _MAX_HEIGHT))
     boxes, values = tuple(_iter_count_fields(stage)), {}
     for rank, (college, tally) in enumerate(tallies.items()):
         if college:
             dialog.form.add_section(college, rule=False)
         for index, (box, name, span) in enumerate(boxes):
             dialog.form.add(f"box_{rank}_{index}", name, _build_count_field(), span)
-            values[f"box_{rank}_{index}"] = tally.get_votes(box)
+            values[f"box_{rank}_{index}"] = tally.get_votes(box) if figures is not None else None
+    if is_stated and is_last:
+        add_procedure_field(dialog, 6)
+        letters = [(None, "—"), *((letter, letter) for letter in stage.letters)]
+        dialog.form.add("settled", _("In a tie, the choice was"), ComboField(letters), 6)
+        add_removal_actions(dialog, location, resolution_id=fact.id)
 
     def build_command(typed: dict[str, Any]) -> CorrectVote | CorrectEarlierRound:
         def tally(rank: int) -> VoteTally:
@@ -301,7 +395,15 @@ def open_proposal_counts_dialog(location: MinutesLocation, fact: ResolutionFact,
 
         counts = tuple(GroupTally(college=college, tally=tally(rank)) for rank, college in enumerate(tallies))
         if is_last:
-            return CorrectVote(meeting_id=location.meeting_id, resolution_id=fact.id, at=figures.at, counts=counts)
+            return CorrectVote(
+                meeting_id=location.meeting_id,
+                resolution_id=fact.id,
+                at=figures.at if figures is not None else location.at,
+                counts=counts,
+                text=fact.text,
+                settled=typed.get("settled") or "",
+                stated=read_stated_result(typed) if is_stated else None,
+            )
         return CorrectEarlierRound(resolution_id=fact.id, number=number, counts=counts)
 
     call: Callable[[Any], object] = writing.correct_vote if is_last else writing.correct_earlier_round

@@ -49,6 +49,8 @@ def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple
     end = election_queries.compute_mandate_end(election, meeting, body)
     mandate_ids = []
     for candidate in filter(keeps_seat, election_queries.load_candidates(unit.session, election.id)):
+        if candidate.mandate_id is not None:  # A result typed up afterwards is being corrected.
+            continue
         _end_outgoing_mandates(unit, meeting, candidate, body)
         _check_seat_allowed(unit, meeting, election, candidate, body)
         mandate = Mandate(

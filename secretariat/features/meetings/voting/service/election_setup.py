@@ -65,7 +65,7 @@ class ElectionSetupActions(VotingServiceBase):
     def save_election(self, command: SaveElection) -> int:
         """Add an election, or update one before its first round, and return its id."""
         with self._store.write("") as unit:
-            body = _get_or_create_committee(unit, command)
+            body = get_or_create_committee(unit, command)
             title = collapse_spaces(command.title) or body.name
             unit.label(N_("Election “{title}” recorded"), title=title)
             has_public_ballots = False
@@ -203,7 +203,7 @@ class ElectionSetupActions(VotingServiceBase):
         return meeting, election
 
 
-def _get_or_create_committee(unit: WriteUnit, command: SaveElection) -> Committee:
+def get_or_create_committee(unit: WriteUnit, command: SaveElection) -> Committee:
     """Return the election's committee, creating it if needed, as at an association's first assembly."""
     if not isinstance(command.body_id, CommitteeKind):
         body = unit.get(Committee, command.body_id)

@@ -186,6 +186,11 @@ def delete_placeholder_resolutions(unit: WriteUnit, meeting_id: int, item_id: in
             delete_resolution(unit, record)
 
 
+def _may_renumber(resolution: Resolution) -> bool:
+    """Return whether a resolution's number was never announced with a result."""
+    return resolution.state in _RENUMBERABLE_STATES or resolution.stated is not None
+
+
 def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title: str) -> Resolution:
     """Add a resolution with the statutes' rule, numbered in agenda order unless later ones were voted."""
     items = meeting_queries.load_agenda_records(unit.session, meeting.id)
@@ -195,11 +200,7 @@ def add_resolution(unit: WriteUnit, meeting: Meeting, item_id: int | None, title
     resolution = _build_resolution(
         unit, meeting, _resolve_part(meeting, item.part if item is not None else AssemblyPart.ORDINARY), item, title
     )
-    after = list(
-        takewhile(
-            lambda record: record.state in _RENUMBERABLE_STATES and record.agenda_item_id in later, reversed(existing)
-        )
-    )
+    after = list(takewhile(lambda record: _may_renumber(record) and record.agenda_item_id in later, reversed(existing)))
     resolution.number = after[-1].number if after else max((record.number for record in existing), default=0) + 1
     for record in after:
         record.number += 1
@@ -210,7 +211,7 @@ def delete_resolution(unit: WriteUnit, resolution: Resolution) -> None:
     """Delete a resolution and renumber the later ones, unless one of them was voted on."""
     existing = queries.load_resolutions(unit.session, resolution.meeting_id)
     after = [other for other in existing if other.number > resolution.number]
-    if all(other.state in _RENUMBERABLE_STATES for other in after):
+    if all(map(_may_renumber, after)):
         for other in after:
             other.number -= 1
     _delete(unit, resolution)

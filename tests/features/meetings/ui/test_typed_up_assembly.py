@@ -1,0 +1,164 @@
+"""Type up an assembly eleven days after it was held, in a club whose members were entered today."""
+
+import re
+from collections.abc import Callable
+from datetime import time, timedelta
+from io import BytesIO
+from pathlib import Path
+
+import pypdfium2
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+
+from secretariat import bootstrap
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.routes import NewMeetingRoute
+from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps
+from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
+from secretariat.features.meetings.ui.minutes.signing import SignDialog
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.validated_form_grid import set_control_value
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.ui.minutes_editor_steps import editor_text, name_officers, scroll_to_text, submit_fact_dialog
+from tests.helpers.ui.signing_steps import dialog
+from tests.helpers.ui.windows import settle
+
+FIRST_NAMES = ("Anne", "Bruno")
+FAMILY_NAMES = "Allain Barbier Caron Denis Evrard Faure Gay Huet Imbert Joly Klein Le Mas Noel Ory Py Roux Six Vidal"
+NAMES = [f"{first} {family}" for family in FAMILY_NAMES.split() for first in FIRST_NAMES]
+ELECTED = {"Anne Allain": 18, "Bruno Barbier": 19, "Anne Caron": 21, "Bruno Denis": 20, "Anne Evrard": 21}
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path) -> MainWindow:
+    file = home / "club.secretariat"
+    app = bootstrap.new_association(file, Settings(actor="Catherine Bertin"))
+    create_club(app)
+    for name in NAMES:
+        civility = "Madame" if name.startswith("Anne") else "Monsieur"
+        add_person(app, name, civility=civility, joined_on=app.today if name == "Bruno Allain" else None)
+    app.close_without_backup()
+    window.open_target(str(file))
+    settle(window)
+    return window
+
+
+def click_fact(view: MinutesView, below: str, text: str) -> None:
+    """Click the first line that contains ``text`` below the heading that contains ``below``."""
+    document = view.text.document()
+    heading = document.find(below, document.characterCount() - 1, document.FindFlag.FindBackward)
+    scroll_to_text(view, below)
+    view.text.scroll_to(document.find(text, heading), share=3)
+    QTest.mouseClick(
+        view.text.viewport(), Qt.MouseButton.LeftButton, pos=view.text.cursorRect().center() - QPoint(9, 0)
+    )
+
+
+def add_here(view: MinutesView, key: str, addition: str) -> None:
+    view.text.go_to_fact(key)
+    next(suggestion for suggestion in view.missing.additions.suggestions if suggestion.text == addition).take()
+
+
+def create_past_assembly(club: MainWindow) -> MeetingsPage:
+    club.go_to(NewMeetingRoute())
+    settle(club)
+    (page,) = club.findChildren(MeetingsPage)
+    day = club.context.opened.today - timedelta(days=11)
+    for key, value in {"kind": MeetingKind.ORDINARY, "held_on": day, "starts": None, "room": "Salle des fêtes"}.items():
+        set_control_value(page.editor.form.fields[key].control, value)
+    page.editor.record.click()
+    settle(club)
+    return page
+
+
+def tick_attendance(page: MeetingsPage, wait: Callable[[], object]) -> None:
+    """Tick 22 members, one of whom joined after the meeting according to his record."""
+    attendance = page.attendance
+    assert attendance.isVisible()
+    attendance.tick_all.click()
+    wait()
+    for line in attendance.model.shown_rows()[22:]:
+        attendance.table.select_id(line.id)
+        QTest.keyClick(attendance.table, Qt.Key.Key_Space)
+        wait()
+    assert attendance.no_vote_strip.isVisible()
+    attendance.admit_ticked.click()
+    wait()
+    assert not attendance.no_vote_strip.isVisible()
+    attendance.next_button.click()
+    wait()
+
+
+def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered(club: MainWindow) -> None:
+    def wait() -> None:
+        settle(club)
+
+    app, page = club.context.opened, create_past_assembly(club)
+    tick_attendance(page, wait)
+    view, meeting = page.minutes, page.view.detail
+    assert meeting is not None
+    assert editor_text(view).count("Cliquez pour saisir le résultat") == len(meeting.agenda) - 1
+    name_officers(view, wait, "Anne Allain", "")
+    for item in meeting.agenda:
+        if item.subject not in ("report", "accounts", "election"):
+            app.minutes.remove_topic(item.id)
+    wait()
+    click_fact(view, "Rapport moral", "Pour")
+    submit_fact_dialog(wait, is_unanimous=True)
+    click_fact(view, "Comptes 20", "Pour")
+    submit_fact_dialog(wait, for_0=19)
+    assert [check.text for check in view.guide.missing if check.is_required] == [
+        "Le résultat de l’élection «\u00a0Élection d’administrateurs\u00a0»"
+    ]
+    click_fact(view, "Élection d’administrateurs", "Candidats")
+    lines = {}
+    for index, (name, votes) in enumerate(ELECTED.items()):
+        lines |= {f"person_{index}": name, f"votes_{index}_0": votes}
+    submit_fact_dialog(wait, **lines)
+    add_here(view, "closing", "Nouveau point")
+    submit_fact_dialog(wait, title="Concert de printemps")
+    add_here(view, "closing", "Décision")
+    submit_fact_dialog(wait, text="Demander le devis du piano", responsible="Bruno Denis")
+    view.workflow.advance_to(view.minutes_state.SIGNED)
+    wait()
+    signing = dialog(SignDialog)
+    signing.held.setChecked(True)
+    signing.submit_button.click()
+    wait()
+
+    pdf = BytesIO()
+    app.minute_book.print_minutes(meeting.id, pdf)
+    pages = pypdfium2.PdfDocument(pdf.getvalue())
+    text = " ".join(" ".join(sheet.get_textpage().get_text_range() for sheet in pages).split())
+    assert len(pages) <= 2
+    for fact in ("Salle des fêtes", "22 membres", "38", "19 voix pour", "Concert de printemps", "devis du piano"):
+        assert fact in text
+    for name, votes in ELECTED.items():
+        assert re.search(rf"{name}\W+{votes}", text)
+    assert text.count("unanimité") == 1
+    assert not re.search(
+        r"\d h\b|main levée|secret\b|Rapporteur|Présenté par|pas procédé|mise aux voix\.|vacant|bulletin", text
+    )
+    assert {(row.person, row.starts_on) for row in app.committees.mandates()} == {
+        (name, meeting.held_on) for name in ELECTED
+    }
+    assert [row.text for row in app.decisions.decisions()] == ["Demander le devis du piano"]
+    assert view.signed.buttons["declared"].isVisibleTo(view.signed)
+
+
+def test_a_past_meeting_without_any_record_shows_no_step_as_done(club: MainWindow) -> None:
+    app = club.context.opened
+    command = SaveMeeting(
+        kind=MeetingKind.ORDINARY, held_on=app.today - timedelta(days=11), starts=time(20), with_typical_agenda=True
+    )
+    detail = app.meetings.detail(app.meetings.save_meeting(command))
+    assert [(step.key, step.state) for step in build_meeting_steps(detail)] == [
+        ("attend", "current"),
+        ("vote", "later"),
+        ("minutes", "later"),
+    ]
