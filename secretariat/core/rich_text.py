@@ -207,15 +207,16 @@ def _format_runs(runs: Runs, *, is_one_line: bool = False) -> str:
     """Format runs with emphasis markers and links. Spaces at the edges of a run go outside its markers."""
     text = ""
     for link, group in groupby(normalize_runs(_split_edges(runs)), key=lambda run: run.link):
+        address = re.sub(r"&(?=#?\w+;)", r"\\&", link)
+        separator = f"]({address})[" if link else _SEPARATOR  # links cannot be nested
         inner, had_stars = "", False
         for run in group:
             stars, escaped = "*" * (2 * run.is_bold + run.is_italic), _escape(run.text)
             if stars and inner and (had_stars or _is_ambiguous(escaped[0], inner[-1])):
-                inner = _append_bracket(inner, _SEPARATOR)
+                inner = _append_bracket(inner, separator)
             elif had_stars and _is_ambiguous(inner.rstrip("*")[-1], escaped[0]):
-                inner += _SEPARATOR
+                inner += separator
             inner, had_stars = f"{inner}{stars}{escaped}{stars}", bool(stars)
-        address = re.sub(r"&(?=#?\w+;)", r"\\&", link)
         text = _append_bracket(text, f"[{inner}]({address})") if link else text + inner
     return text.replace("\\\n", "&#10;") if is_one_line else text
 

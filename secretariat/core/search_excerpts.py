@@ -13,7 +13,10 @@ from secretariat.core.search_words import find_token_spans
 _SENTENCE_END = re.compile(
     r"(?<=[.!?…])(?<!\bM\.)(?<!\bMM\.)(?<!\bart\.)(?<!^\d\.)(?<!^\d\d\.)\s+(?![a-zà-ÿ»])|\s*\n\s*", re.M
 )
-_MARKDOWN = re.compile(r"\\(.)|^ *(?:#+|>+|[-+*]) +|^[ |:-]+$|[*`]+|(?<!\w)_+|_+(?!\w)", re.M)
+_MARKDOWN = re.compile(
+    r"\\(.|$)|(?<!\\)\[(?=(?:\\.|[^][])*\]\()|\]\([^()\s]*\)|^ *(?:#+|>+|[-+*]) +|^[ |:-]+$|[*`]+|(?<!\w)_+|_+(?!\w)",
+    re.M,
+)
 _CELLS = re.compile(r"^\| *| *\|$|( *\| *)", re.M)
 _TIMESTAMP = re.compile(r"\[[\d\sh:]+\]")
 _LEAD_LENGTH = 40  # characters kept before the first match
@@ -82,7 +85,7 @@ def iter_plain_paragraphs(markdown: str) -> Iterator[tuple[str, str]]:
     """Yield (heading, plain text) for each paragraph of Markdown minutes, headings included."""
     heading = ""
     for block in re.split(r"\n\s*\n|\n(?=#)", markdown):
-        text = _MARKDOWN.sub(lambda match: match[1] or "", block).strip()
+        text = _MARKDOWN.sub(lambda match: match[1] or "", block.replace("&#10;", " ")).strip()
         text = _CELLS.sub(lambda match: " · " if match[1] else "", text) if "|" in text else text
         if text and not _TIMESTAMP.fullmatch(text):
             if block.lstrip().startswith(("# ", "## ")):

@@ -57,7 +57,7 @@ def _convert_typed_lists(parts: Iterable[tuple[MarkdownPart, float]]) -> list[Ma
     """Turn paragraphs that start with a typed marker into list items, nested by the indent given with each."""
     result: list[MarkdownPart] = []
     indents: list[float] = []
-    for part, indent in parts:
+    for part, margin in parts:
         if isinstance(part, MarkdownTable):
             indents = []
             result.append(part)
@@ -65,6 +65,9 @@ def _convert_typed_lists(parts: Iterable[tuple[MarkdownPart, float]]) -> list[Ma
         line = part
         match = None if part.heading or part.number is not None else _TYPED_MARKER.match(join_run_texts(part.runs))
         if match:
+            indent = margin + {"o": 0.1, "§": 0.2, "\uf0a7": 0.2}.get(
+                match[0][0], 0.0
+            )  # Word's second and third levels
             indents = [*(outer for outer in indents if outer < indent), indent]
             depth = min(len(indents) - 1, MAX_LIST_DEPTH)
             line = MarkdownLine(_remove_prefix(part.runs, match.end()), 0, int(match[1] or BULLET), depth)

@@ -16,7 +16,8 @@ from secretariat.pdf.text_wrapping import TextLine, break_lines, break_markup
 class PlacedText(NamedTuple):
     """Position a line in a strip: ``x`` on the page and ``baseline`` below the strip's top, in mm.
 
-    ``mark`` starts a structure element; without one, the line continues the previous element.
+    ``mark`` starts a structure element; without one, the line continues the previous element. With ``link``, a
+    percent-encoded address, the line can be clicked.
     """
 
     x: float
@@ -25,6 +26,7 @@ class PlacedText(NamedTuple):
     size: float
     fill: str
     mark: StructureMark | None = None
+    link: str = ""
 
 
 class PlacedPicture(NamedTuple):
@@ -72,7 +74,10 @@ class Strip(NamedTuple):
         for text in self.texts:
             if text.mark is not None:
                 canvas.tag(text.mark)
-            canvas.draw_spans(text.x, top + text.baseline, text.line, size=text.size, fill=text.fill)
+            if text.link:
+                canvas.draw_link(text.x, top + text.baseline, text.line, text.link, size=text.size)
+            else:
+                canvas.draw_spans(text.x, top + text.baseline, text.line, size=text.size, fill=text.fill)
         for picture in self.pictures:
             name, x, y, wide, high, alternative = picture
             canvas.draw_image(name, x, top + y, wide, high, alternative=alternative)

@@ -9,6 +9,7 @@ from urllib.parse import quote
 from secretariat.pdf.accessibility_tags import (
     CONTINUE_PARAGRAPH,
     TITLE,
+    UP,
     LinkTag,
     P,
     StructureMark,
@@ -18,7 +19,7 @@ from secretariat.pdf.accessibility_tags import (
 )
 from secretariat.pdf.font_subset_encoding import PdfTextEncoder, format_pdf_colour
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.styles import INK, MM
+from secretariat.pdf.styles import ACCENT, INK, MM
 from secretariat.pdf.text_wrapping import TextLine
 
 HEADER_ARTIFACT = "/Artifact<</Type/Pagination/Subtype/Header>>BDC"
@@ -251,6 +252,15 @@ class PdfCanvas:
         left, bottom = x * MM, (self.height - y - high) * MM
         address = target.replace("\\", "%5C").replace("(", "%28").replace(")", "%29")
         self.tag(StructureMark(0, (P, LinkTag(address, (left, bottom, left + wide * MM, bottom + high * MM)))))
+
+    def draw_link(self, x: float, y: float, line: TextLine, address: str, *, size: float) -> None:
+        """Draw underlined spans as a link inside the current element. ``address`` is percent-encoded."""
+        left, bottom = x * MM, (self.height - y) * MM - size * 0.25
+        right = left + sum(measure_text(text, face, size) for face, text in line)
+        self.tag(StructureMark(-1, (LinkTag(address, (left, bottom, right, bottom + size * 1.2)),)))
+        self.draw_spans(x, y, line, size=size, fill=ACCENT)
+        self.tag(StructureMark(-1, (UP,)))
+        self.draw_rule(x, y + 0.6, right / MM, y + 0.6, stroke=ACCENT, weight=0.4)
 
     def draw_shared(self, part: SharedDrawing, *, dx: float = 0.0, dy: float = 0.0, is_under: bool = False) -> None:
         """Draw a shared drawing moved right and down in mm; with ``is_under``, beneath the page's own content."""

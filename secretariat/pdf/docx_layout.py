@@ -34,7 +34,7 @@ from secretariat.core.rich_text import (
 )
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.logo import MAX_LOGO_ASPECT_RATIO, initials
-from secretariat.pdf.markdown_layout import BULLET_SIGNS, MARGIN_TIME_PATTERN, MAX_PICTURE_HEIGHT
+from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN, MAX_PICTURE_HEIGHT
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.styles import (
     ACCENT,
@@ -128,6 +128,20 @@ class DocxLayout:
                 hour = ""
                 _add_runs(paragraph, part.runs)
 
+    def add_columns(self, rows: Sequence[Sequence[str]], widths: Sequence[float]) -> None:
+        """Add Markdown texts in columns of the given widths in mm."""
+        if not rows:
+            return
+        text_style = self.file.styles["Table Text"].style_id
+        for row, texts in zip(_add_grid(self.file, len(rows), widths).rows, rows, strict=True):
+            for cell, text in zip(row.cells, texts, strict=False):
+                paragraph = cell.paragraphs[0]
+                paragraph._p.style, paragraph.paragraph_format.space_after = text_style, Mm(0.4)
+                for line in parse_markdown(text):
+                    if isinstance(line, MarkdownLine):
+                        _add_runs(paragraph, line.runs)
+        _set_spacer(self.file.add_paragraph(), 0.5)  # Word joins tables that touch
+
     def add_signatures(self, people: Sequence[DocumentSignatory]) -> None:
         """Add signatories three per row, on the same page as the last paragraph."""
         if not people:
@@ -189,7 +203,7 @@ class DocxLayout:
         levels = "".join(
             f'<w:lvl w:ilvl="{depth}"><w:start w:val="{start or 1}"/>'
             f'<w:numFmt w:val="{"decimal" if start else "bullet"}"/>'
-            f'<w:lvlText w:val="{f"%{depth + 1}." if start else BULLET_SIGNS[depth % len(BULLET_SIGNS)]}"/>'
+            f'<w:lvlText w:val="{f"%{depth + 1}." if start else "•"}"/>'
             f'<w:pPr><w:ind w:left="{Mm(_LIST_INDENT * (depth + 1)).twips}" w:hanging="{Mm(5.6).twips}"/></w:pPr>'
             "</w:lvl>"
             for depth in range(MAX_LIST_DEPTH + 1)

@@ -14,35 +14,51 @@ from secretariat.pdf.signature_blocks import DocumentSignatory
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class WordColumns:
+    """Hold short Markdown texts aligned in columns without rules, such as names. ``widths`` are in mm."""
+
+    rows: tuple[tuple[str, ...], ...]
+    widths: tuple[float, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class WordDocument:
     """Hold the content of a Word document.
 
     Attributes:
         lines: Lines of details under the title.
-        body: Markdown text. A paragraph ``![caption](name)`` shows ``images[name]``, a PNG or JPEG.
-        appendix: Markdown text that follows the signatures.
+        body: Markdown text, or several texts and columns. ``![caption](name)`` shows ``images[name]``, a PNG or JPEG.
+        appendix: What follows the signatures.
         mark: Line in each footer.
     """
 
     letterhead: Letterhead
     title: str
     lines: tuple[str, ...] = ()
-    body: str = ""
+    body: str | tuple[str | WordColumns, ...] = ""
     images: Mapping[str, bytes] = field(default_factory=dict)
     signatories: tuple[DocumentSignatory, ...] = ()
-    appendix: str = ""
+    appendix: str | tuple[str | WordColumns, ...] = ""
     mark: str = ""
 
 
 def write_docx(target: Target, document: WordDocument) -> None:
     """Write a DOCX file to a path, atomically, or to a binary file. Raises ``InfrastructureError`` on a disk error."""
-    from secretariat.pdf.docx_layout import DocxLayout  # python-docx takes 0.2 s to import
+    from secretariat.pdf.docx_layout import DocxLayout  # python-docx is slow to import
 
     layout = DocxLayout(document.letterhead, document.title, document.mark)
+
+    def add_content(content: str | tuple[str | WordColumns, ...]) -> None:
+        for part in (content,) if isinstance(content, str) else content:
+            if isinstance(part, str):
+                layout.add_markdown(part, document.images)
+            else:
+                layout.add_columns(part.rows, part.widths)
+
     layout.add_title(document.title, document.lines)
-    layout.add_markdown(document.body, document.images)
+    add_content(document.body)
     layout.add_signatures(document.signatories)
-    layout.add_markdown(document.appendix, document.images)
+    add_content(document.appendix)
     if isinstance(target, (str, os.PathLike)):
         with write_atomically(Path(target)) as partial:
             layout.file.save(str(partial))

@@ -1,22 +1,33 @@
-"""Lay out the Markdown that the minutes editor produces: bold, italic, lists, tables and headings."""
+"""Lay out the Markdown of the text editors: headings, emphasis, lists, tables, links, pictures."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
 
-from markdown_it import MarkdownIt
 from markdown_it.tree import SyntaxTreeNode
 
+from secretariat.core.i18n import _
+from secretariat.core.rich_text import (
+    LINE_BREAK,
+    MarkdownRun,
+    Runs,
+    compute_column_weights,
+    format_printed_address,
+    get_markdown_parser,
+    iter_inline_runs,
+    join_run_texts,
+)
 from secretariat.pdf.accessibility_tags import BODY, BULLETS, ITEM, LABEL, LIST, P, StructureMark
-from secretariat.pdf.block_layout import Block, PlacedBox, PlacedText, Strip, gap
+from secretariat.pdf.block_layout import Block, PlacedBox, PlacedPicture, PlacedText, Strip, gap
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import BODY_PITCH, BODY_SIZE, HAIRLINE, INK, INK_SOFT, MARGIN, MM, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background
-from secretariat.pdf.text_wrapping import TextLine, break_spans
+from secretariat.pdf.text_wrapping import TextLine, break_lines, break_spans
+from secretariat.pdf.writer import PdfWriter
 
 _HEADINGS = {"h1": (13.0, 6.4), "h2": (11.5, 5.8), "h3": (10.5, 5.4)}
-BULLET_SIGNS = ("•", "–")
 MAX_PICTURE_HEIGHT = 70.0  # mm
 _INDENT = 6.0
 _MARKER_GAP = 5.2
@@ -26,11 +37,13 @@ MARGIN_TIME_PATTERN = re.compile(r"\[(\d{1,2}(?::\d\d|\sh(?:\s\d\d)?))\]")
 """Matches a paragraph like « [19 h 12] », printed in the next line's margin. Typed brackets are escaped."""
 
 
-def lay_out_markdown(text: str) -> list[Block]:
-    """Convert Markdown to layout blocks. Raw HTML is printed literally, and links as their text."""
-    parser = MarkdownIt("commonmark", {"html": False}).enable("table")
-    writer = _MarkdownLayout()
-    writer.add_children(SyntaxTreeNode(parser.parse(text)), MARGIN)
+def lay_out_markdown(text: str, pdf: PdfWriter | None = None, images: Mapping[str, bytes] | None = None) -> list[Block]:
+    """Convert Markdown to layout blocks. Raw HTML is printed literally, and a link is followed by its address.
+
+    A paragraph ``![caption](name)`` shows ``images[name]``, a PNG or JPEG that is added to ``pdf``.
+    """
+    writer = _MarkdownLayout(pdf, images or {})
+    writer.add_children(SyntaxTreeNode(get_markdown_parser().parse(text)), MARGIN)
     writer.close_block()
     return writer.blocks
 
@@ -38,7 +51,8 @@ def lay_out_markdown(text: str) -> list[Block]:
 class _MarkdownLayout:
     """Collect the strips of a Markdown tree. A table gets its own block so that its header can repeat."""
 
-    def __init__(self) -> None:
+    def __init__(self, pdf: PdfWriter | None, images: Mapping[str, bytes]) -> None:
+        self._pdf, self._images = pdf, images
         self.blocks: list[Block] = []
         self._strips: list[Strip] = []
         # The number of open structure elements around the next one, and those to open with it.
@@ -71,8 +85,9 @@ class _MarkdownLayout:
             self._strips.append(gap(3.4))
             # The document's title is H1, and tagged heading levels must not skip a number.
             self._headings = [*(tag for tag in self._headings if tag < node.tag), node.tag]
+            runs = tuple(run._replace(is_bold=True) for run in _read_runs(node))
             mark = self._start_element(f"H{len(self._headings) + 1}")
-            self._add_text(_collect_spans(node, is_bold=True), left, size, pitch, keeps_with_next=True, mark=mark)
+            self._add_text(runs, left, size, pitch, keeps_with_next=True, mark=mark)
         elif (
             node.type == "paragraph"
             and node.level == 0
@@ -81,7 +96,11 @@ class _MarkdownLayout:
             self._hour = hour[1]
         elif node.type == "paragraph":
             self._strips.append(gap(1.8))
-            self._add_text(_collect_spans(node), left)
+            runs = _read_runs(node)
+            if self._pdf is not None and node.level == 0 and len(runs) == 1 and runs[0].image in self._images:
+                self._add_picture(self._pdf.add_image(self._images[runs[0].image]), runs[0].text)
+            else:
+                self._add_text(runs, left)
         elif node.type in ("bullet_list", "ordered_list"):
             self._add_list(node, left)
         elif node.type == "table":
@@ -95,17 +114,29 @@ class _MarkdownLayout:
             self.add_children(node, left)
         elif node.content:
             self._strips.append(gap(1.8))
-            self._add_text(((Face.REGULAR, node.content.rstrip("\n")),), left)
+            self._add_text((MarkdownRun(node.content.rstrip("\n")),), left)
+
+    def _add_picture(self, image: tuple[str, int, int], caption: str) -> None:
+        name, width_px, height_px = image
+        width = min(TEXT_WIDTH, MAX_PICTURE_HEIGHT * width_px / height_px)
+        height = width * height_px / width_px
+        picture = PlacedPicture(name, MARGIN + (TEXT_WIDTH - width) / 2, 0.0, width, height, caption or _("Photo"))
+        self._strips.append(Strip(height + 1.0, pictures=(picture,), keeps_with_next=bool(caption)))
+        for rank, line in enumerate(break_lines(caption, 8.5, TEXT_WIDTH) if caption else ()):
+            x = MARGIN + (TEXT_WIDTH - _measure_line(line, 8.5)) / 2
+            mark = None if rank else self._start_element(P)
+            self._strips.append(Strip(4.4, (PlacedText(x, 3.2, line, 8.5, INK_SOFT, mark),)))
 
     def _add_list(self, node: SyntaxTreeNode, left: float) -> None:
-        number = int(node.attrs.get("start", 1) or 1)
+        # Items keep their own numbers, as in the editor: Markdown would join two lists that follow each other.
+        numbers = [int(item.info) for item in node.children if item.info]
         begins = self._start_element(LIST if node.type == "ordered_list" else BULLETS, ITEM, LABEL)
         outer_depth = self._depth
-        digits = len(str(number + len(node.children) - 1)) if node.type == "ordered_list" else 1
+        digits = len(str(max(numbers, default=1)))
         indent = _INDENT + (digits - 1) * measure_text("0", Face.REGULAR, BODY_SIZE) / MM
         for rank, item in enumerate(node.children):
             self._depth, self._pending = outer_depth + 2, (BODY,)
-            marker = f"{number + rank}." if node.type == "ordered_list" else "•"
+            marker = f"{numbers[rank]}." if numbers else "•"
             before = len(self._strips)
             self.add_children(item, left + indent)
             for index in range(before, len(self._strips)):
@@ -125,10 +156,10 @@ class _MarkdownLayout:
         if not rows:
             return
         head, *body = rows
-        texts = [[_collect_spans(cell) for cell in row] for row in rows]
+        texts = [[_read_runs(cell) for cell in row] for row in rows]
         columns = [
-            PdfColumn(title=_join_text(cell), width=share, align=_get_alignment(node_cell))
-            for cell, share, node_cell in zip(texts[0], _compute_column_weights(texts), head, strict=True)
+            PdfColumn(title=_join_text(_to_spans(cell)), width=share, align=_get_alignment(node_cell))
+            for cell, share, node_cell in zip(texts[0], compute_column_weights(texts), head, strict=True)
         ]
         wide = MARGIN + TEXT_WIDTH - left
         total_width = sum(column.width for column in columns)
@@ -136,10 +167,10 @@ class _MarkdownLayout:
         strips: list[Strip] = []
         for row in texts[1 : len(body) + 1]:
             cells = [
-                break_spans(cell, 9.0, wide * column.width / total_width - 2.4)
+                break_spans(_to_spans(cell), 9.0, wide * column.width / total_width - 2.4)
                 for cell, column in zip(row, columns, strict=True)
             ]
-            strips += shape.build_row(cells)
+            strips += _mark_links(shape.build_row(cells), row)
         if sum(strip.height for strip in strips) <= _SHORT_TABLE:
             strips[:-1] = [strip._replace(keeps_with_next=True) for strip in strips[:-1]]
         self._strips.append(gap(2.4))
@@ -153,7 +184,7 @@ class _MarkdownLayout:
 
     def _add_text(
         self,
-        pieces: TextLine,
+        runs: Runs,
         left: float,
         size: float = BODY_SIZE,
         pitch: float = BODY_PITCH,
@@ -162,7 +193,8 @@ class _MarkdownLayout:
         mark: StructureMark | None = None,
     ) -> None:
         mark = mark or self._start_element(P)
-        lines = break_spans(pieces, size, MARGIN + TEXT_WIDTH - left)
+        lines = break_spans(_to_spans(runs), size, MARGIN + TEXT_WIDTH - left)
+        strips = []
         last, baseline = len(lines) - 1, pitch / 2 + size * 0.12
         for rank, line in enumerate(lines):
             texts = [PlacedText(left, baseline, line, size, INK, None if rank else mark)]
@@ -171,7 +203,8 @@ class _MarkdownLayout:
                 hour = PlacedText(x, baseline, ((Face.REGULAR, f"{self._hour} "),), _HOUR_SIZE, INK_SOFT, mark)
                 texts, self._hour = [hour, texts[0]._replace(mark=None)], ""
             keeps = keeps_with_next if rank == last else rank in (0, last - 1)
-            self._strips.append(Strip(pitch, tuple(texts), keeps_with_next=keeps))
+            strips.append(Strip(pitch, tuple(texts), keeps_with_next=keeps))
+        self._strips += _mark_links(strips, [runs])
 
 
 _FACES = {
@@ -182,30 +215,69 @@ _FACES = {
 }
 
 
-def _collect_spans(node: SyntaxTreeNode, *, is_bold: bool = False, is_italic: bool = False) -> TextLine:
-    """Return the text under a node as (face, text) spans."""
+def _read_runs(node: SyntaxTreeNode) -> Runs:
+    return tuple(run for child in node.children if child.token for run in iter_inline_runs(child.token))
+
+
+def _to_spans(runs: Runs) -> TextLine:
+    """Return runs as (face, text) spans, with the address after each link."""
     spans: list[tuple[Face, str]] = []
-    for child in node.children:
-        if child.type in ("softbreak", "hardbreak"):
-            spans.append((_FACES[is_bold, is_italic], " " if child.type == "softbreak" else "\n"))
-        elif child.children:
-            spans += _collect_spans(
-                child, is_bold=is_bold or child.type == "strong", is_italic=is_italic or child.type == "em"
-            )
-        elif child.content:
-            spans.append((_FACES[is_bold, is_italic], child.content))
+    for link, group in groupby(runs, key=lambda run: run.link):
+        linked = tuple(group)
+        spans += [(_FACES[run.is_bold, run.is_italic], run.text.replace(LINE_BREAK, "\n")) for run in linked]
+        if link:
+            spans.append((Face.REGULAR, format_printed_address(join_run_texts(linked), link)))
     return tuple(spans)
+
+
+def _mark_links(strips: list[Strip], paragraphs: Sequence[Runs]) -> list[Strip]:
+    """Make the links of wrapped paragraphs clickable.
+
+    Wrapping changes only the spaces, so each link is found by its other characters.
+    """
+    if not any(run.link for runs in paragraphs for run in runs):
+        return strips
+    printed = "".join("".join(_join_text(text.line) for strip in strips for text in strip.texts).split())
+    links, position = [""] * len(printed), 0
+    for runs in paragraphs:
+        for link, group in groupby(runs, key=lambda run: run.link):
+            linked = tuple(group)
+            start = printed.find("".join(_join_text(_to_spans(linked)).split()), position)
+            if start >= 0:
+                length = len("".join(join_run_texts(linked).split()))
+                links[start : start + length], position = [link] * length, start + length
+    remaining = iter(links)
+    return [
+        strip._replace(texts=tuple(piece for text in strip.texts for piece in _split_at_links(text, remaining)))
+        for strip in strips
+    ]
+
+
+def _split_at_links(text: PlacedText, links: Iterator[str]) -> Iterator[PlacedText]:
+    """Split a line where its link changes. ``links`` gives the link of each character other than a space."""
+    characters = [(face, character) for face, span in text.line for character in span]
+    owners = [None if character.isspace() else next(links) for _face, character in characters]
+    if not any(owners):
+        yield text
+        return
+    for index, owner in enumerate(owners):
+        if owner is None:  # a space is part of a link only between two of its words
+            following = next((later for later in owners[index:] if later is not None), "")
+            owners[index] = following if index and owners[index - 1] == following else ""
+    x, mark = text.x, text.mark
+    for link, group in groupby(zip(owners, characters, strict=True), key=lambda pair: pair[0]):
+        faces = groupby((span for _link, span in group), key=lambda span: span[0])
+        line = tuple((face, _join_text(tuple(spans))) for face, spans in faces)
+        yield text._replace(x=x, line=line, mark=mark, link=link or "")
+        x, mark = x + _measure_line(line, text.size), None
+
+
+def _measure_line(line: TextLine, size: float) -> float:
+    return sum(measure_text(text, face, size) for face, text in line) / MM
 
 
 def _join_text(pieces: TextLine) -> str:
     return "".join(text for _face, text in pieces)
-
-
-def _compute_column_weights(rows: Sequence[Sequence[TextLine]]) -> list[float]:
-    """Return relative column widths from each column's longest text, damped so that none is too narrow."""
-    longest = [max(len(_join_text(row[rank])) for row in rows) for rank in range(len(rows[0]))]
-    most = max(longest) or 1
-    return [max(length, most * 0.16, 6.0) ** 0.7 for length in longest]
 
 
 def _get_alignment(cell: SyntaxTreeNode) -> Align:

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
@@ -29,6 +30,20 @@ def get_spreadsheet_file_types() -> tuple[tuple[str, str], ...]:
 def get_pdf_file_types() -> tuple[tuple[str, str], ...]:
     """Return the (description, pattern) file dialog filter for PDF files."""
     return ((_("PDF document"), "*.pdf"),)
+
+
+def save_word_document(context: UiContext, owner: QWidget, name: str, write: Callable[[Path], object]) -> None:
+    """Ask where to save « name.docx », call ``write`` after the pending changes, then offer to open the file."""
+    title = _("Save for Word")
+    target = context.ask_save(owner, title, f"{name}.docx", ((_("Word document"), "*.docx"),))
+    if target is not None:
+        act(
+            context,
+            lambda _progress: write(target),
+            title=title,
+            on_done=lambda _result: notify_file_saved(context, owner, _("“{name}” saved", name=target.name), target),
+            owner=owner,
+        )
 
 
 def write_file(

@@ -148,9 +148,15 @@ def set_list_item(cursor: QTextCursor, number: int, depth: int = 0, *, continues
 
 def remove_list_item(cursor: QTextCursor) -> None:
     """Turn the cursor's list items into plain paragraphs."""
-    paragraph_format = QTextBlockFormat()
-    paragraph_format.setObjectIndex(-1)
-    cursor.mergeBlockFormat(paragraph_format)
+    block, unindented = cursor.document().findBlock(cursor.selectionStart()), QTextBlockFormat()
+    unindented.setIndent(0)
+    cursor.beginEditBlock()
+    while block.isValid() and block.position() <= cursor.selectionEnd():
+        if (text_list := block.textList()) is not None:
+            text_list.remove(block)
+            QTextCursor(block).mergeBlockFormat(unindented)  # Qt leaves it the indent of its list
+        block = block.next()
+    cursor.endEditBlock()
 
 
 class RichTextWriter:

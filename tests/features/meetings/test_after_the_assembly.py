@@ -6,6 +6,7 @@ import io
 from datetime import date
 from pathlib import Path
 
+import docx
 import pytest
 
 from secretariat.application import Application
@@ -116,6 +117,23 @@ def test_a_changed_article_is_to_be_declared_and_its_rule_updated(app: Applicati
     app.committees.record_declaration(RecordDeclaration(changed_on=app.today, declared_on=date(2027, 7, 1)))
     left = app.minute_book.post_meeting_tasks(meeting)
     assert (left.articles, left.declared_on) == ((), date(2027, 7, 1))
+
+
+def test_a_word_export_says_whether_it_is_a_draft_or_a_copy(app: Application, clock: FixedClock) -> None:
+    meeting = held(app, clock)
+
+    def export_lines() -> list[str]:
+        file = io.BytesIO()
+        app.minute_book.export_minutes_docx(meeting, file)
+        return [paragraph.text for paragraph in docx.Document(file).paragraphs]
+
+    assert "Brouillon" in export_lines()
+    app.minute_book.sign(meeting)
+    copy = "Copie du procès-verbal signé. L’original est le PDF signé."
+    assert copy in export_lines()
+    assert "Brouillon" not in export_lines()
+    app.minute_book.add_erratum(meeting, "Lire « 2028 ».")
+    assert f"{copy} Un rectificatif le corrige." in export_lines()
 
 
 def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(

@@ -114,6 +114,8 @@ def test_minutes_are_begun_from_the_sitting_and_never_replaced(run: Run, demo: P
     begun = run("--db", demo, "minutes", coming(run, demo), tmp_path / "b.pdf", "--draft")
     assert begun.code == 0
     assert (tmp_path / "b.pdf").read_bytes().startswith(b"%PDF")
+    assert run("--db", demo, "minutes", past, tmp_path / "c.docx").code == 0
+    assert b"word/document.xml" in (tmp_path / "c.docx").read_bytes()
 
 
 @pytest.mark.parametrize(

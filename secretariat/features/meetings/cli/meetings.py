@@ -47,7 +47,7 @@ def add_commands(commands: Any) -> None:
     minutes.add_argument("--draft", action="store_true", help=_("write them first from what was recorded"))
     for parser in (convocations, attendance_parser, minutes):
         parser.add_argument("reference", metavar="REF")
-        parser.add_argument("target", metavar="TARGET.pdf")
+        parser.add_argument("target", metavar="TARGET.pdf|docx" if parser is minutes else "TARGET.pdf")
 
 
 def list_meetings(context: CommandContext, arguments: Any) -> None:
@@ -162,10 +162,15 @@ def print_attendance_sheet(context: CommandContext, arguments: Any) -> None:
 
 
 def print_minutes(context: CommandContext, arguments: Any) -> None:
-    """Write a meeting's minutes as a PDF, generating their text first with ``--draft``."""
-    target = check_document_path(arguments.target, ending=".pdf")
+    """Write a meeting's minutes as a PDF or a Word document, generating their text first with ``--draft``."""
+    is_word = arguments.target.lower().endswith(".docx")
+    target = check_document_path(arguments.target, ending=".docx" if is_word else ".pdf")
     if arguments.draft:
         _write_draft(context, context.app.meetings.find(arguments.reference))
+    if is_word:
+        context.app.minute_book.export_minutes_docx(context.app.meetings.find(arguments.reference), target)
+        echo(_("“{name}” saved", name=target))
+        return
     pages = context.app.print_minutes(arguments.reference, target, progress=ConsoleProgress())
     echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
 

@@ -1,4 +1,4 @@
-"""Write the PDF of a meeting's minutes, as approved, signed and archived (AG-34)."""
+"""Write a meeting's minutes as the PDF that is signed and archived (AG-34), or as a Word document."""
 
 from __future__ import annotations
 
@@ -9,9 +9,11 @@ from enum import Enum
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
+from secretariat.core.rich_text import escape_markdown_inline
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_CHOICE, FIRST_ITEM, ITEM_BODY, NEXT_CHOICE, NEXT_ITEM
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, paragraph
+from secretariat.pdf.docx_writer import WordColumns, WordDocument, write_docx
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.markdown_layout import lay_out_markdown
@@ -101,6 +103,37 @@ def write_minutes(
             ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
         blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
         return write_block_pages(pdf, minutes.letterhead, minutes.title, blocks, progress=progress, mark=minutes.mark)
+
+
+def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
+    """Write the minutes as a Word document, in the order of the PDF and without its embedded files.
+
+    Raises ``InfrastructureError`` on a disk error.
+    """
+    escape = escape_markdown_inline
+    facts = tuple((escape(label), escape(text)) for label, text in minutes.facts)
+    start: list[str | WordColumns] = [WordColumns(rows=facts, widths=(_LABEL_WIDTH, TEXT_WIDTH - _LABEL_WIDTH))]
+    if minutes.agenda:
+        items = (f"{number}. {escape(text)}" for number, text in enumerate(minutes.agenda, start=1))
+        start.append("\n".join((f"## {_('Agenda')}", *items)))
+    names: list[str | WordColumns] = []
+    for mode in AttendeeGroup:
+        people = [person for person in minutes.attendees if person.mode is mode]
+        if texts := [escape(", ".join(filter(None, (person.name, person.detail)))) for person in people]:
+            rows = tuple(tuple(texts[rank : rank + 2]) for rank in range(0, len(texts), 2))
+            names += [f"## {_(mode.value)} ({len(texts)})", WordColumns(rows=rows, widths=(TEXT_WIDTH / 2,) * 2)]
+    start, names = (start + names, []) if minutes.facts else (start, names)
+    body, annexes = _split_annexes(minutes.body)
+    document = WordDocument(
+        letterhead=minutes.letterhead,
+        title=minutes.title,
+        lines=tuple(text for text in (minutes.subtitle, minutes.state) if text),
+        body=(*start, body),
+        signatories=minutes.signatories,
+        appendix=(annexes, *names),
+        mark=minutes.mark,
+    )
+    write_docx(target, document)
 
 
 def _split_annexes(body: str) -> tuple[str, str]:

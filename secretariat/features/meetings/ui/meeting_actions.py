@@ -40,7 +40,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.open_external import open_file
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
-from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, write_file
+from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, save_word_document, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 
@@ -304,6 +304,7 @@ class MeetingActions(QObject):
         menu.addAction(_("Convocations…"), self.compose_convocations)
         menu.addAction(_("Attendance sheet…"), self.print_attendance)
         menu.addAction(_("Minutes as PDF…"), self.print_minutes)
+        menu.addAction(_("Minutes for Word…"), self.export_minutes_to_word)
         if self._detail is not None:
             self.print_actions.populate_menu(menu, self._detail)
         if self._detail is not None and any(document.digest for document in self._detail.documents):
@@ -407,6 +408,12 @@ class MeetingActions(QObject):
                 return target
 
             act(self._context, work, on_done=self._on_saved, owner=self._page, title=_("Minutes"))
+
+    def export_minutes_to_word(self) -> None:
+        """Save the minutes to a Word document chosen by the user."""
+        if (detail := self._detail) is not None:
+            name, book = _("Minutes {reference}", reference=detail.reference), self._app.minute_book
+            save_word_document(self._context, self._page, name, lambda path: book.export_minutes_docx(detail.id, path))
 
     def _choose_pdf_path(self, name: str) -> Path | None:
         detail = self._detail

@@ -6,6 +6,7 @@ from __future__ import annotations
 from datetime import date, time
 from pathlib import Path
 
+import docx
 import pytest
 from PySide6.QtCore import QMimeData
 from PySide6.QtGui import QInputMethodEvent
@@ -28,6 +29,7 @@ from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.features.meetings.voting.models import Resolution
+from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.decisions import board
@@ -94,6 +96,38 @@ def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_th
     hands.press("Esc")
     assert typed(app, meeting) == ["Il s’excuse.", "- un", "- **deux**"]
     assert page.list.isVisible()
+
+
+def test_pasted_text_is_saved_reopened_and_exported_as_written(
+    view: MinutesView,
+    app: Application,
+    meeting: int,
+    hands: SimulatedUser,
+    settle: Settle,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """AGM-11."""
+    pasted, target = QMimeData(), tmp_path / "pv.docx"
+    pasted.setHtml(
+        '<p>Une <i>nouvelle </i>aide : <a href="https://ville.example/a">voir</a></p>'
+        "<ul><li>Formation<ul><li>payée</li></ul></li></ul>"
+    )
+    scroll_to_text(view, HUGO)
+    view.text.insertFromMimeData(pasted)
+    hands.wait(600)
+    assert "Une *nouvelle* aide : [voir](https://ville.example/a)\n\n- Formation\n  - payée\n\n" in (
+        app.meetings.minutes(meeting).body
+    )
+    theme.current().changed.emit()  # lays the stored text out again
+    hands.press("Return")
+    hands.type("en mai")
+    monkeypatch.setattr(view.workflow._context, "ask_save", lambda *_arguments: target)
+    view.top.word.click()
+    settle()
+    assert "- Formation\n  - payée\n  - en mai\n\n" in app.meetings.minutes(meeting).body
+    texts = [paragraph.text for paragraph in docx.Document(str(target)).paragraphs]
+    assert {"Brouillon", "Une nouvelle aide : voir (https://ville.example/a)", "en mai"} <= set(texts)
 
 
 def test_no_key_paste_or_selection_changes_a_fact(

@@ -13,7 +13,7 @@ from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
@@ -47,7 +47,7 @@ from secretariat.features.meetings.minutes.queries import load_annexes, load_mee
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.service import NoSuchResolutionError, select_resolutions
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
+from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
@@ -89,6 +89,22 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         with open_pdf_output(target) as file:
             file.write(content)
         return count_pdf_pages(content)
+
+    def export_minutes_docx(self, meeting_id: int, target: Target) -> None:
+        """Write the minutes as a Word document that says on every page that it is a draft, or a copy.
+
+        A copy of signed minutes mentions their errata. Raises ``InfrastructureError`` on a disk error.
+        """
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            draft = load_minutes_draft(unit.session, meeting, self._today(unit))
+            document = build_full_minutes(draft, self._load_facts(unit, meeting))
+            errata = queries.load_signed_document_rows(unit.session, meeting)[1:]
+            is_signed = meeting.minutes_state in LOCKED_MINUTES
+        state = _("Copy of the signed minutes. The signed PDF is the original.") if is_signed else document.state
+        if errata:
+            state += " " + ngettext("One erratum corrects it.", "{count} errata correct it.", len(errata))
+        write_minutes_docx(target, replace(document, state=state, mark=state))
 
     def print_extract(
         self,

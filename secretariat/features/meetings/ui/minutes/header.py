@@ -97,12 +97,13 @@ class MinutesHeader(Panel):
         self.rail.chosen.connect(self._on_step_clicked)
         self.tools = row()
         self.pdf = button(_("PDF"), icon="file", on=self.workflow.show_pdf)
+        self.word = button(_("Word"), on=self.workflow.export_word)
         self.sign = button(
             _("Have signed"), "primary", icon="sign", on=lambda: self.workflow.advance_to(MinutesState.SIGNED)
         )
         self.seal = button(_("Seal…"), "primary", icon="lock", on=lambda: self.workflow.advance_to(MinutesState.SEALED))
         titles = column(row(self.title, self.pill, None, spacing=10), self.subtitle, spacing=0)
-        actions = row(None, self.tools, self.pdf, self.sign, self.seal)
+        actions = row(None, self.tools, self.pdf, self.word, self.sign, self.seal)
         self.add(row(self.back, (titles, 1), self.rail, (actions, 1), spacing=12))
         self._lay_out()
 
@@ -141,7 +142,8 @@ class MinutesHeader(Panel):
             state_text if self._is_narrow else "", "ok" if is_locked else "info", "done" if is_locked else ""
         )
         self.pdf.setText(_("Signed PDF") if is_locked else _("PDF"))
-        set_shown(self.pdf, is_locked or not self._is_narrow)
+        for export_button in (self.pdf, self.word):
+            set_shown(export_button, is_locked or not self._is_narrow)
         for action_button, step in ((self.sign, MinutesState.SIGNED), (self.seal, MinutesState.SEALED)):
             set_shown(action_button, next_step is step)
             action_button.setEnabled(not self._context.opened.store.is_read_only)

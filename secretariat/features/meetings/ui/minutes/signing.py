@@ -24,6 +24,7 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_preview_and_printing import find_parent_window, preview_print, show_pdf
+from secretariat.ui.save_file import save_word_document
 from secretariat.ui.widgets.basic_controls import ThemedIcon, fill_layout, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -328,6 +329,14 @@ class MinutesWorkflow(QObject):
             )
 
         act(self._context, lambda _p: None, on_done=show, owner=self._view)  # waits for the pending save
+
+    def export_word(self) -> None:
+        """Save the minutes as a Word document."""
+        if (detail := self.detail) is not None:
+            self._save_now()
+            name = _("Minutes {reference}", reference=detail.reference)
+            write = partial(self._app.minute_book.export_minutes_docx, detail.id)
+            save_word_document(self._context, self._view, name, write)
 
     def open_document(self, document: SignedDocumentRow) -> None:
         """Show the archived PDF of minutes or of an erratum, to print and sign."""

@@ -288,7 +288,9 @@ class MinutesTextEdit(RichTextEdit):
             (_("Copy"), self.copy, is_selected),
             (_("Paste"), self.paste, not self.isReadOnly()),
             (_("Bold"), self.toggle_bold, is_typed),
+            (_("Italic"), self.toggle_italic, is_typed),
             (_("Bullets"), self.toggle_list, is_typed),
+            (_("Numbering"), lambda: self.toggle_list(1), is_typed),
             (_("Table"), self.insert_table, is_typed),
         ):
             action = menu.addAction(text)

@@ -1,0 +1,80 @@
+"""Generate formatted documents full of characters that mean something in Markdown, and compare them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from hypothesis import strategies as st
+
+from secretariat.core.rich_text import (
+    BULLET,
+    LINE_BREAK,
+    MarkdownLine,
+    MarkdownPart,
+    MarkdownRun,
+    MarkdownTable,
+    Runs,
+    join_run_texts,
+    normalize_runs,
+)
+
+_PIECES = [*"ab é1.-*_`~#|[]<>&{}\\!()+=:«’€😀\u00a0", LINE_BREAK, "&amp;", "1. ", "- ", "--", "<b>", "~~~"]
+_RUNS = st.lists(
+    st.builds(
+        MarkdownRun,
+        st.lists(st.sampled_from(_PIECES), min_size=1, max_size=4).map("".join),
+        st.booleans(),
+        st.booleans(),
+        tone=st.just(""),
+        image=st.just(""),
+        link=st.sampled_from(["", "", "https://a.example/?b=*c*&copy;_%28", "mailto:a@b.example"]),
+    ),
+    max_size=4,
+).map(normalize_runs)
+_TEXTS = _RUNS.filter(bool)
+
+
+@st.composite
+def _draw_list(draw: st.DrawFn, depth: int = 0) -> list[MarkdownPart]:
+    first = draw(st.sampled_from([BULLET, 1] if depth else [BULLET, 1, 9]))
+    lines: list[MarkdownPart] = []
+    for rank in range(draw(st.integers(1, 2))):
+        lines.append(MarkdownLine(draw(_TEXTS), 0, first and first + rank, depth))
+        if depth < 2 and draw(st.booleans()):
+            lines += draw(_draw_list(depth + 1))
+    return lines
+
+
+_HEADINGS = st.builds(
+    lambda runs, level: MarkdownLine(tuple(run._replace(is_bold=False) for run in runs), level),
+    _TEXTS,
+    st.integers(1, 3),
+)
+_TABLES = st.builds(
+    MarkdownTable,
+    st.lists(st.tuples(_RUNS, _RUNS), min_size=1, max_size=2).map(tuple),
+    st.tuples(st.booleans(), st.booleans()),
+)
+DOCUMENTS = st.lists(
+    st.one_of(
+        _draw_list(),
+        st.one_of(_TEXTS.map(lambda runs: MarkdownLine(runs)), _HEADINGS, _TABLES).map(lambda part: [part]),
+    ),
+    max_size=3,
+).map(lambda groups: [part for group in groups for part in group])
+
+
+def describe_parts(parts: Iterable[MarkdownPart]) -> list[object]:
+    """Return what a reader sees: the style of a space and the spaces that start a line do not count."""
+    return [
+        (_describe_runs(part.runs), *part[1:])
+        if isinstance(part, MarkdownLine)
+        else ([[_describe_runs(cell) for cell in row] for row in part.rows], part.right)
+        for part in parts
+    ]
+
+
+def _describe_runs(runs: Runs) -> object:
+    text = re.sub(f"(?<={LINE_BREAK})[^\\S{LINE_BREAK}]+", "", join_run_texts(runs))
+    return text, [run[1:] for run in runs for character in run.text if not character.isspace()]
