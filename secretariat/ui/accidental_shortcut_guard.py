@@ -37,7 +37,7 @@ class TypedNameDetector(QObject):
         super().__init__(parent)
         self._begins_name = begins_name
         self._typed = ""
-        self._is_counting = False
+        self._is_counting = self._may_be_code = False
         self._undo_callbacks: list[UndoCallback] = []
         self._deferred: Callable[[], object] | None = None
         self._timer = make_debounce_timer(self, GAP_MS, self.end)
@@ -74,11 +74,22 @@ class TypedNameDetector(QObject):
         self._undo_callbacks.append(undo)
         self._timer.start(GAP_MS)
 
-    def defer_shortcut(self, letter: str, action: Callable[[], object]) -> None:
-        """Delay a shortcut that would move the focus, and run it only if no other letter follows."""
+    def defer_shortcut(self, letter: str, action: Callable[[], object], *, may_be_code: bool = False) -> None:
+        """Delay a shortcut that would move the focus, and run it only if no other letter follows.
+
+        With ``may_be_code``, only a letter that continues a card code cancels it: see :meth:`end_unless_code`.
+        """
+        self._may_be_code = may_be_code
         self.record_shortcut(letter, lambda: None)
         self._deferred = action
         self._timer.start(_DEFER_MS)
+
+    def end_unless_code(self, letter: str) -> None:
+        """Run a shortcut that was delayed as the possible start of a card code, unless this letter continues it."""
+        is_waiting = self._deferred is not None and self._may_be_code
+        # A small letter continues a name instead.
+        if is_waiting and letter.isupper() and not is_code_or_prefix(self._typed[-1:] + letter):
+            self.end()
 
     def note_count_typed(self) -> None:
         """Treat the letters right after a typed number as shortcuts, whatever they spell (« P 6 C A R »)."""

@@ -18,10 +18,9 @@ from secretariat.features.meetings.decisions.rows import DecisionRow
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import format_deadline_rule, format_deadline_status
-from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.features.meetings.routes import DecisionsRoute, LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
-from secretariat.features.meetings.rules import LOCKED_MINUTES, AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState, MinutesState
 from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.text import format_unanswered_count
 from secretariat.features.meetings.text import format_notice_period
@@ -335,22 +334,14 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
             chart=ShareChart(total=1, description=_("None is planned")),
             route=MeetingsRoute(),
         )
-    live_meeting = app.live_meeting.detail(assembly.id)
-    figures, moment = live_meeting.figures, live_meeting.snapshot()
-    if live_meeting.movements:
-        quorum = moment.quorum
-        present_count, proxy_count = quorum.room + quorum.remote, len(moment.all_represented)
-        proxy_weight, counted, needed = quorum.represented, quorum.counted, quorum.threshold
-    else:
-        presences = live_meeting.meeting.presences
-        votes = {elector.party_id: elector.votes for elector in live_meeting.electors}
-        givers = [proxy.giver_id for proxy in moment.evaluated_proxies if proxy.standing in VALID_PROXY_STATUSES]
-        present_count = presences.get(AttendanceStatus.PRESENT, 0) + presences.get(AttendanceStatus.REMOTE, 0)
-        proxy_count, proxy_weight = len(givers), sum(figures.weigh(giver, votes.get(giver, 0)) for giver in givers)
-        counted, needed = present_count + proxy_weight, figures.threshold
+    roll = app.meetings.roll(assembly.id)
+    figures, quorum = roll.quorum, app.meetings.quorum(assembly.id, roll)
+    present_count = quorum.room + (quorum.remote if quorum.counts_remote else 0)
+    proxy_weight = quorum.represented if quorum.counts_represented else 0
+    counted, needed = quorum.counted, quorum.threshold
     if needed is None:
         sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
-    elif live_meeting.movements:
+    elif assembly.state is MeetingState.OPEN or (assembly.held_on == today and roll.frozen_at is not None):
         sentence = _("Quorum: {counted} there, {needed} required", counted=counted, needed=needed)
     else:
         sentence = _("{announced} announced, {needed} required", announced=counted, needed=needed)
@@ -360,10 +351,10 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
             value=present_count, token="info_fill", text=ngettext("{count} present", "{count} present", present_count)
         ),
         ChartShare(
-            value=proxy_weight, token="plum_fill", text=ngettext("{count} proxy", "{count} proxies", proxy_count)
+            value=proxy_weight, token="plum_fill", text=ngettext("{count} proxy", "{count} proxies", proxy_weight)
         ),
     )
-    total = max(figures.voter_count + len(figures.non_voter_ids), 1)
+    total = max(quorum.base, 1)
     return KeyFigure(
         title=_("General meeting of {day}", day=locale_formatting.format_short_day_month(assembly.held_on)),
         figure=_("D − {days}", days=days_left) if days_left else _("Today"),

@@ -57,6 +57,8 @@ class Meeting(Record):
     candidacies_due_on: Mapped[date | None] = mapped_column(default=None)
     # Set only by migration 0027: meetings opened before it keep the figures that they announced.
     quorum_counts_voters_only: Mapped[bool] = mapped_column(default=False)
+    # Likewise for migration 0032: before it, a proxy counted even if its holder, attending by video, did not.
+    quorum_counts_proxies_apart: Mapped[bool] = mapped_column(default=False)
 
 
 class MeetingAgendaItem(Record):
@@ -119,6 +121,7 @@ class RollLine(Record):
     may_vote: Mapped[bool] = mapped_column(default=True)
     reasons: Mapped[list[Any]] = mapped_column(Json, default=list)
     correction: Mapped[str] = mapped_column(Text, default="")  # why the line was changed after freezing
+    history: Mapped[list[Any] | None] = mapped_column(Json, default=None)  # ``RollChange.to_json``, oldest first
 
 
 class Attendance(Record):

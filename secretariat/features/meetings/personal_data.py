@@ -79,6 +79,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(RollLine.representative),
             kept_column(RollLine.college),
             kept_column(RollLine.reasons),
+            kept_column(RollLine.history),
             erased_column(RollLine.correction, N_("Note")),
         ),
         whose=(RollLine.party_id,),

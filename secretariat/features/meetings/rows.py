@@ -14,6 +14,7 @@ from secretariat.features.association.rows import AssociationDetail, SignatoryRo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.rules import MANUAL_SEND_STATES, MessageState
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.rules import (
     AssemblyPart,
     AttendanceStatus,
@@ -134,8 +135,9 @@ class DocumentRow:
 class RollDetail:
     """Hold the electoral roll: frozen if ``frozen_at`` is set, else a forecast.
 
-    ``quorum`` is that of the opening. ``non_voter_ids`` have no vote but count in at least one quorum of the meeting;
-    ``non_voting_giver_ids`` are those of them who also count when represented.
+    ``quorum`` follows the opening's rule. ``non_voter_ids`` have no vote but count in some quorum of the meeting;
+    ``non_voting_giver_ids`` are those of them who also count when represented. ``former`` holds ``(until, roll)`` for
+    each correction made after the opening, oldest first.
     """
 
     meeting_id: int
@@ -145,6 +147,15 @@ class RollDetail:
     quorum: QuorumFigures
     non_voter_ids: frozenset[int] = frozenset()
     non_voting_giver_ids: frozenset[int] = frozenset()
+    former: tuple[tuple[datetime, RollDetail], ...] = ()
+
+    def as_of(self, at: datetime) -> RollDetail:
+        """Return the roll as it stood at a given time of the meeting."""
+        return next((roll for until, roll in self.former if at < until), self)
+
+    @property
+    def opening_quorum(self) -> QuorumFigures:
+        return self.former[0][1].quorum if self.former else self.quorum
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -177,7 +188,7 @@ class ConvocationProgress:
 class MeetingDetail:
     """Hold the full detail of a meeting; ``statutes`` is its own snapshot once convened.
 
-    ``presences`` gives the quorum weight of each attendance status. ``issued_count`` members have a convocation, still
+    ``presences`` counts the listed voters by attendance status. ``issued_count`` members have a convocation, still
     unsent for ``to_send_count`` of them. ``last_sent_on`` ignores corrections and members who joined after the
     deadline. ``unconvened`` names the members left out of the convocation.
     """
@@ -402,4 +413,5 @@ class MinutesDraft:
     signatories: tuple[SignatoryRow, ...]
     attendance: tuple[MeetingAttendanceRow, ...]
     quorum: QuorumFigures | None
+    quorum_count: QuorumCount
     is_by_email: bool

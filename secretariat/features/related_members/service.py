@@ -25,7 +25,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.models import Allocation, Due, Payment
 from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
-from secretariat.features.meetings.live_meeting.rules import ParticipationMode, PresenceSnapshot
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, count_quorum
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.members.models import Contact, ContactRole, Membership, Party
@@ -135,17 +135,10 @@ def load_related_voters(session: Session, meeting: Meeting, now: datetime, today
 
 
 def _is_needed_for_quorum(detail: LiveMeetingDetail, moment: PresenceSnapshot, held: Collection[int]) -> bool:
-    quorum, statutes = moment.quorum, detail.statutes
-    counts = {
-        ParticipationMode.ROOM: True,
-        ParticipationMode.REMOTE: statutes.quorum_counts_remote,
-        None: statutes.quorum_counts_represented,
-    }
-    weight = sum(
-        moment.electors[voter_id].votes if quorum.counts_votes else 1
-        for voter_id in held
-        if counts[moment.present.get(voter_id)]
-    )
+    roll = detail.with_roll_at(moment.at)
+    votes = {elector.party_id: elector.votes for elector in roll.electors if elector.party_id in held}
+    weight = count_quorum(roll.figures, votes, {**moment.present, **moment.guests}, moment.represented).counted
+    quorum = moment.quorum
     return quorum.threshold is not None and quorum.counted - weight < quorum.threshold <= quorum.counted
 
 

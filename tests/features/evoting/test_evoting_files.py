@@ -113,7 +113,7 @@ def test_no_sample_is_left_out_and_the_process_apart_reads_the_same() -> None:
 
 
 @pytest.mark.parametrize(
-    "header", ["A voté", "Voté", "Voted", "A participé", "Émargement", "Participation", "A voté résolution 1", "Votant"]
+    "header", ["A voté", "Voté", "Voted", "A participé", "Émargement", "Participation", "A voté résolution 1"]
 )
 def test_a_list_of_who_voted_never_becomes_a_vote(held: EvotingSample, header: str) -> None:
     """MEETINGS-01."""
@@ -135,6 +135,12 @@ def test_a_column_that_names_a_vote_and_may_tell_who_took_part_is_asked(held: Ev
     reading = held.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
     assert (reading.blocker, proposed(reading), counts(reading)) == (VoteImportBlocker.ASKS, {"column|1": None}, [])
     assert counts(held.examine(build_vote_file(f"Numéro;{header}", "0001;Pour", "0002;Contre"))) == [(1, 1, 0)]
+
+
+@pytest.mark.parametrize("header", ["Votant", "Présent", "Présence"])
+def test_a_column_that_may_tell_who_can_vote_or_came_is_asked(held: EvotingSample, header: str) -> None:
+    reading = held.examine(build_vote_file(f"Numéro;{header}", "0001;Oui", "0002;Non"))
+    assert (reading.blocker, proposed(reading)) == (VoteImportBlocker.ASKS, {"column|1": None})
 
 
 def test_a_file_of_separators_alone_names_nobody(held: EvotingSample) -> None:

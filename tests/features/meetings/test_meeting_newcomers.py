@@ -13,13 +13,11 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 from secretariat.features.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
-from secretariat.features.meetings.live_meeting.service.service_base import VoteDecidedError
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES, MeetingState
 from secretariat.features.meetings.service import MeetingStateError
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meeting_newcomers import join
 from tests.helpers.services.meetings_sample import prepare
-from tests.helpers.services.voting_chronology import decide
 from tests.helpers.services.voting_sample import board_in_session
 from tests.helpers.tables import assert_undoable
 
@@ -60,13 +58,6 @@ def test_a_roll_that_lacks_nobody_says_so(app: Application) -> None:
     app.meetings.freeze_roll(meeting)
     with pytest.raises(NotOnRollError):
         app.live_meeting.add_newcomers(meeting)
-
-
-def test_nobody_is_added_to_the_roll_on_which_a_vote_was_decided(app: Application, clock: FixedClock) -> None:
-    board = board_in_session(app, clock)
-    decide(board, clock, at(15, 30))
-    with pytest.raises(VoteDecidedError):
-        app.live_meeting.add_newcomers(board.meeting)
 
 
 @pytest.mark.parametrize("state", sorted(ENDED_MEETING_STATES))

@@ -181,7 +181,7 @@ def test_attendance_typed_without_a_sitting_counts_a_late_payer(app: Application
         present, RecordPresence(meeting_id=sample.meeting_id, party_id=present[0], presence=AttendanceStatus.PRESENT)
     )
     assert "4 présents ou représentés sur 5, pour 4 requis" in read_minutes(app, sample)
-    assert app.meetings.detail_and_roll(sample.meeting_id)[0].presences[AttendanceStatus.PRESENT] == 4
+    assert app.meetings.quorum(sample.meeting_id).counted == 4
     assert dict(build_minutes_document(app.meetings.minutes_draft(sample.meeting_id)).facts)["Quorum"].startswith("4 ")
 
 

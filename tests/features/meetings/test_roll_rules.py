@@ -11,13 +11,11 @@ from hypothesis import strategies as st
 
 from secretariat.features.association.rules import MeetingKind, NoticeMode, QuorumBase, Territory, VotingRightsCutoff
 from secretariat.features.meetings.documents.minutes_and_attendance_sheet import format_quorum_result
-from secretariat.features.meetings.rows import MeetingAttendanceRow
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode, QuorumCount, count_quorum
 from secretariat.features.meetings.rules import (
-    AttendanceStatus,
     Reason,
     Voter,
     build_electoral_roll,
-    compute_attendance_weights,
     compute_convocation_deadline,
     compute_quorum_figures,
     compute_roll_reference_date,
@@ -138,27 +136,15 @@ def test_members_without_a_right_to_vote_are_in_no_quorum() -> None:
     assert compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2))).member_count == 5
 
 
-def present(votes: int, presence: AttendanceStatus = AttendanceStatus.PRESENT) -> MeetingAttendanceRow:
-    return MeetingAttendanceRow(
-        key="",
-        attendance_id=None,
-        party_id=None,
-        number="",
-        name="",
-        organisation="",
-        title="",
-        sort_key="",
-        presence=presence,
-        represented_by="",
-        votes=votes,
-    )
-
-
 def test_a_quorum_of_votes_is_reached_with_votes() -> None:
     entries = build_electoral_roll([voter(1, votes=6), voter(2, votes=1)], reference_on=DAY, requires_up_to_date=True)
     figures = compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2), quorum_base=QuorumBase.VOTES))
-    assert format_quorum_result(figures, (present(6),)).startswith("6 sur 7, pour 4 requis")
-    assert "non atteint" in format_quorum_result(figures, (present(1), present(6, AttendanceStatus.EXCUSED)))
+
+    def count(party_id: int) -> QuorumCount:
+        return count_quorum(figures, {1: 6, 2: 1}, {party_id: ParticipationMode.ROOM}, {})
+
+    assert format_quorum_result(figures, count(1)).startswith("6 sur 7, pour 4 requis")
+    assert "non atteint" in format_quorum_result(figures, count(2))
 
 
 def test_without_a_quorum_in_the_statutes_none_is_invented() -> None:
@@ -221,20 +207,6 @@ def test_what_a_convocation_lacks_is_enumerated() -> None:
 
 def test_references_read_year_series_number() -> None:
     assert format_meeting_reference(MeetingKind.ORDINARY, 2027, 1) == "2027-AGO-01"
-
-
-def test_attendance_weighs_members_with_a_vote_or_votes_where_they_are_the_base() -> None:
-    attended = [
-        (AttendanceStatus.PRESENT, 1),
-        (AttendanceStatus.PRESENT, 0),
-        (AttendanceStatus.PRESENT, 3),
-        (AttendanceStatus.REPRESENTED, 2),
-    ]
-    by_members = compute_attendance_weights(attended, QuorumBase.ROLL)
-    by_votes = compute_attendance_weights(attended, QuorumBase.VOTES)
-    assert (by_members[AttendanceStatus.PRESENT], by_members[AttendanceStatus.REPRESENTED]) == (2, 1)
-    assert (by_votes[AttendanceStatus.PRESENT], by_votes[AttendanceStatus.REPRESENTED]) == (4, 2)
-    assert set(by_members) == set(AttendanceStatus)
 
 
 def test_a_member_votes_after_the_months_of_the_statutes_to_the_day() -> None:

@@ -184,9 +184,5 @@ def test_who_pays_at_the_door_is_given_a_vote_with_the_reason(app: Application, 
     app.voting.open_vote(resolution)
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
-    with pytest.raises(VoteDecidedError):
-        app.live_meeting.correct_roll(
-            CorrectRoll(meeting_id=meeting, party_id=brume, may_vote=False, reason="Chèque sans provision")
-        )
     with pytest.raises(LaterVoteConflictError):
         app.undo(corrected.id)

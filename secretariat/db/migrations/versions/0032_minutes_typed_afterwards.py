@@ -13,6 +13,21 @@ def upgrade() -> None:
     """Apply each change in turn."""
     _make_meeting_hour_optional()
     _add_stated_results()
+    _add_chair_decisions()
+
+
+def _add_chair_decisions() -> None:
+    for name in ("opening_reason", "no_quorum_reason"):
+        op.add_column("sitting", sa.Column(name, sa.Text(), nullable=False, server_default=""))
+    op.add_column("roll_line", sa.Column("history", sa.Text(), nullable=True))
+    op.add_column(
+        "meeting", sa.Column("quorum_counts_proxies_apart", sa.Boolean(), nullable=False, server_default=sa.false())
+    )
+    op.execute(
+        "UPDATE meeting SET quorum_counts_proxies_apart = TRUE"
+        " WHERE state IN ('open', 'closed', 'quorum_failed')"
+        " OR minutes_state IN ('signed', 'approved', 'sealed')"
+    )
 
 
 def _add_stated_results() -> None:

@@ -217,7 +217,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _limit("max_proxies", N_("Proxies per person at most"), None),
         _yes_no("president_is_capped", N_("This limit holds for the president too"), True),
         _yes_no("proxies_members_only", N_("Only a member may hold a proxy"), False),
-        _yes_no("proxies_carry_over", N_("Proxies at a second assembly"), False, kinds=ASSEMBLIES),
+        _yes_no("proxies_carry_over", N_("Proxies at a second assembly"), True, kinds=ASSEMBLIES),
         _yes_no("proxies_pass_on", N_("A represented holder may pass a proxy on"), False),
         _choice(
             "blank_proxies",

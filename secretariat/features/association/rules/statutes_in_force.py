@@ -97,7 +97,7 @@ class Statutes:
     max_proxies: int | None = None
     president_is_capped: bool = True
     proxies_members_only: bool = False
-    proxies_carry_over: bool = False
+    proxies_carry_over: bool = True
     proxies_pass_on: bool = False
     blank_proxies: BlankProxyPolicy = BlankProxyPolicy.VOID
     holder_leaves: HolderDeparturePolicy = HolderDeparturePolicy.SUSPEND
@@ -182,9 +182,15 @@ class Statutes:
         """Return how many days before a meeting candidacies close; 0 if they stay open until the vote."""
         return _days_before(held_on, self.candidacies_days, self.candidacies_months)
 
-    def allows_remote_attendance(self, *, has_link: bool) -> bool:
-        """Return whether attending by video is allowed; silent statutes allow it if the meeting has a link."""
-        return self.remote_allowed or (has_link and not self.specifies("remote_allowed"))
+    @property
+    def allows_remote(self) -> bool:
+        """Return whether attending by video is allowed; silent statutes do not forbid it."""
+        return self.remote_allowed or not self.specifies("remote_allowed")
+
+    @property
+    def keeps_proxies(self) -> bool:
+        """Return whether proxies hold at a second assembly, as their form says unless the statutes forbid it."""
+        return self.proxies_carry_over or not self.specifies("proxies_carry_over")
 
     def compute_secret_ballot_threshold(self, present: int) -> int | None:
         """Return how many of the people present can demand a secret ballot, or None if nobody can (AG-26)."""

@@ -136,11 +136,14 @@ def detect_vote_columns(
         if (meaning := meanings.get(build_column_key(index))) in option_labels and meaning is not None
     }
     user_mapped = set(detected)
+    maybe_participation: dict[int, None] = {}
     for index in indexes:
         if index not in detected and (role := _detect_role(file.headers[index], cells[index], context)) is not None:
-            detected[index] = role.value
+            is_unclear = role is VoteColumnRole.VOTED and _may_mean_attendance(file.headers[index])
+            detected[index] = (VoteColumnRole.UNREAD if is_unclear else role).value
+            if is_unclear:
+                maybe_participation[index] = None
     vote_candidates: dict[int, str | None] = {}
-    maybe_participation: dict[int, None] = {}
     for index in indexes:
         if index not in detected and not _PROXY_KEYWORDS.issuperset(
             set(split_header_words(file.headers[index])) - {"par"} or "?"
@@ -223,6 +226,12 @@ def _is_participation_column(
     return bool(words & _PARTICIPATION_KEYWORDS and is_short and cells) and _are_mostly_true(
         parse_tick(cell) is not None for cell in cells
     )
+
+
+def _may_mean_attendance(header: str) -> bool:
+    """Return whether a header such as « Votant » or « Présent » may say who can vote or came, not who voted."""
+    words = set(split_header_words(header))
+    return bool(words & {"votant", "present", "presence"}) and not words & {"vote", "voted"}
 
 
 def _may_be_participation_column(header: str, cells: Sequence[str], poll: Poll) -> bool:

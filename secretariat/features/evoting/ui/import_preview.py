@@ -348,9 +348,7 @@ class EvotingQuorumCard(CardPanel):
         if has_quorum and not statutes.quorum_counts_advance:
             message += " " + _("Your statutes do not count these votes for the quorum.")
         self.text.setText(message if has_quorum else format_quorum_margin(quorum))
-        parts = build_quorum_segments(
-            quorum, with_remote=statutes.quorum_counts_remote, with_proxies=statutes.quorum_counts_represented
-        )
+        parts = build_quorum_segments(quorum)
         self.bar.set_parts(parts, total=max(quorum.base, 1), mark=quorum.threshold, sentence=message)
         self.bar.setVisible(has_quorum)
         names = [import_context.electors[party_id].name for party_id in preview.overridden_proxy_givers]

@@ -351,6 +351,8 @@ def build_common_values(
         "reference_day": format_date(draft.reference_on),
         "allows_proxies": allows_proxies,
         "forbids_proxies": forbids_proxies,
+        "keeps_proxies": statutes.keeps_proxies,
+        "members_only": statutes.proxies_members_only,
         "proxies_due": format_deadline(due_on, meeting.proxies_due_at) or _("the meeting"),
         "max_proxies": ""
         if proxies is None

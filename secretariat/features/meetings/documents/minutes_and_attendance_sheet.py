@@ -9,6 +9,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead, format_registered_address
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules import LOCKED_MINUTES, AttendanceStatus, QuorumFigures
@@ -92,7 +93,7 @@ def _build_facts(draft: MinutesDraft) -> tuple[tuple[str, str], ...]:
         (_("Chair"), meeting.minutes.chaired_by),
         (_("Secretary"), meeting.minutes.secretary),
         (_("Documents"), ", ".join(meeting.attached_titles)),
-        (_("Quorum"), format_quorum_result(draft.quorum, draft.attendance) if draft.quorum else ""),
+        (_("Quorum"), format_quorum_result(draft.quorum, draft.quorum_count) if draft.quorum else ""),
     ]
     return tuple((label, text) for label, text in facts if text)
 
@@ -116,18 +117,14 @@ def _format_convocation(draft: MinutesDraft) -> str:
     return f"{sent}, {meeting.convened_by}" if meeting.convened_by else sent
 
 
-def format_quorum_result(figures: QuorumFigures, attendance: tuple[MeetingAttendanceRow, ...]) -> str:
+def format_quorum_result(figures: QuorumFigures, quorum: QuorumCount) -> str:
     """State the attendance, the quorum required and whether it was reached."""
-    counted = {AttendanceStatus.PRESENT, AttendanceStatus.REMOTE}
-    if figures.counts_represented:
-        counted.add(AttendanceStatus.REPRESENTED)
-    attending = sum(figures.weigh(row.party_id, row.votes) for row in attendance if row.presence in counted)
     if figures.threshold is None:
-        return ngettext("{count} member attending", "{count} members attending", attending)
-    verdict = _("reached") if attending >= figures.threshold else _("not reached")
+        return ngettext("{count} member attending", "{count} members attending", quorum.counted)
+    verdict = _("reached") if quorum.is_reached else _("not reached")
     return _(
         "{there} of {base}, {threshold} required ({share}): {verdict}",
-        there=attending,
+        there=quorum.counted,
         base=figures.base,
         threshold=figures.threshold,
         share=format_quorum_share(figures),

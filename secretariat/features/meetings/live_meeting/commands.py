@@ -13,13 +13,17 @@ from secretariat.features.meetings.live_meeting.rules import ParticipationMode
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenLiveMeeting:
-    """Open a meeting at ``at`` (default now); ``chair_id`` is set if the chair is a voter."""
+    """Open a meeting at ``at`` (default now); ``chair_id`` is set if the chair is a voter.
+
+    ``reason`` says why it opens although its quorum is missing or in doubt.
+    """
 
     meeting_id: int
     chair_id: int | None = None
     chaired_by: str = ""
     secretary: str = ""
     tellers: str = ""
+    reason: str = ""
     at: datetime | None = None
 
 

@@ -24,7 +24,13 @@ from secretariat.features.meetings.live_meeting.models import (
     LiveMeetingPause,
     OfficerHandover,
 )
-from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MeetingNoteRow, MovementRow, PauseRow
+from secretariat.features.meetings.live_meeting.rows import (
+    FormerRoll,
+    LiveMeetingDetail,
+    MeetingNoteRow,
+    MovementRow,
+    PauseRow,
+)
 from secretariat.features.meetings.live_meeting.rules import (
     ATTENDANCE_BY_MODE,
     Elector,
@@ -81,7 +87,7 @@ def load_live_meeting_detail(
     electors = build_electors(roll)
     movements, is_opened = load_movement_rows(session, meeting.id, electors), live_meeting and live_meeting.opened_at
     return LiveMeetingDetail(
-        meeting=meeting_queries.load_meeting_detail(session, meeting, today, roll.quorum),
+        meeting=meeting_queries.load_meeting_detail(session, meeting, today),
         version=live_meeting.version if live_meeting else None,
         opened_at=live_meeting.opened_at if live_meeting else None,
         closed_at=live_meeting.closed_at if live_meeting else None,
@@ -92,6 +98,12 @@ def load_live_meeting_detail(
         non_voter_ids=roll.non_voter_ids,
         non_voting_giver_ids=roll.non_voting_giver_ids,
         electors=electors,
+        former_rolls=tuple(
+            copy_fields(FormerRoll, former, until=until, electors=build_electors(former), figures=former.quorum)
+            for until, former in roll.former
+        ),
+        opening_reason=live_meeting.opening_reason if live_meeting else "",
+        no_quorum_reason=live_meeting.no_quorum_reason if live_meeting else "",
         movements=movements,
         premarked=() if is_opened else _load_premarked_attendees(session, meeting, electors, movements),
         proxies=proxy_queries.load_received_proxies(session, meeting.id, meeting.time_zone),
@@ -146,6 +158,7 @@ def build_electors(roll: RollDetail) -> tuple[Elector, ...]:
             votes=entry.votes,
             may_vote=entry.may_vote,
             reasons=entry.reasons,
+            changes=entry.changes,
         )
         for entry in roll.entries
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
@@ -67,6 +67,17 @@ class VotingProgress:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class FormerRoll:
+    """Hold the roll as it stood until a correction made during the meeting."""
+
+    until: datetime
+    electors: tuple[Elector, ...]
+    figures: QuorumFigures
+    non_voter_ids: frozenset[int]
+    non_voting_giver_ids: frozenset[int]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class LiveMeetingDetail:
     """Hold all data of a meeting in progress; :meth:`snapshot` derives its state at a given time.
 
@@ -96,6 +107,21 @@ class LiveMeetingDetail:
     advance: frozenset[int] = frozenset()
     non_voter_ids: frozenset[int] = frozenset()
     non_voting_giver_ids: frozenset[int] = frozenset()
+    former_rolls: tuple[FormerRoll, ...] = ()
+    opening_reason: str = ""
+    no_quorum_reason: str = ""
+
+    def with_roll_at(self, at: datetime) -> LiveMeetingDetail:
+        """Return the detail with the roll fixed as it stood at a given time."""
+        roll = next((roll for roll in self.former_rolls if at < roll.until), self)
+        return replace(
+            self,
+            electors=roll.electors,
+            figures=roll.figures,
+            non_voter_ids=roll.non_voter_ids,
+            non_voting_giver_ids=roll.non_voting_giver_ids,
+            former_rolls=(),
+        )
 
     def is_counted(self, elector: Elector) -> bool:
         """Return whether a member votes, or counts for a quorum of the meeting without voting."""
@@ -123,22 +149,26 @@ class LiveMeetingDetail:
         when = at or self.now
         if self.closed_at is not None:
             when = min(when, self.closed_at)
-        return compute_presence_snapshot(
+        roll = self.with_roll_at(when)
+        snapshot = compute_presence_snapshot(
             at=when,
-            electors=self.electors,
+            electors=roll.electors,
             movements=tuple(
                 MovementEvent(party_id=row.party_id, kind=row.kind, mode=row.mode, at=row.at) for row in self.movements
             ),
             proxies=self.proxies,
             statutes=self.statutes,
-            figures=self.figures,
+            figures=roll.figures,
             president_id=self.president_id,
             proxies_due_at=self.proxies_due_at,
             opened_at=self.opened_at,
             advance=self.advance,
-            non_voter_ids=self.non_voter_ids,
-            non_voting_giver_ids=self.non_voting_giver_ids,
+            non_voter_ids=roll.non_voter_ids,
+            non_voting_giver_ids=roll.non_voting_giver_ids,
         )
+        if snapshot.quorum.is_reached:
+            return snapshot
+        return replace(snapshot, quorum=replace(snapshot.quorum, reason=self.no_quorum_reason))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

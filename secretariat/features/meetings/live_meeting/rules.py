@@ -16,7 +16,7 @@ from secretariat.features.meetings.proxies.rules import (
     ReceivedProxy,
     evaluate_proxies,
 )
-from secretariat.features.meetings.rules import AttendanceStatus, QuorumFigures, Reason
+from secretariat.features.meetings.rules import AttendanceStatus, QuorumFigures, Reason, RollChange
 
 
 class MovementKind(enum.StrEnum):
@@ -50,6 +50,7 @@ class Elector:
     votes: int
     may_vote: bool
     reasons: tuple[Reason, ...] = field(default=(), hash=False)
+    changes: tuple[RollChange, ...] = field(default=(), hash=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,7 +99,9 @@ class MeetingOfficers:
 class QuorumCount:
     """Hold the quorum count at one time, in members or votes; ``threshold`` is None without a quorum.
 
-    ``advance`` counts the absent advance voters, if the statutes include them.
+    ``advance`` counts the absent advance voters, if the statutes include them. ``represented`` leaves out the proxies
+    of holders who do not count. ``is_in_doubt`` if the quorum is reached only with members on video, on whom the
+    statutes are silent. ``reason`` says why the chair lets votes go on without a quorum.
     """
 
     base: int
@@ -109,6 +112,14 @@ class QuorumCount:
     counted: int
     counts_votes: bool = False
     advance: int = 0
+    counts_remote: bool = True
+    counts_represented: bool = True
+    is_in_doubt: bool = False
+    reason: str = ""
+
+    @property
+    def allows_voting(self) -> bool:
+        return self.is_reached or bool(self.reason)
 
     @property
     def is_reached(self) -> bool:
@@ -118,6 +129,48 @@ class QuorumCount:
     def margin(self) -> int:
         """Return the count above the quorum threshold; negative if the quorum is not reached."""
         return self.counted - (self.threshold or 0)
+
+
+def count_quorum(
+    figures: QuorumFigures,
+    votes: Mapping[int, int],
+    present: Mapping[int, ParticipationMode],
+    holders: Mapping[int, int | None],
+    advance: Collection[int] = (),
+) -> QuorumCount:
+    """Count the quorum, for every screen and paper. A holder and their proxies count together or not at all.
+
+    Args:
+        votes: The votes of each party on the roll.
+        holders: The holder, if known, of each represented party's proxy.
+        advance: The parties that count by their advance vote.
+    """
+
+    def weigh(party_ids: Iterable[int]) -> int:
+        return sum(figures.weigh(party_id, votes[party_id]) for party_id in party_ids if party_id in votes)
+
+    on_video = {party_id for party_id, mode in present.items() if mode is ParticipationMode.REMOTE}
+    givers = holders.keys() - advance
+    room, remote, in_advance = weigh(present.keys() - on_video), weigh(on_video), weigh(advance)
+    held_on_video = 0 if figures.counts_proxies_apart else weigh(id_ for id_ in givers if holders[id_] in on_video)
+    held_in_room = weigh(givers) - held_on_video
+    certain = room + in_advance + (held_in_room if figures.counts_represented else 0)
+    counted = certain
+    if figures.counts_remote:
+        counted += remote + (held_on_video if figures.counts_represented else 0)
+    return QuorumCount(
+        base=figures.base,
+        threshold=figures.threshold,
+        room=room,
+        remote=remote,
+        represented=held_in_room + (held_on_video if figures.counts_remote else 0),
+        counted=counted,
+        counts_votes=figures.counts_votes,
+        advance=in_advance,
+        counts_remote=figures.counts_remote,
+        counts_represented=figures.counts_represented,
+        is_in_doubt=figures.is_remote_assumed and certain < (figures.threshold or 0) <= counted,
+    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -240,36 +293,15 @@ def compute_presence_snapshot(
         proxy.giver_id: proxy.holder_id for proxy in evaluated if proxy.counts and proxy.holder_id is not None
     }
     represented = {giver: holder for giver, holder in all_represented.items() if giver in voting}
-
-    def weight(party_ids: Iterable[int]) -> int:
-        return sum(
-            figures.weigh(party_id, everybody[party_id].votes) for party_id in party_ids if party_id in everybody
-        )
-
-    room = weight(party_id for party_id, mode in modes.items() if mode is ParticipationMode.ROOM)
-    remote = weight(party_id for party_id, mode in modes.items() if mode is ParticipationMode.REMOTE)
     advance_ids = _filter_advance_voters(advance, voting, present, represented, statutes)
-    in_advance = weight(advance_ids)
-    by_proxy = weight(party_id for party_id in all_represented if party_id not in advance_ids)
+    votes = {party_id: elector.votes for party_id, elector in everybody.items()}
     return PresenceSnapshot(
         at=at,
         electors=voting,
         present=present,
         represented=represented,
         evaluated_proxies=evaluated,
-        quorum=QuorumCount(
-            base=figures.base,
-            threshold=figures.threshold,
-            room=room,
-            remote=remote,
-            represented=by_proxy,
-            counted=room
-            + (remote if statutes.quorum_counts_remote or figures.threshold is None else 0)
-            + (by_proxy if statutes.quorum_counts_represented else 0)
-            + in_advance,
-            counts_votes=figures.counts_votes,
-            advance=in_advance,
-        ),
+        quorum=count_quorum(figures, votes, modes, all_represented, advance_ids),
         guests={party_id: mode for party_id, mode in modes.items() if party_id not in voting},
         all_present={
             party_id: mode for party_id, mode in modes.items() if party_id in voting or party_id in non_voter_ids

@@ -19,7 +19,7 @@ from secretariat.features.meetings.planning.rules import (
 )
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.queries.convocation_send_log import load_unsent_convocations
-from secretariat.features.meetings.rules import Ballot, DocumentState, MeetingState
+from secretariat.features.meetings.rules import Ballot, DocumentState, MeetingState, compute_convocation_deadline
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
 
@@ -66,7 +66,9 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
         deadlines=deadlines,
         candidate_count=session.scalar(candidates) or 0 if elections else 0,
         proxy_count=session.scalar(proxies) or 0,
-        second=load_second_meeting_window(session, meeting) if meeting.state is MeetingState.QUORUM_FAILED else None,
+        second=load_second_meeting_window(session, meeting, today)
+        if meeting.state is MeetingState.QUORUM_FAILED
+        else None,
         to_write=tuple(item.title for item in unprepared if not is_election(item) and not item.details.strip()),
         to_elect=tuple(item.title for item in unprepared if is_election(item)),
     )
@@ -78,15 +80,26 @@ def load_upcoming_meetings(session: Session, today: date, limit: int) -> list[Me
     return list(session.scalars(query.order_by(Meeting.held_on, Meeting.starts, Meeting.id).limit(limit)))
 
 
-def load_second_meeting_window(session: Session, meeting: Meeting) -> SecondMeetingWindow:
+def load_second_meeting_window(session: Session, meeting: Meeting, today: date) -> SecondMeetingWindow:
     """Load the allowed dates of the second meeting, and its id if already called (AG-11)."""
     statutes = meeting_queries.load_meeting_statutes(session, meeting)
     second_id = session.scalar(
         select(Meeting.id).where(Meeting.first_meeting_id == meeting.id, Meeting.state != MeetingState.CANCELLED)
     )
+    earliest_on = compute_earliest_second_meeting(meeting.held_on, statutes)
+    proposed_on = max(earliest_on, today)
+    territory = association_queries.load_association_detail(session).territory
+    while compute_convocation_deadline(proposed_on, statutes, territory, today).is_late:
+        proposed_on += timedelta(days=1)
+    proxies = select(func.count()).where(
+        Proxy.meeting_id == meeting.id, Proxy.withdrawn_at.is_(None), Proxy.is_given_in_session.is_(False)
+    )
     return SecondMeetingWindow(
+        proposed_on=proposed_on,
+        proxy_count=session.scalar(proxies) or 0,
+        keeps_proxies=statutes.keeps_proxies,
         first_on=meeting.held_on,
-        earliest_on=compute_earliest_second_meeting(meeting.held_on, statutes),
+        earliest_on=earliest_on,
         gap_days=statutes.second_gap_days,
         is_clear=statutes.specifies_clear_days,
         is_cautious=statutes.assumes_clear_days,

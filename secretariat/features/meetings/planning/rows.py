@@ -23,6 +23,9 @@ class SecondMeetingWindow:
     article: str
     meeting_id: int | None
     latest_on: date | None = None
+    proposed_on: date | None = None  # the first day for which it can still be convened in time
+    proxy_count: int = 0
+    keeps_proxies: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

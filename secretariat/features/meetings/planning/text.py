@@ -111,3 +111,12 @@ def format_second_meeting_dates(second: SecondMeetingWindow) -> str:
         earliest=format_long_date(second.earliest_on),
     )
     return f"{text}{article_suffix}."
+
+
+def format_carried_proxies(second: SecondMeetingWindow) -> str:
+    """State what becomes of the first meeting's proxies; empty if there are none."""
+    if not second.proxy_count:
+        return ""
+    if not second.keeps_proxies:
+        return _("Your statutes do not let proxies hold for a second meeting. Members must give new ones.")
+    return ngettext("The proxy received stays valid.", "The {count} proxies received stay valid.", second.proxy_count)

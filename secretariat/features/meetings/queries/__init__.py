@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from collections import Counter
 from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import Any
@@ -52,9 +53,7 @@ from secretariat.features.meetings.rows import (
 )
 from secretariat.features.meetings.rules import (
     MeetingState,
-    QuorumFigures,
     Reason,
-    compute_attendance_weights,
     compute_convocation_deadline,
     find_convocation_gaps,
 )
@@ -179,13 +178,8 @@ def load_meeting_statutes(session: Session, meeting: Meeting) -> Statutes:
     return statutes.for_second_meeting() if meeting.rank == 2 else statutes
 
 
-def load_meeting_detail(
-    session: Session, meeting: Meeting, today: date, quorum: QuorumFigures | None = None
-) -> MeetingDetail:
-    """Load the full detail of a meeting, except its electoral roll.
-
-    Pass the roll's ``quorum`` to compare ``presences`` with a threshold: without it only voters are counted.
-    """
+def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> MeetingDetail:
+    """Load the full detail of a meeting, except its electoral roll."""
     association = association_queries.load_association_detail(session)
     statutes = load_meeting_statutes(session, meeting)
     messages = session.execute(_select_convocation_states(meeting.id)).all()
@@ -196,10 +190,7 @@ def load_meeting_detail(
     sending = compute_convocation_deadline(meeting.held_on, statutes, association.territory, sending_on)
     agenda = load_agenda_rows(session, meeting, sending.adding_until)
     newcomers = set(session.scalars(select_joined_after(sending.last_on)) if messages else ())
-    attended = [
-        (row.presence, quorum.weigh(row.party_id, row.votes) if quorum else row.votes)
-        for row in session.execute(_select_presences(meeting.id))
-    ]
+    presences = Counter(row.presence for row in session.execute(_select_presences(meeting.id)) if row.votes)
     body, frozen_at = session.execute(_select_committee_and_roll(meeting.id, meeting.body_id)).one()
     return copy_fields(
         MeetingDetail,
@@ -222,7 +213,7 @@ def load_meeting_detail(
         and _has_results(session, meeting.id),
         sending=sending,
         roll_frozen_at=frozen_at,
-        presences=compute_attendance_weights(attended, statutes.quorum_base),
+        presences=presences,
         gaps=load_convocation_gaps(session, meeting, len(agenda)),
         latest_on=_compute_latest_date(meeting, statutes, association),
     )
@@ -375,7 +366,7 @@ def _select_convocation_states(meeting_id: int) -> Query:
 
 @cache_statement
 def _select_presences(meeting_id: int) -> Query:
-    return select(Attendance.party_id, Attendance.presence, Attendance.votes).where(Attendance.meeting_id == meeting_id)
+    return select(Attendance.presence, Attendance.votes).where(Attendance.meeting_id == meeting_id)
 
 
 @cache_statement

@@ -18,6 +18,7 @@ from secretariat.features.association.rules import ASSEMBLIES, Statutes
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatusResult
 from secretariat.features.meetings import queries
+from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
 from secretariat.features.meetings.queries.applicable_statutes import list_vote_statutes
 from secretariat.features.meetings.queries.members_to_convene import (
@@ -29,6 +30,7 @@ from secretariat.features.meetings.rows import RollDetail
 from secretariat.features.meetings.rules import (
     AttendanceStatus,
     Reason,
+    RollChange,
     RollEntry,
     Voter,
     build_electoral_roll,
@@ -67,22 +69,38 @@ def load_roll_detail(session: Session, meeting: Meeting, statutes: Statutes, tod
     else:
         reference_on = frozen.reference_on
         entries = load_frozen_entries(session, frozen.id)
-    quorums = [compute_quorum_figures(entries, statutes)]
-    if meeting.quorum_counts_voters_only:
-        quorums = [replace(quorums[0], non_voter_ids=frozenset())]
-    elif quorums[0].without_vote_count:
-        quorums += [compute_quorum_figures(entries, rules) for rules in list_vote_statutes(session, meeting)]
-    return RollDetail(
-        meeting_id=meeting.id,
-        reference_on=reference_on,
-        frozen_at=None if frozen is None else frozen.frozen_at,
-        entries=entries,
-        quorum=quorums[0],
-        non_voter_ids=frozenset(party_id for quorum in quorums for party_id in quorum.non_voter_ids),
-        non_voting_giver_ids=frozenset(
-            party_id for quorum in quorums if quorum.counts_represented for party_id in quorum.non_voter_ids
-        ),
+
+    def build_detail(listed: tuple[RollEntry, ...]) -> RollDetail:
+        quorum = compute_quorum_figures(listed, statutes)
+        if meeting.quorum_counts_proxies_apart:
+            counts_remote = quorum.counts_remote and not quorum.is_remote_assumed
+            quorum = replace(quorum, counts_remote=counts_remote, is_remote_assumed=False, counts_proxies_apart=True)
+        quorums = [quorum]
+        if meeting.quorum_counts_voters_only:
+            quorums = [replace(quorum, non_voter_ids=frozenset())]
+        elif quorum.without_vote_count:
+            quorums += [compute_quorum_figures(listed, rules) for rules in list_vote_statutes(session, meeting)]
+        return RollDetail(
+            meeting_id=meeting.id,
+            reference_on=reference_on,
+            frozen_at=None if frozen is None else frozen.frozen_at,
+            entries=listed,
+            quorum=quorums[0],
+            non_voter_ids=frozenset(party_id for figures in quorums for party_id in figures.non_voter_ids),
+            non_voting_giver_ids=frozenset(
+                party_id for figures in quorums if figures.counts_represented for party_id in figures.non_voter_ids
+            ),
+        )
+
+    times = sorted({change.at for entry in entries for change in entry.changes})
+    opening = select(LiveMeeting.opened_at).where(LiveMeeting.meeting_id == meeting.id)
+    opened_at = session.scalar(opening) if times else None
+    former = tuple(
+        (at, build_detail(tuple(filter(None, (entry.before(at) for entry in entries)))))
+        for at in times
+        if opened_at is not None and at > opened_at
     )
+    return replace(build_detail(entries), former=former)
 
 
 def load_missing_roll_entries(
@@ -185,6 +203,7 @@ def load_frozen_entries(session: Session, roll_id: int) -> tuple[RollEntry, ...]
         RollLine.votes,
         RollLine.may_vote,
         RollLine.reasons,
+        RollLine.history,
     ).where(RollLine.roll_id == roll_id)
     lines = sorted(session.execute(query), key=lambda line: (line.sort_key, line.number))
     return tuple(
@@ -194,13 +213,14 @@ def load_frozen_entries(session: Session, roll_id: int) -> tuple[RollEntry, ...]
             number=number,
             name=name,
             sort_key=sort_key,
-            representative=representative,
+            representative=person,
             college=college,
             votes=votes,
             may_vote=may_vote,
             reasons=tuple((message, values) for message, values in reasons),
+            changes=tuple(map(RollChange.from_json, history)) if history else (),
         )
-        for membership_id, party_id, number, name, sort_key, representative, college, votes, may_vote, reasons in lines
+        for membership_id, party_id, number, name, sort_key, person, college, votes, may_vote, reasons, history in lines
     )
 
 

@@ -14,6 +14,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries import electoral_roll
 from secretariat.features.meetings.queries.attendance import load_attendance_rows
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.members.rules import Channel
 
@@ -30,6 +31,7 @@ def load_minutes_draft(session: Session, meeting: Meeting, today: date) -> Minut
         logo=association_queries.load_logo(session),
         signatories=association_queries.load_signatories(session),
         attendance=load_attendance_rows(session, meeting, roll),
-        quorum=roll.quorum if meeting.kind in ASSEMBLIES or roll.quorum.threshold is not None else None,
+        quorum_count=load_meeting_quorum(session, meeting, roll, today),
+        quorum=roll.opening_quorum if meeting.kind in ASSEMBLIES or roll.quorum.threshold is not None else None,
         is_by_email=sent == {Channel.EMAIL},
     )

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
-from datetime import date, timedelta
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
 from fractions import Fraction
+from typing import Any
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_, TextChoices, get_choice_labels
@@ -129,6 +130,34 @@ class Voter:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class RollChange:
+    """Describe a correction of a frozen roll, with the member's votes and reasons until then.
+
+    ``former_votes`` is None if the member was not on the roll.
+    """
+
+    at: datetime
+    reason: str
+    votes: int
+    former_votes: int | None = None
+    former_reasons: tuple[Reason, ...] = ()
+
+    def to_json(self) -> dict[str, Any]:
+        return {
+            "at": self.at.isoformat(),
+            "reason": self.reason,
+            "votes": self.votes,
+            "former_votes": self.former_votes,
+            "former_reasons": [[message, dict(values)] for message, values in self.former_reasons],
+        }
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> RollChange:
+        reasons = tuple((message, values) for message, values in data["former_reasons"])
+        return cls(**{**data, "at": datetime.fromisoformat(data["at"]), "former_reasons": reasons})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class RollEntry:
     """Describe a member on the roll, with their votes or the reasons for having none.
 
@@ -145,6 +174,16 @@ class RollEntry:
     votes: int
     may_vote: bool
     reasons: tuple[Reason, ...] = ()
+    changes: tuple[RollChange, ...] = ()
+
+    def before(self, at: datetime) -> RollEntry | None:
+        """Return the entry without the corrections made at ``at`` or later; None if it was not on the roll."""
+        change = next((change for change in self.changes if change.at >= at), None)
+        if change is None:
+            return self
+        if change.former_votes is None:
+            return None
+        return replace(self, votes=change.former_votes, may_vote=change.former_votes > 0, reasons=change.former_reasons)
 
     @property
     def awaits_admission(self) -> bool:
@@ -274,7 +313,8 @@ class QuorumFigures:
     """Hold the base and threshold of a quorum; ``threshold`` is None if there is none (AG-19).
 
     ``base`` is counted in votes if ``counts_votes``, else in members. ``floor`` and ``cap`` bound the threshold.
-    ``non_voter_ids`` are the parties who count towards it without voting, such as late payers.
+    ``non_voter_ids`` are the parties who count towards it without voting, such as late payers. ``is_remote_assumed`` if
+    members on video count only because the statutes are silent. ``counts_proxies_apart`` is for old meetings.
     """
 
     member_count: int
@@ -293,6 +333,9 @@ class QuorumFigures:
     floor: int | None = None
     cap: int | None = None
     non_voter_ids: frozenset[int] = frozenset()
+    counts_remote: bool = True
+    is_remote_assumed: bool = False
+    counts_proxies_apart: bool = False
 
     def weigh(self, party_id: int | None, votes: int) -> int:
         """Return the weight in the quorum of a present or represented party with ``votes``."""
@@ -316,7 +359,11 @@ def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> Quo
     if fraction is not None:
         share = compute_quorum_threshold(base, fraction, statutes.quorum_is_strict)
         threshold = clamp_quorum(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
+    counts_remote = statutes.quorum_counts_remote or threshold is None
+    is_remote_assumed = not counts_remote and not statutes.specifies("remote_allowed", "quorum_counts_remote")
     return QuorumFigures(
+        counts_remote=counts_remote or is_remote_assumed,
+        is_remote_assumed=is_remote_assumed,
         member_count=len(entries),
         voter_count=len(voters),
         vote_count=votes,
@@ -419,19 +466,6 @@ def find_convocation_gaps(
     if not signatory_count:
         gaps.append((NO_SIGNATORY, {}))
     return tuple(gaps)
-
-
-def compute_attendance_weights(
-    attended: Iterable[tuple[AttendanceStatus, int]], base: QuorumBase
-) -> dict[AttendanceStatus, int]:
-    """Total each attendance status in voting members, or in votes if they are the base (AG-20).
-
-    ``attended`` holds ``(status, votes)`` pairs. Every status is a key of the result.
-    """
-    counts = dict.fromkeys(AttendanceStatus, 0)
-    for presence, votes in attended:
-        counts[presence] += votes if base is QuorumBase.VOTES else min(votes, 1)
-    return counts
 
 
 RECENT_MONTHS = 3

@@ -5,6 +5,7 @@ Votes, proxies and the minute book are imported inside methods, so that listing 
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
@@ -20,11 +21,13 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules import QUEUED_STATES, UNSENT_STATES
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
 from secretariat.features.meetings.queries.convening_authority import load_convener_label
 from secretariat.features.meetings.queries.electoral_roll import load_children, load_join_dates
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
+from secretariat.features.meetings.queries.quorum import load_meeting_quorum
 from secretariat.features.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, MinutesDraft, RollDetail
 from secretariat.features.meetings.rules import (
     ENDED_MEETING_STATES,
@@ -118,7 +121,17 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             roll = self._load_roll(unit, meeting)
-            return queries.load_meeting_detail(unit.session, meeting, self._today(unit), roll.quorum), roll
+            return queries.load_meeting_detail(unit.session, meeting, self._today(unit)), roll
+
+    def quorum(self, meeting_id: int, roll: RollDetail | None = None) -> QuorumCount:
+        """Count a meeting's quorum: as announced, as checked in, then as it was at the opening.
+
+        Pass the ``roll`` if it is already loaded.
+        """
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            roll = roll or self._load_roll(unit, meeting)
+            return load_meeting_quorum(unit.session, meeting, roll, self._today(unit), self._store.clock.now())
 
     def minors_without_guardian(self, meeting_id: int) -> dict[int, str]:
         """Return the names, by party id, of the members who are minors at an assembly and have no recorded guardian."""
@@ -128,16 +141,21 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
             return {party_id: minor.name for party_id, minor in minors.items() if not minor.guardian}
 
     def list_warnings(self, meeting_id: int) -> tuple[Reason, ...]:
-        """Return takeover warnings for an assembly, or absence warnings for a committee meeting."""
+        """Return the takeover warnings that an assembly's rules ask for, or a committee's absence warnings."""
         from secretariat.features.meetings.proxies.queries import load_proxy_holders
 
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             if meeting.kind not in ASSEMBLIES:
                 return load_absence_warnings(unit.session, meeting)
+            statutes = queries.load_meeting_statutes(unit.session, meeting)
             return find_takeover_warnings(
                 self._load_roll(unit, meeting).entries,
-                queries.load_meeting_statutes(unit.session, meeting),
+                replace(
+                    statutes,
+                    admissions_watch=statutes.admissions_watch if statutes.specifies("admissions_watch") else None,
+                    proxies_watch=statutes.proxies_watch if statutes.specifies("proxies_watch") else None,
+                ),
                 held_on=meeting.held_on,
                 joined=load_join_dates(unit.session),
                 proxies=load_proxy_holders(unit.session, meeting_id),

@@ -214,6 +214,7 @@ def save_roll_lines(unit: WriteUnit, roll_id: int, entries: Sequence[RollEntry],
                 **RollLine.column_values(entry),
                 "roll_id": roll_id,
                 "correction": correction,
+                "history": [change.to_json() for change in entry.changes] or None,
                 "membership_id": entry.membership_id or None,
                 "reasons": serialize_reasons(entry.reasons),
             }

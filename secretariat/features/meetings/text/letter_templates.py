@@ -138,6 +138,10 @@ MERGE_FIELDS = add_common_fields(
         ),
         "has_video": MergeField(if_so=N_("the meeting has a video link"), if_not=N_("the meeting has no video link")),
         "is_first": MergeField(if_so=N_("it is the first convocation"), if_not=N_("it is the second convocation")),
+        "keeps_proxies": MergeField(
+            if_so=N_("a proxy holds for a second meeting"), if_not=N_("a proxy does not hold for a second meeting")
+        ),
+        "members_only": MergeField(if_so=N_("only a member may hold a proxy"), if_not=N_("anybody may hold a proxy")),
         "has_quorum": MergeField(
             if_so=N_("the statutes ask for a quorum"), if_not=N_("the statutes ask for no quorum")
         ),

@@ -240,7 +240,11 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         article = detail.statutes.articles.get("convening_organ", "")
         checks.append(("checkcircle", "ok", _("Convened by {who}", who=detail.convened_by), article))
     if detail.video_link and not detail.statutes.remote_allowed:
-        reason = _("Who is connected does not count for the quorum, unless your statutes say so.")
+        reason = (
+            _("Members on video will be counted. A member could dispute it.")
+            if detail.statutes.allows_remote
+            else _("Your statutes do not admit members on video.")
+        )
         checks.append(("alert", "warn", _("Video is not provided for by the recorded rules"), reason))
     if detail.latest_on is not None and detail.held_on > detail.latest_on:
         checks.append(

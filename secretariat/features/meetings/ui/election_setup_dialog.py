@@ -93,6 +93,7 @@ class ElectionSetupDialog(ModalDialog):
         self.form.add("is_secret", _("Secret ballot"), QCheckBox(_("Yes")), 2)
         terms = [(12 * count, ngettext("{count} year", "{count} years", count)) for count in range(1, 7)]
         self.form.add("term_months", _("Mandates of"), ComboField([(0, _("no set length")), *terms]), 3)
+        self.other_methods = button(_("Other ways of voting…"), "link", compact=True, on=self._offer_other_methods)
         self.error_strip = ResultStrip("bad", "")
         self.count = label("", "group")
         holder = QWidget()
@@ -110,7 +111,7 @@ class ElectionSetupDialog(ModalDialog):
         fill_layout(
             self.body,
             self.form,
-            self.count,
+            row(self.count, None, self.other_methods),
             (ScrollColumn(holder), 1),
             row(self.list_name, self.person, self.received, self.add),
             self.error_strip,
@@ -130,8 +131,16 @@ class ElectionSetupDialog(ModalDialog):
         self.form.fields["term_months"].setVisible(self._needs_term)
         self.form.fields["rounds"].setEnabled(kind is not ElectionKind.TOGETHER)
         self.list_name.setVisible(kind is ElectionKind.LIST)
+        if kind is not ElectionKind.SEVERAL and self._is_shown:
+            self.other_methods.hide()
+        self.form.fields["kind"].setVisible(self.other_methods.isHidden())
         if self.form.value("seats"):
             self.form.validate("seats")
+
+    def _offer_other_methods(self) -> None:
+        self.other_methods.hide()
+        self._update_fields()
+        self.form.focus("kind")
 
     @property
     def _needs_term(self) -> bool:

@@ -19,7 +19,7 @@ from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
-from secretariat.features.meetings.planning.text import format_second_meeting_dates
+from secretariat.features.meetings.planning.text import format_carried_proxies, format_second_meeting_dates
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules import BALLOT_LABELS, Ballot
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
@@ -347,9 +347,10 @@ class SecondMeetingDialog(ModalDialog):
             check=lambda day: check_upcoming_date(day, detail.today),
         )
         self.form.add("starts", _("Start hour"), TimeEdit(), 6)
-        self.form.set_values({"held_on": max(call.earliest_on, detail.today), "starts": detail.starts})
+        self.form.set_values({"held_on": call.proposed_on or call.earliest_on, "starts": detail.starts})
         self.enable_draft(context.drafts, f"second:{detail.id}", self.form)
-        self.body.addWidget(label(format_second_meeting_dates(call), wrap=True))
+        self.summary = label(f"{format_second_meeting_dates(call)} {format_carried_proxies(call)}".strip(), wrap=True)
+        self.body.addWidget(self.summary)
         self.body.addWidget(
             label(
                 _("The agenda, the documents, the resolutions and the candidates are those of the first."),

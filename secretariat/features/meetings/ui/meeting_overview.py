@@ -24,6 +24,7 @@ from PySide6.QtWidgets import (
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.planning.rules import SUGGESTION_LABELS
 from secretariat.features.meetings.routes import MeetingStep
@@ -31,7 +32,6 @@ from secretariat.features.meetings.rows import AgendaRow, MeetingDetail, RollDet
 from secretariat.features.meetings.rules import (
     LOCKED_MINUTES,
     AssemblyPart,
-    AttendanceStatus,
     Ballot,
     MeetingState,
     find_guardian_note,
@@ -101,25 +101,25 @@ class MeetingQuorumCard(CardPanel):
     def toggle_computation(self) -> None:
         """Show or hide the steps that compute the quorum."""
         self.steps.setVisible(self.steps.isHidden())
+        self.show_tool_link(self.tool_link.text())
         self.compute.setText(_("Show the computation") if self.steps.isHidden() else _("Hide the computation"))
 
     def show_tool_link(self, title: str) -> None:
-        """Show the link to the tool that an optional feature offers for the roll; an empty title hides it."""
+        """Offer, under the computation, the tool of an optional feature for the roll; an empty title hides it."""
         self.tool_link.setText(title)
-        self.tool_link.setVisible(bool(title))
+        self.tool_link.setVisible(bool(title) and not self.steps.isHidden())
 
-    def show_roll(self, detail: MeetingDetail, roll: RollDetail) -> None:
-        """Show the quorum of a roll against the recorded attendance."""
-        quorum = roll.quorum
-        parts = [
-            BarPart(value=detail.presences[AttendanceStatus.PRESENT], token="info_fill", text=_("in the room")),
-            BarPart(value=detail.presences[AttendanceStatus.REMOTE], token="accent", text=_("remotely")),
-        ]
-        if quorum.counts_represented:
-            count = detail.presences[AttendanceStatus.REPRESENTED]
-            text = ngettext("member represented", "members represented", count)
-            parts.append(BarPart(value=count, token="plum_fill", text=text))
-        attending_count = sum(int(part.value) for part in parts)
+    def show_quorum(self, roll: RollDetail, count: QuorumCount) -> None:
+        """Show the quorum of a roll against the attendance counted."""
+        quorum = roll.quorum if roll.quorum.base == count.base else roll.opening_quorum
+        parts = [BarPart(value=count.room, token="info_fill", text=_("in the room"))]
+        if count.counts_remote:
+            parts.append(BarPart(value=count.remote, token="accent", text=_("remotely")))
+        if count.counts_represented:
+            text = ngettext("member represented", "members represented", count.represented)
+            parts.append(BarPart(value=count.represented, token="plum_fill", text=text))
+        parts.append(BarPart(value=count.advance, token="warn_fill", text=_("by advance vote")))
+        attending_count = count.counted
         labelled_parts = [
             BarPart(value=part.value, token=part.token, text=f"{part.value:n} {part.text}") for part in parts
         ]
@@ -495,7 +495,6 @@ class MeetingView(QFrame):
         self.planning.show_plan(plan if is_coming else None)
         has_children = any(find_guardian_note(row.reasons) or is_too_young_to_vote(row.reasons) for row in roll.entries)
         self.rules.show_detail(detail, plan if is_coming else None, has_children=has_children)
-        self.quorum.show_roll(detail, roll)
         self.quorum.roll.setVisible(detail.kind in ASSEMBLIES)
         self._update_main_button(detail)
 

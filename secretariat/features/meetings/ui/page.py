@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -17,6 +17,7 @@ from secretariat.core.routes import MemberRoute, Route, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.features.meetings.routes import (
     AttendanceSheetRoute,
@@ -27,7 +28,7 @@ from secretariat.features.meetings.routes import (
     NewMeetingRoute,
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
-from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, MinutesState
+from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.ui.decisions_view import DecisionsView
 from secretariat.features.meetings.ui.electoral_roll import ElectoralRollView
 from secretariat.features.meetings.ui.labels_and_status_pills import is_held_today
@@ -67,6 +68,7 @@ class MeetingOverviewData:
 
     detail: MeetingDetail
     roll: RollDetail
+    quorum: QuorumCount
     plan: MeetingPlan
     suggestions: tuple[AgendaSuggestion, ...]
     offers_statutes: bool
@@ -79,24 +81,13 @@ def load_meeting_list(app: Application) -> tuple[tuple[MeetingRow, ...], date, A
 
 
 def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewData:
-    """Load a meeting with its roll, deadlines and agenda suggestions.
-
-    If the meeting was opened, the attendance figures are those at its opening.
-    """
+    """Load a meeting with its roll, quorum, deadlines and agenda suggestions."""
     detail, roll = app.meetings.detail_and_roll(meeting_id)
-    if any(detail.presences.values()) and (live_meeting := app.live_meeting.detail(meeting_id)).opened_at is not None:
-        # The attendance list would also count people who arrived after others had left.
-        quorum = live_meeting.snapshot(live_meeting.opened_at).quorum
-        opening_counts = {
-            AttendanceStatus.PRESENT: quorum.room,
-            AttendanceStatus.REMOTE: quorum.remote,
-            AttendanceStatus.REPRESENTED: quorum.represented,
-        }
-        detail = replace(detail, presences={**detail.presences, **opening_counts})
     is_to_convene = detail.kind in ASSEMBLIES and detail.state is MeetingState.DRAFT
     return MeetingOverviewData(
         detail=detail,
         roll=roll,
+        quorum=app.meetings.quorum(meeting_id, roll),
         plan=app.planning.plan(meeting_id),
         suggestions=app.planning.agenda_suggestions(meeting_id),
         offers_statutes=is_to_convene and not app.statutes.is_interview_begun(),
@@ -298,6 +289,7 @@ class MeetingsPage(Page, ScanHandler):
         if overview.detail.id != self._requested_id:
             return
         self.view.show_meeting(overview.detail, overview.roll, overview.plan, overview.suggestions)
+        self.view.quorum.show_quorum(overview.roll, overview.quorum)
         self.view.show_advice(overview.offers_statutes, overview.minors_without_guardian)
         roll_tool = self.record_actions.find_tool(MeetingStep.ROLL)
         self.view.quorum.show_tool_link(_(roll_tool.title) if roll_tool is not None else "")

@@ -23,6 +23,7 @@ from secretariat.features.meetings.voting.rules.resolution_question_types import
     get_default_grades,
 )
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -123,9 +124,13 @@ class ResolutionEditor(RecordEditor):
         )
         form.add("article", _("Article of the statutes"), QLineEdit(), 6)
         form.add("explanation", _("Why it is put to the vote though not on the convocation"), QLineEdit())
+        other_methods = button(_("Other ways of voting…"), "link", compact=True)
+        form.add_widget(wrap_layout(row(other_methods, None)))
         super().__init__(
             form, self._build_command, title=_("Resolution"), verb=_("Record"), drafts=drafts, parent=parent
         )
+        self.other_methods = other_methods
+        other_methods.clicked.connect(self._offer_other_methods)
         fraction = form.fields["fraction"].control
         assert isinstance(fraction, ComboField)
         fraction.currentIndexChanged.connect(lambda _index: self._update_rule_fields(fraction.value()))
@@ -157,14 +162,22 @@ class ResolutionEditor(RecordEditor):
                 "explanation": resolution.explanation,
             }
         values |= build_question_values(resolution.question if resolution is not None else VoteQuestion())
-        self.form.fields["way"].setVisible(resolution is None or resolution.election_id is None)
         self.begin(values, title=_("Resolution"), draft_name=f"resolution:{item.id}")
         self._update_rule_fields(values["fraction"])
+        has_choice = resolution is None or resolution.election_id is None
+        is_plain = self.form.value("way") == VotingMethod.FOR_AGAINST
+        self.form.fields["way"].setVisible(has_choice and not is_plain)
+        self.other_methods.setVisible(has_choice and is_plain)
+
+    def _offer_other_methods(self) -> None:
+        self.form.fields["way"].show()
+        self.form.focus("way")
+        self.other_methods.hide()
 
     def _update_rule_fields(self, fraction: object) -> None:
-        """Disable the base and article fields when the majority is left to the statutes."""
+        """Hide the base and article fields when the majority is left to the statutes."""
         for key in ("base", "article"):
-            self.form.fields[key].setEnabled(fraction != AS_STATUTES)
+            self.form.fields[key].setVisible(fraction != AS_STATUTES)
 
     def _build_command(self, values: dict[str, Any]) -> SaveResolution:
         item, resolution = self._item, self._resolution

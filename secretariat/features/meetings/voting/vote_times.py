@@ -25,6 +25,7 @@ from secretariat.features.meetings.live_meeting.models import (
 from secretariat.features.meetings.live_meeting.rows import VotingProgress
 from secretariat.features.meetings.models import MeetingMinutes, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
+from secretariat.features.meetings.rules import RollChange
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
 from secretariat.features.meetings.voting.queries import get_earlier_rounds, load_advance_voter_ids
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState
@@ -114,10 +115,17 @@ def _check_proceedings_change(session: Session, change: RowChange, values: Mappi
 
 
 def _check_roll_change(session: Session, change: RowChange) -> None:
-    """Reject a change to a roll on which a vote was decided."""
+    """Reject a correction of the roll that a decided vote has relied on."""
     query = select(Roll.meeting_id).join(RollLine, RollLine.roll_id == Roll.id).where(RollLine.id == change.first_id)
     meeting_id = session.scalar(query)
-    if meeting_id is not None and load_voting_progress(session, meeting_id).decided_at is not None:
+    decided_at = None if meeting_id is None else load_voting_progress(session, meeting_id).decided_at
+    column = Base.metadata.tables[change.table].c.history
+    times = [
+        RollChange.from_json(correction).at
+        for side in (change.before, change.after)
+        for correction in from_journal_value(column, (side or {}).get("history")) or ()
+    ]
+    if decided_at is not None and (not times or max(times) <= decided_at):
         raise LaterVoteConflictError(N_("A vote was decided on this roll: it no longer changes."))
 
 

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
@@ -189,6 +189,19 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
             live_meeting.president_id = command.chair_id or live_meeting.president_id
             set_opening_officers(live_meeting, command)
             meeting.state = MeetingState.OPEN
+            if reason := command.reason.strip():
+                live_meeting.opening_reason = reason
+                detail = self._load_live_detail(unit, meeting, reads_codes=False)
+                if not detail.snapshot(live_meeting.opened_at).quorum.is_reached:
+                    live_meeting.no_quorum_reason = reason
+
+    def vote_without_quorum(self, meeting_id: int, reason: str) -> None:
+        """Let votes go on without a quorum, until one is decided with it. The minutes give the reason."""
+        if not reason.strip():
+            raise ValidationError({"reason": UserError(N_("Give the reason. It is printed in the minutes."))})
+        with self._store.write(N_("Voting goes on without a quorum")) as unit:
+            meeting = self._lock_open_meeting(unit, meeting_id)
+            self._ensure_live_meeting(unit, meeting).no_quorum_reason = reason.strip()
 
     def change_officers(self, command: OpenLiveMeeting) -> None:
         """Set the chair, secretary and tellers at any time before the closing.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
@@ -23,7 +24,6 @@ from secretariat.features.meetings.live_meeting.rules import MovementKind, Parti
 from secretariat.features.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     LiveMeetingServiceBase,
-    VoteDecidedError,
     format_meeting_local_time,
     lock_meeting,
 )
@@ -31,10 +31,9 @@ from secretariat.features.meetings.models import Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.proxies.rules import ProxyStatus
 from secretariat.features.meetings.queries.electoral_roll import load_missing_roll_entries
-from secretariat.features.meetings.rules import find_guardian_note
+from secretariat.features.meetings.rules import RollChange, find_guardian_note
 from secretariat.features.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.features.meetings.service.roll_and_attendance import save_roll_lines
-from secretariat.features.meetings.voting.vote_times import load_voting_progress
 from secretariat.features.members import queries as member_queries
 from secretariat.features.members.models import Party
 
@@ -141,7 +140,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
     def correct_roll(self, command: CorrectRoll) -> None:
         """Correct a member's right to vote on the frozen roll, e.g. for dues paid at check-in (AG-14).
 
-        Raises ``VoteDecidedError`` once a vote was decided, or ``NotOnRollError``.
+        It applies from now on: the opening and earlier votes keep their figures. Raises ``NotOnRollError``.
         """
         with self._store.write("") as unit:
             meeting = lock_meeting(unit, command.meeting_id)
@@ -149,8 +148,15 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             self._ensure_live_meeting(unit, meeting)
             line = _load_roll_line(unit, meeting, command.party_id)
             unit.label(N_("Roll corrected for {name}: {reason}"), name=line.name, reason=command.reason.strip())
-            self._check_no_vote_decided(unit, meeting)
-            line.may_vote, line.votes = command.may_vote, command.votes if command.may_vote else 0
+            change = RollChange(
+                at=unit.now,
+                reason=command.reason.strip(),
+                votes=command.votes if command.may_vote else 0,
+                former_votes=line.votes if line.may_vote else 0,
+                former_reasons=tuple((message, values) for message, values in line.reasons),
+            )
+            line.history = [*(line.history or ()), change.to_json()]
+            line.may_vote, line.votes = command.may_vote, change.votes
             note = find_guardian_note(line.reasons)
             reasons = [] if command.may_vote else [[command.reason.strip(), {}]]
             line.reasons = reasons if note is None else [*reasons, list(note)]
@@ -159,12 +165,11 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
     def add_newcomers(self, meeting_id: int) -> tuple[str, ...]:
         """Add the missing members to an assembly's frozen roll and return their names (AG-14).
 
-        Raises ``NotOnRollError`` if nobody is missing, or ``VoteDecidedError`` once a vote was decided.
+        Raises ``NotOnRollError`` if nobody is missing. Earlier figures stay as they were.
         """
         with self._store.write("") as unit:
             meeting = lock_meeting(unit, meeting_id)
             check_meeting_editable(meeting)
-            self._check_no_vote_decided(unit, meeting)
             statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
             roll = meeting_queries.load_roll_record(unit.session, meeting_id)
             entries = load_missing_roll_entries(unit.session, meeting, statutes, self._today(unit))
@@ -175,19 +180,16 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 name=entries[0].name,
                 count=len(entries),
             )
+            entries = tuple(
+                replace(entry, changes=(RollChange(at=unit.now, reason="", votes=entry.votes),)) for entry in entries
+            )
             save_roll_lines(unit, roll.id, entries, _("Added after the roll was frozen"))
             return tuple(entry.name for entry in entries)
-
-    def _check_no_vote_decided(self, unit: WriteUnit, meeting: Meeting) -> None:
-        if load_voting_progress(unit.session, meeting.id).decided_at is not None:
-            raise VoteDecidedError(N_("A vote was decided on this roll: it no longer changes."))
 
     def _record_arrival(self, unit: WriteUnit, meeting: Meeting, command: MeetingCheckIn) -> MeetingCheckInResult:
         line = _load_roll_line(unit, meeting, command.party_id)
         rules = meeting_queries.load_meeting_statutes(unit.session, meeting)
-        if command.mode is ParticipationMode.REMOTE and not rules.allows_remote_attendance(
-            has_link=bool(meeting.video_link)
-        ):
+        if command.mode is ParticipationMode.REMOTE and not rules.allows_remote:
             raise RemoteAttendanceForbiddenError(
                 N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),
                 name=line.name,

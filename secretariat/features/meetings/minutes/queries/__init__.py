@@ -14,7 +14,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import format_registered_address
-from secretariat.features.association.rules import ASSEMBLIES, Statutes
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.association.rules.statutes_in_force import resolve_statutes, select_rules_in_force
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
@@ -53,12 +53,12 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import Format
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.features.meetings.models import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
+from secretariat.features.meetings.queries.quorum import count_listed_quorum, rewind_to_opening
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules import (
     AttendanceStatus,
     Ballot,
     MeetingState,
-    QuorumFigures,
     find_guardian_note,
 )
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
@@ -90,10 +90,10 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     timeline = AttendanceTimeline(detail, names)
     minutes = meeting_queries.load_minutes_row(session, meeting.id)
     late_voter_ids = load_voters_imported_after(session, meeting.id, detail.opened_at)
-    opening_detail = replace(detail, advance=detail.advance - late_voter_ids)
+    opening_detail = rewind_to_opening(session, detail)
     opening = opening_detail.snapshot(detail.opened_at) if detail.opened_at is not None and detail.movements else None
     attended = list(meeting_queries.load_attendance_records(session, meeting.id))
-    quorum = count_quorum(detail.figures, detail.statutes, opening, attended)
+    quorum = _build_quorum_fact(opening_detail, opening, attended)
     votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
     since, until = detail.opened_at or now, detail.closed_at or now
     instants = {note.id: note.at if detail.opened_at and since <= note.at <= until else None for note in detail.notes}
@@ -140,8 +140,9 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
     typed_chair = names.format_typed_name(first.chaired_by or ("" if has_successor else minutes.chaired_by))
     has_failed = meeting.state is MeetingState.QUORUM_FAILED
     attendance = _build_attendance(
-        detail, names, opening, attended, load_advance_voter_ids(session, meeting.id) - late_voter_ids
+        opening_detail, names, opening, attended, load_advance_voter_ids(session, meeting.id) - late_voter_ids
     )
+    attendance = replace(attendance, roll_changes=timeline.list_roll_changes_before_opening())
     return copy_fields(
         MeetingFacts,
         meeting,
@@ -224,40 +225,24 @@ def _is_no_quorum_confirmed(session: Session, meeting: Meeting) -> bool:
     )
 
 
-def count_quorum(
-    figures: QuorumFigures, statutes: Statutes, opening: PresenceSnapshot | None, attended: Iterable[Attendance]
+def _build_quorum_fact(
+    detail: LiveMeetingDetail, opening: PresenceSnapshot | None, attended: Iterable[Attendance]
 ) -> QuorumFact | None:
     """Return the quorum at the opening or, without one, from the attendance list; None if it is empty."""
-    common = copy_fields(QuorumFact, figures, room=0, remote=0, represented=0, counted=0, is_reached=False)
-    if opening is not None:
-        quorum = opening.quorum
-        return replace(
-            common,
-            room=quorum.room,
-            remote=quorum.remote,
-            represented=quorum.represented,
-            advance=quorum.advance,
-            counted=quorum.counted,
-            is_reached=quorum.is_reached,
-        )
-    weights = dict.fromkeys(AttendanceStatus, 0)
-    for row in attended:
-        weights[row.presence] += figures.weigh(row.party_id, row.votes)
-    if not any(
-        weights[presence]
-        for presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
-    ):
+    quorum = opening.quorum if opening is not None else count_listed_quorum(detail.figures, attended)
+    if opening is None and not (quorum.room or quorum.remote or quorum.represented):
         return None
-    counted = weights[AttendanceStatus.PRESENT]
-    counted += weights[AttendanceStatus.REMOTE] if statutes.quorum_counts_remote else 0
-    counted += weights[AttendanceStatus.REPRESENTED] if statutes.quorum_counts_represented else 0
-    return replace(
-        common,
-        room=weights[AttendanceStatus.PRESENT],
-        remote=weights[AttendanceStatus.REMOTE],
-        represented=weights[AttendanceStatus.REPRESENTED],
-        counted=counted,
-        is_reached=figures.threshold is None or counted >= figures.threshold,
+    return copy_fields(
+        QuorumFact,
+        detail.figures,
+        room=quorum.room,
+        remote=quorum.remote if quorum.counts_remote else 0,
+        represented=quorum.represented,
+        advance=quorum.advance,
+        counted=quorum.counted,
+        is_reached=quorum.is_reached,
+        is_in_doubt=quorum.is_in_doubt,
+        reason=detail.opening_reason,
     )
 
 

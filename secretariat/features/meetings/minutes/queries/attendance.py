@@ -67,13 +67,34 @@ class AttendanceTimeline:
         facts += [(when, 1, fact) for when, fact in self._iter_proxy_changes(since, at)]
         facts += [
             (when, 2, fact)
-            for when, fact in self._iter_officer_changes()
+            for when, fact in (*self._iter_officer_changes(), *self._iter_roll_changes())
             if since < when and (at is None or when <= at)
         ]
         self._reported_until = max(since, at) if at is not None else datetime.max.replace(tzinfo=self._zone)
         return tuple(
             replace(fact, instant=when) for when, _rank, fact in sorted(facts, key=lambda timed_fact: timed_fact[:2])
         )
+
+    def list_roll_changes_before_opening(self) -> tuple[MovementFact, ...]:
+        """List the corrections of the roll that the opening figures include, in order."""
+        opened_at = self._detail.opened_at
+        changes = sorted(self._iter_roll_changes(), key=lambda timed_fact: timed_fact[0])
+        return tuple(fact for when, fact in changes if opened_at is None or when <= opened_at)
+
+    def _iter_roll_changes(self) -> Iterable[tuple[datetime, MovementFact]]:
+        for elector in self._detail.electors:
+            for rank, change in enumerate(elector.changes):
+                kind = MovementFactKind.ADMITTED if change.votes else MovementFactKind.BARRED
+                yield (
+                    change.at,
+                    MovementFact(
+                        at=self.to_local_time(change.at),
+                        who=self._names.format_party(elector.party_id),
+                        moved=MovementFactKind.ENROLLED if change.former_votes is None else kind,
+                        reason=change.reason,
+                        key=build_entry_key(MinutesEntryKind.ROLL, elector.party_id, rank),
+                    ),
+                )
 
     def _build_movement(self, row: MovementRow, vote_at: datetime | None) -> MovementFact | None:
         before, after = self._detail.snapshot(row.at - _MICROSECOND), self._detail.snapshot(row.at)
@@ -295,6 +316,8 @@ class QuorumTracker:
             base=snapshot.base,
             threshold=snapshot.threshold,
             counted=snapshot.counted,
+            reason=snapshot.reason,
+            is_in_doubt=False,
             counts_votes=snapshot.counts_votes,
             is_reached=snapshot.threshold is None or snapshot.counted >= snapshot.threshold,
         )

@@ -356,6 +356,7 @@ class VoteFactsLoader:
             has_quorum=self._detail.opened_at is None
             or record.figures is None
             or add_advance_voters(self._session, self._detail).snapshot(record.closed_at).quorum.is_reached,
+            no_quorum_reason=figures.get("quorum", {}).get("reason", ""),
             is_absolute=bool(figures.get("is_absolute")),
             needed=figures.get("needed"),
             seats=figures.get("seats"),

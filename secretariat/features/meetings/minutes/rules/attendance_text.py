@@ -109,6 +109,28 @@ def format_quorum_update(quorum: QuorumFact, *, has_new_rule: bool = False) -> s
     return _("The quorum is no longer reached: {figures}.", figures=format_quorum_numbers(quorum))
 
 
+_ROLL_CHANGES = {
+    MovementFactKind.ENROLLED: N_("{when}, {name} is added to the list of members."),
+    MovementFactKind.ADMITTED: N_("{when}, {name} is given the right to vote."),
+    MovementFactKind.BARRED: N_("{when}, {name} loses the right to vote."),
+}
+
+
+def _format_roll_change(fact: MovementFact, when: str) -> str:
+    return add_reason(_(_ROLL_CHANGES[fact.moved], when=when, name=fact.who.text), fact.reason)
+
+
+def add_reason(sentence: str, reason: str) -> str:
+    """Follow a sentence with the reason that the chair gave, if any."""
+    return " ".join((sentence, _("Reason given: {reason}.", reason=reason.rstrip(". ")))) if reason else sentence
+
+
+def format_vote_without_quorum(quorum: QuorumFact) -> str:
+    """State that a vote was held without a quorum, and why."""
+    sentence = _("The vote is held without a quorum ({figures}).", figures=format_quorum_numbers(quorum))
+    return add_reason(sentence, quorum.reason)
+
+
 def format_movement_sentences(movements: Iterable[MovementFact]) -> tuple[str, ...]:
     """Format one sentence of the minutes per arrival, departure or handover, in order."""
     return tuple(format_movement_sentence(movement) for movement in movements)
@@ -119,6 +141,8 @@ def format_movement_sentence(fact: MovementFact) -> str:
 
     Example: « M. X quitte la séance à 16 h 10 ; le pouvoir de Mme Y devient caduc. »
     """
+    if fact.moved in _ROLL_CHANGES:
+        return _format_roll_change(fact, _("At {hour}", hour=format_time(fact.at)))
     parts = [_format_main_clause(fact)]
     if fact.brought:
         parts[0] = ngettext(
@@ -372,6 +396,7 @@ def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
                 for proxies in attendance.pouvoirs
             )
         )
+    blocks += [_format_roll_change(change, _("Before the opening")) for change in attendance.roll_changes]
     if facts.quorum is not None:
         blocks.append(format_opening_quorum(facts.quorum, facts))
     return [
@@ -508,7 +533,11 @@ def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
     figures = _(
         "There are {figures}{ways}.", figures=format_quorum_numbers(quorum), ways=f" ({breakdown})" if breakdown else ""
     )
-    if quorum.is_reached:
+    if quorum.is_in_doubt:
+        verdict = add_reason(_("The quorum is reached only if the members on video are counted."), quorum.reason)
+    elif not quorum.is_reached and not facts.has_failed:
+        verdict = add_reason(_("The quorum is not reached. The meeting is held all the same."), quorum.reason)
+    elif quorum.is_reached:
         verdict = _("The quorum being reached, {body} can validly deliberate.", body=body)
     else:
         verdict = format_quorum_failure(quorum, facts)

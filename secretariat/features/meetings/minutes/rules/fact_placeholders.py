@@ -25,6 +25,7 @@ class MinutesEntryKind(enum.StrEnum):
     MOVEMENT = "movement"
     PROXY = "proxy"
     OFFICERS = "officers"
+    ROLL = "roll"
     PAUSE = "pause"
     VOTE = "vote"
     ELECTION = "election"

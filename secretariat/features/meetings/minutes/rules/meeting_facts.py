@@ -38,6 +38,8 @@ class QuorumFact:
     is_plus_one: bool = False
     floor: int | None = None
     cap: int | None = None
+    is_in_doubt: bool = False
+    reason: str = ""  # why the chair went on although the quorum was missing or in doubt
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,6 +72,7 @@ class AttendanceFact:
     non_voter_count: int = 0
     imported_voters: tuple[FormattedName, ...] = ()  # Whether or not they also attended.
     imported_proxies: tuple[HeldProxiesFact, ...] = ()  # Proxies used in imported votes.
+    roll_changes: tuple[MovementFact, ...] = ()  # Corrections of the roll before the opening.
 
     @property
     def is_recorded(self) -> bool:
@@ -87,6 +90,9 @@ class MovementFactKind(enum.Enum):
     RECEIVED = "received"  # a proxy whose first holder left or had too many
     TOOK_CHAIR = "took_chair"
     TOOK_MINUTES = "took_minutes"
+    ENROLLED = "enrolled"  # was added to the roll
+    ADMITTED = "admitted"  # was given the right to vote
+    BARRED = "barred"  # lost it
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -109,6 +115,7 @@ class MovementFact:
     brought: tuple[FormattedName, ...] = ()  # Givers whose proxies count from this arrival on.
     fallen_holder: FormattedName | None = None
     missed_vote: bool = False
+    reason: str = ""
     key: str = ""
     instant: datetime | None = None
 
@@ -216,6 +223,7 @@ class RoundFact:
     withdrawn: tuple[FormattedName, ...] = ()
     is_approved: bool = False  # by yes or no on each candidate
     has_quorum: bool = True
+    no_quorum_reason: str = ""
     online: tuple[str, ...] = ()  # a sentence for each channel that brought ballots
     movements: tuple[MovementFact, ...] = ()
     # Typed up afterwards: a ballot, blank or null count of zero is unknown, and uncounted candidates are left out.

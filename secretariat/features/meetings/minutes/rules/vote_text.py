@@ -10,10 +10,12 @@ from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fra
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.minutes.rules.attendance_text import (
+    add_reason,
     format_movement_sentences,
     format_quorum_numbers,
     format_quorum_rule_sentence,
     format_quorum_update,
+    format_vote_without_quorum,
 )
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_lines
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
@@ -111,6 +113,8 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
     moved = format_movement_sentences(fact.movements)
     if moved:
         blocks.append(" ".join(moved))
+    if not fact.has_quorum:
+        blocks.append(add_reason(_("The vote is held without a quorum."), fact.no_quorum_reason))
     title = _("{rank} round", rank=capitalise_first(spell_ordinal(fact.number))) if of_several else _("Count")
     expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
     # A show of hands has no ballots.
@@ -392,7 +396,9 @@ def build_resolution_blocks(fact: ResolutionFact, chair: FormattedName | None = 
     moved = format_movement_sentences(fact.movements)
     if moved:
         blocks.append(" ".join(moved))
-    if fact.has_new_quorum and fact.quorum is not None:
+    if fact.tally is not None and fact.quorum is not None and not fact.quorum.is_reached:
+        blocks.append(format_vote_without_quorum(fact.quorum))
+    elif fact.has_new_quorum and fact.quorum is not None:
         blocks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
     earlier = _build_earlier_round_blocks(fact, chair)
     if earlier:

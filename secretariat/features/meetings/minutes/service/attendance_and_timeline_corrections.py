@@ -68,7 +68,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             is_arrival = command.kind is MovementKind.ARRIVED
             label = N_("Arrival of {name} recorded") if is_arrival else N_("Departure of {name} recorded")
             unit.label(label, name=elector.name)
-            may_connect = before.statutes.allows_remote_attendance(has_link=bool(meeting.video_link))
+            may_connect = before.statutes.allows_remote
             if is_arrival and command.mode is ParticipationMode.REMOTE and not may_connect:
                 raise RemoteAttendanceForbiddenError(
                     N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),

@@ -65,7 +65,6 @@ from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigu
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.features.meetings.voting.service.base_and_state_checks import (
     InvalidVoteTimeError,
-    NoQuorumError,
     VoteStateError,
     build_not_a_voter_error,
 )
@@ -221,7 +220,7 @@ class VoteCorrectionActions(MinutesTextActions):
 
         The vote is decided by its rule with the voters of that time. Raises ``VoteStateError`` for a roll call, or for
         proposals or a slate never voted on; ``ResultWouldChangeError`` if a slate's result would change or another
-        round would be due; another ``UserError`` for a wrong time, no quorum, too many votes or an unsettled tie.
+        round would be due; another ``UserError`` for a wrong time, too many votes or an unsettled tie.
         """
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
@@ -250,16 +249,6 @@ class VoteCorrectionActions(MinutesTextActions):
             figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
             if not figures.tally.total:
                 raise VoteStateError(N_("No vote is counted: type how many voted for and against."))
-            quorum = figures.quorum
-            if stored is None and quorum.threshold is not None and quorum.counted < quorum.threshold:
-                raise NoQuorumError(
-                    N_(
-                        "The quorum did not hold at that hour ({counted} of {threshold}): check the hour, or"
-                        " who was there."
-                    ),
-                    counted=quorum.counted,
-                    threshold=quorum.threshold,
-                )
             save_corrected_result(unit, resolution, figures)
             resolution.opened_at = min(resolution.opened_at or command.at, command.at)
             self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.VOTE, resolution.id), command.spot)

@@ -12,10 +12,10 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
-from secretariat.features.meetings.minutes.queries import count_quorum
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
+from secretariat.features.meetings.queries.quorum import count_listed_quorum
 from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, Resolution
@@ -190,7 +190,8 @@ def _load_voters_and_quorum(
         # Voted online after the closing, without the room.
         moment = replace(moment, present={}, represented={})
     voters = queries.load_electorate(session, meeting, moment, resolution_id=resolution.id)
-    quorum = copy_fields(QuorumSnapshot, moment.quorum)
+    reason = VoteFigures.from_json(resolution.figures).quorum.reason if resolution.figures else ""
+    quorum = copy_fields(QuorumSnapshot, moment.quorum, reason=reason)
     if live_meeting is not None and live_meeting.opened_at is not None:
         return voters, quorum
     channels = {
@@ -201,7 +202,5 @@ def _load_voters_and_quorum(
     # The vote may have another base than the opening, so the list is counted by the vote's own rules.
     statutes = load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
     figures = load_roll_detail(session, meeting, statutes, meeting.held_on).quorum
-    listed_quorum = count_quorum(figures, statutes, None, meeting_queries.load_attendance_records(session, meeting.id))
-    return replace(voters, channels={**channels, **voters.channels}), replace(
-        quorum, counted=listed_quorum.counted if listed_quorum else 0
-    )
+    listed_quorum = count_listed_quorum(figures, meeting_queries.load_attendance_records(session, meeting.id))
+    return replace(voters, channels={**channels, **voters.channels}), replace(quorum, counted=listed_quorum.counted)

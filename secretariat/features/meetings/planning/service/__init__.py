@@ -317,7 +317,7 @@ class MeetingPlanningService(BaseService):
     def second_meeting_window(self, meeting_id: int) -> SecondMeetingWindow:
         """Return the dates on which a second meeting may be held after a failed quorum."""
         with self._store.read() as unit:
-            return queries.load_second_meeting_window(unit.session, unit.get(Meeting, meeting_id))
+            return queries.load_second_meeting_window(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
     def call_second_meeting(self, command: CallSecondMeeting) -> int:
         """Create the second meeting after a failed quorum and return its id.
@@ -333,7 +333,7 @@ class MeetingPlanningService(BaseService):
                     N_("“{title}” did not fail for want of a quorum: it is not called a second time."),
                     title=first.title,
                 )
-            window = queries.load_second_meeting_window(unit.session, first)
+            window = queries.load_second_meeting_window(unit.session, first, self._today(unit))
             if window.meeting_id is not None:
                 raise NoSecondMeetingError(N_("“{title}” was called a second time already."), title=first.title)
             if command.held_on < window.earliest_on:

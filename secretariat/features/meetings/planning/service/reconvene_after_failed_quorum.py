@@ -22,7 +22,7 @@ def create_second_meeting(
 ) -> Meeting:
     """Create the second meeting with the agenda, documents, resolutions and candidates of the first.
 
-    Proxies are copied if the statutes carry them over. Attendance and results are not copied.
+    Proxies are copied unless the statutes forbid it. Attendance and results are not copied.
     """
     announced = {name: getattr(first, name) for name in Meeting.list_announced_columns()} | {
         "held_on": held_on,
@@ -46,7 +46,7 @@ def create_second_meeting(
         new_item_ids[item.id] = _copy_record(unit, item, meeting_id=second.id, is_late=False).id
     for document in meeting_queries.load_document_records(unit.session, first.id):
         _copy_record(unit, document, meeting_id=second.id)
-    if meeting_queries.load_meeting_statutes(unit.session, first).proxies_carry_over:
+    if meeting_queries.load_meeting_statutes(unit.session, first).keeps_proxies:
         for proxy in _load_meeting_records(unit, Proxy, first.id):
             if proxy.withdrawn_at is None and not proxy.is_given_in_session:
                 _copy_record(unit, proxy, meeting_id=second.id)

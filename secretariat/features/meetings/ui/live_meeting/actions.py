@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -26,7 +28,11 @@ from secretariat.features.meetings.ui.live_meeting import attendance_and_results
 from secretariat.features.meetings.ui.live_meeting.election_view import ElectionView, format_vacant_seats
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
-from secretariat.features.meetings.ui.live_meeting.vote_prompts import ask_amendment, ask_birth_dates
+from secretariat.features.meetings.ui.live_meeting.vote_prompts import (
+    ask_amendment,
+    ask_birth_dates,
+    ask_reason_to_go_on,
+)
 from secretariat.features.meetings.ui.live_meeting.vote_view import VoteView
 from secretariat.features.meetings.ui.shared.hookspecs import MeetingToolRequest
 from secretariat.features.meetings.voting.commands import (
@@ -404,12 +410,32 @@ class LiveMeetingActions(LiveVoteActions):
 
     def open_meeting(self, command: OpenLiveMeeting) -> None:
         """Open the meeting, creating a resolution for each item to vote that has none."""
+        self._run_action(lambda: self._open(command), then=self._on_opened)
 
-        def work() -> None:
-            self._app.voting.create_resolutions_from_agenda(command.meeting_id)
-            self._app.live_meeting.open_meeting(command)
+    def open_anyway(self, command: OpenLiveMeeting) -> None:
+        """Ask why the meeting opens although its quorum is missing or in doubt, then open it."""
+        dialog = ask_reason_to_go_on(
+            self._context,
+            self._page,
+            command.meeting_id,
+            _("Open anyway"),
+            _("A member could dispute the decisions."),
+            lambda reason: self._open(replace(command, reason=reason)),
+        )
+        dialog.accepted.connect(lambda: self._on_opened(None))
 
-        self._run_action(work, then=self._on_opened)
+    def vote_anyway(self) -> None:
+        """Ask why votes go on without a quorum, then allow them."""
+        page = self._page
+        page.flush_counts()
+        allow = partial(self._app.live_meeting.vote_without_quorum, page.meeting_id)
+        caution = _("A member could dispute the decisions.")
+        dialog = ask_reason_to_go_on(self._context, page, page.meeting_id, _("Vote anyway"), caution, allow)
+        dialog.finished.connect(lambda _result: page.take_focus())
+
+    def _open(self, command: OpenLiveMeeting) -> None:
+        self._app.voting.create_resolutions_from_agenda(command.meeting_id)
+        self._app.live_meeting.open_meeting(command)
 
     def _on_opened(self, _result: object) -> None:
         self._page.live, self._page.current, self._page.focus_after_load = None, "", True
@@ -429,7 +455,7 @@ class LiveMeetingActions(LiveVoteActions):
             or (point.election is not None and point.election.round_rows)
             for point in votes
         )
-        return live is not None and bool(votes) and not live.snapshot.quorum.is_reached and not is_voted
+        return live is not None and bool(votes) and not live.snapshot.quorum.allows_voting and not is_voted
 
     def _confirm_quorum_failure(self, opening: OpenLiveMeeting | None = None) -> None:
         service, meeting_id = self._app.live_meeting, self._page.meeting_id

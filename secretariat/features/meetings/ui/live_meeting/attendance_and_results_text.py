@@ -161,6 +161,12 @@ def format_quorum_progress(quorum: QuorumCount) -> str:
     return _("{counted} of the {threshold} required.", counted=quorum.counted, threshold=quorum.threshold)
 
 
+def format_uncounted_remote(quorum: QuorumCount) -> str:
+    """Explain why members on video are missing from the count; empty if none are."""
+    is_left_out = quorum.remote and not quorum.counts_remote
+    return _("Under your statutes, members on video do not count.") if is_left_out else ""
+
+
 def format_uncounted_attendees(live: LiveMeetingState) -> str:
     """State how many attendees without a vote are excluded from the quorum; empty if none."""
     count = len(live.snapshot.guests.keys() - live.detail.figures.non_voter_ids)

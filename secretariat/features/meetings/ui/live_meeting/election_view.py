@@ -314,7 +314,8 @@ class ElectionView(QWidget):
         self.lot = button(_("Draw lots"), icon="grid", large=True, on=self._request_lot)
         self.end = button(_("End the election"), large=True, on=self._request_end)
         self.enter_key = KeyCap(pgettext("key", "Enter"))
-        for widget in (self.lot, self.end, self.main, self.enter_key):
+        self.anyway = button(_("Vote anyway…"), large=True)
+        for widget in (self.lot, self.end, self.anyway, self.main, self.enter_key):
             self.strip.add_action(widget)
         self.voters, self._votes = VoterChecklistCard(), 0
         self.voters.hide()
@@ -564,7 +565,9 @@ class ElectionView(QWidget):
         outcome = self._preview.outcome if self._preview is not None and not awaits_room else None
         self._update_count_summary(election, live, expressed, present - online)
         self._update_secondary_buttons(election, outcome)
-        prompt = self._build_final_prompt(election) or self._build_blocked_prompt(live)
+        prompt = self._build_final_prompt(election)
+        self.anyway.setVisible(prompt is None and self._lacks_quorum(live))
+        prompt = prompt or self._build_blocked_prompt(live)
         if prompt is None and round_ is not None:
             prompt = self._build_counting_prompt(election, round_, expressed, present, awaits_room=awaits_room)
             if self._is_approval_election and prompt.is_enabled:
@@ -607,11 +610,14 @@ class ElectionView(QWidget):
             return _ElectionPrompt(tone, format_elected_names(election), format_vacant_seats(election), action)
         return None
 
-    def _build_blocked_prompt(self, live: LiveMeetingState) -> _ElectionPrompt | None:
-        """Return the prompt of a meeting that has lost its quorum or is suspended, else ``None``."""
+    def _lacks_quorum(self, live: LiveMeetingState) -> bool:
         # Voters who left while the tellers were counting do not block the round.
         have_voters_left = self._open_round is not None and self.ballots.number > live.snapshot.votes
-        if not (live.snapshot.quorum.is_reached or have_voters_left):
+        return not (live.snapshot.quorum.allows_voting or have_voters_left)
+
+    def _build_blocked_prompt(self, live: LiveMeetingState) -> _ElectionPrompt | None:
+        """Return the prompt of a meeting that has lost its quorum or is suspended, else ``None``."""
+        if self._lacks_quorum(live):
             tone, text, detail = (
                 "bad",
                 _("The quorum is lost"),

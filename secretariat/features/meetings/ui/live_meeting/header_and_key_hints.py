@@ -227,5 +227,5 @@ def list_key_hints(live: LiveMeetingState, point: AgendaPoint | None) -> tuple[t
         counts = ((letters, pgettext("key", "version")), ("S", pgettext("key", "abstention")))
     elif stage.voting_method is VotingMethod.MENTIONS:
         counts = ((letters, pgettext("key", "proposal")), ("Tab", pgettext("key", "next mention")))
-    before = (method,) if point.slate is not None else (method, ("T", pgettext("key", "amend")))
+    before = (method,) if point.slate is not None else (("T", pgettext("key", "amend")),)
     return (*(() if point.is_running else before), *counts, number, ("R", rest), *common)

@@ -73,6 +73,7 @@ class OpeningCard(CardPanel):
     """Open the meeting or record a failed quorum; once it is open, change its officers."""
 
     open_requested = Signal(object)
+    open_anyway_requested = Signal(object)
     quorum_failure_requested = Signal(object)
     officers_submitted = Signal(object)
     advance_import_requested = Signal()
@@ -114,6 +115,7 @@ class OpeningCard(CardPanel):
             _("What is decided without a convocation may be annulled."),
         )
         self.open = button(_("Open the sitting"), "primary", icon="play", large=True, on=self.act)
+        self.anyway = button(_("Open anyway…"), icon="play", large=True, on=self._request_open_anyway)
         self.failed = button(_("Record that the quorum fails"), icon="x", large=True, on=self._request_quorum_failure)
         self.save_button = button(_("Record the officers"), "primary", large=True, on=self._submit_officers)
         self.back = button(_("Back"), "quiet", on=self.back_requested.emit)
@@ -121,9 +123,9 @@ class OpeningCard(CardPanel):
         self.premarked_strip = ResultStrip("info")
         self.check_in_button = button(_("Check them in"), icon="check", compact=True, on=self._check_in_premarked)
         self.premarked_strip.add_action(self.check_in_button)
-        key = KeyCap(pgettext("key", "Enter"))
+        self._key = KeyCap(pgettext("key", "Enter"))
         self.strip_slot = ResultStripSlot(
-            wrap_layout(row(self.open, key, 8, self.failed, self.save_button, self.back, None))
+            wrap_layout(row(self.open, self._key, self.anyway, self.failed, self.save_button, self.back, None))
         )
         self.add(
             self.title,
@@ -163,14 +165,23 @@ class OpeningCard(CardPanel):
         self.title.setText(_("Officers of the sitting") if is_open else _("Open the sitting"))
         if quorum.threshold is None:
             self.strip.set_result("ok", _("No quorum is asked for"), format_quorum_margin(quorum))
+        elif quorum.is_in_doubt:
+            self.strip.set_result(
+                "warn",
+                _("The quorum is reached only with the members on video"),
+                _("The recorded statutes say nothing about video. A member could dispute the decisions."),
+            )
         elif quorum.is_reached:
             self.strip.set_result("ok", _("The quorum is reached"), live_meeting_text.format_quorum_progress(quorum))
         else:
             explanation = (
                 f"{live_meeting_text.format_quorum_progress(quorum)} "
-                f"{live_meeting_text.format_uncounted_attendees(live)}"
+                f"{live_meeting_text.format_uncounted_attendees(live)} "
+                f"{live_meeting_text.format_uncounted_remote(quorum)}"
             )
-            self.strip.set_result("warn", _("The quorum is not reached yet"), explanation.strip())
+            self.strip.set_result(
+                "warn", _("The quorum is not reached yet"), " ".join(filter(None, explanation.split(" ")))
+            )
         self.strip.setVisible(not is_open)
         names = [live.name(arrival.party_id) for arrival in _build_premarked_check_ins(live)]
         message = ngettext(
@@ -188,9 +199,12 @@ class OpeningCard(CardPanel):
             else _("People are checked in at the left. Votes are taken once the sitting is open.")
         )
         self.advance.setVisible(not is_open and live.can_import_votes)
-        self.open.setVisible(not is_open)
+        is_sure = quorum.is_reached and not quorum.is_in_doubt
+        self.open.setVisible(not is_open and is_sure)
+        self._key.setVisible(not is_open and is_sure)
+        self.anyway.setVisible(not is_open and not is_sure)
         self.failed.setVisible(not is_open and not quorum.is_reached)
-        self.open.setEnabled(quorum.is_reached)
+        self.open.setEnabled(is_sure)
         self.save_button.setVisible(is_open)
         self.back.setVisible(is_open)
 
@@ -264,6 +278,8 @@ class OpeningCard(CardPanel):
         """Handle Enter: trigger the focused button, or open the meeting if the quorum is reached."""
         if self.failed.hasFocus():
             self._request_quorum_failure()
+        elif self.anyway.hasFocus():
+            self._request_open_anyway()
         elif self.check_in_button.hasFocus():
             self._check_in_premarked()
         elif self.save_button.hasFocus():
@@ -275,6 +291,9 @@ class OpeningCard(CardPanel):
         if self._live is not None:
             self.arrivals_requested.emit(_build_premarked_check_ins(self._live))
 
+    def _request_open_anyway(self) -> None:
+        self.open_anyway_requested.emit(self.build_command())
+
     def _request_quorum_failure(self) -> None:
         self.quorum_failure_requested.emit(self.build_command())
 
@@ -283,7 +302,7 @@ class OpeningCard(CardPanel):
 
     def _focus_main_button(self) -> None:
         target = self.open if self.save_button.isHidden() else self.save_button
-        wanted = target if target.isEnabled() else self.failed
+        wanted = target if target.isEnabled() else self.anyway if self.failed.isHidden() else self.failed
         # Defer the focus, so that this Enter key does not also press the button.
         QTimer.singleShot(0, wanted, wanted.setFocus)
 

@@ -6,6 +6,7 @@ from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
+from secretariat.core.signed_qr_codes import is_code_or_prefix
 from secretariat.db.change_feed import Changes
 from secretariat.features.meetings.ui.live_meeting.actions import LiveMeetingActions
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
@@ -66,6 +67,9 @@ def _connect_signals(page: LiveMeetingPage) -> None:
     page.presence.check_in.undo_requested.connect(actions.undo)
     page.presence.check_in.opening_requested.connect(page.opening.act)
     page.opening.open_requested.connect(actions.open_meeting)
+    page.opening.open_anyway_requested.connect(actions.open_anyway)
+    page.vote.anyway.clicked.connect(actions.vote_anyway)
+    page.election.anyway.clicked.connect(actions.vote_anyway)
     page.opening.quorum_failure_requested.connect(actions.record_quorum_failure)
     page.opening.officers_submitted.connect(actions.change_officers)
     page.opening.advance_import_requested.connect(actions.import_online_votes)
@@ -205,6 +209,7 @@ def _handle_election_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> 
 def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None:
     """Treat a letter as a voting shortcut, or as part of an arriving member's name."""
     vote, spelling = page.vote, page.name_detector
+    spelling.end_unless_code(letter)
     commands = {
         Qt.Key.Key_D: page.recusal.begin,
         Qt.Key.Key_S: vote.request_secret_ballot,
@@ -231,6 +236,10 @@ def _handle_vote_letter(page: LiveMeetingPage, letter: str, key: Qt.Key) -> None
         spelling.defer_shortcut(letter, run_command)
     elif key in keys:
         is_recorded = is_roll_call or not vote.is_running
+        if is_recorded and letter.isupper() and is_code_or_prefix(letter):
+            # A scanned card starts with the same letter: record nothing until the next key tells them apart.
+            spelling.defer_shortcut(letter, lambda: vote.select_choice(keys[key]), may_be_code=True)
+            return
         spelling.record_shortcut(
             letter, page.meeting_actions.create_restore_point() if is_recorded else vote.create_restore_point()
         )

@@ -114,10 +114,9 @@ class QuorumPanel(Panel):
 
     def show_quorum(self, live: LiveMeetingState) -> None:
         """Show the current quorum of the meeting."""
-        quorum, statutes = live.quorum, live.detail.statutes
+        quorum = live.quorum
         self.title.setText(_("Quorum") if live.part_quorum is None else _("Quorum, extraordinary part"))
-        has_remote = statutes.quorum_counts_remote or quorum.threshold is None
-        parts = build_quorum_segments(quorum, with_remote=has_remote, with_proxies=statutes.quorum_counts_represented)
+        parts = build_quorum_segments(quorum)
         margin = format_quorum_margin(quorum)
         caption = live_meeting_text.format_quorum_caption(quorum)
         if quorum.threshold is None:
@@ -137,8 +136,8 @@ class QuorumPanel(Panel):
                 "Quorum: {figure} {caption}. {state}.", figure=quorum.counted, caption=caption, state=self.pill.text
             ),
         )
-        self.legend.set_parts(build_quorum_segments(quorum, with_proxies=statutes.proxies_allowed))
-        self.sentence.setText(margin)
+        self.legend.set_parts(parts)
+        self.sentence.setText(f"{margin} {live_meeting_text.format_uncounted_remote(quorum)}".strip())
 
     def set_low(self, is_low: bool) -> None:
         """Shrink the gauge for a low window."""
@@ -222,7 +221,7 @@ class MeetingCheckInPanel(Panel):
         meeting = live.detail.meeting
         if self._live is None or self._live.detail.meeting.id != meeting.id:
             self._repeat_guard.start()
-            is_by_video = bool(meeting.video_link) and not meeting.place and live.detail.statutes.remote_allowed
+            is_by_video = bool(meeting.video_link) and not meeting.place and live.detail.statutes.allows_remote
             self.mode.choose((ParticipationMode.REMOTE if is_by_video else ParticipationMode.ROOM).value)
         self._live, self._finder = live, finder
         self.correction.is_frozen = meeting.roll_frozen_at is not None

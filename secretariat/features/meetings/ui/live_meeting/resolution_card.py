@@ -100,6 +100,9 @@ class ResolutionCard(CardPanel):
         self.method = button("", "tag", on=self.method_pressed.emit)
         self.method.setToolTip(_("Change the way of voting"))
         self.voting_method_button = build_voting_method_tag(self.voting_method_pressed.emit)
+        self.other_methods = button(
+            _("Other ways of voting…"), "link", compact=True, on=self.voting_method_pressed.emit
+        )
         self.ballot = build_print_ballot_link(self.print_requested.emit)
         self.split_button = button(
             _("Vote one by one"), "link", icon="list", compact=True, on=self.split_slate_requested.emit
@@ -113,7 +116,7 @@ class ResolutionCard(CardPanel):
         pills = build_flow_row(self.number_pill, self.rule, self.voting_method_button, self.method, self.late)
         self._corner = column(self.candidates_button, self.split_button, spacing=0)
         head = row((pills, 1), self._corner, spacing=4)
-        self.links = (self.amend, self.import_button, self.recuse, self.ballot)  # placed below the result
+        self.links = (self.amend, self.import_button, self.recuse, self.ballot, self.other_methods)  # below the result
         self.title = label("", "title", wrap=True)
         self.text = label("", "lead", wrap=True)
         self.recused = label("", "small", wrap=True)
@@ -150,6 +153,9 @@ class ResolutionCard(CardPanel):
             format_voting_method(stage) if slate is None else _(VotingMethod.WHOLE_LIST.label)
         )
         self.voting_method_button.setEnabled(not is_done)
+        is_plain = slate is None and resolution.question.way is VotingMethod.FOR_AGAINST
+        self.voting_method_button.setVisible(not is_plain)
+        self.other_methods.setVisible(is_plain and not is_done)
         self.split_button.setVisible(slate is not None and not is_done)
         has_ballots = resolution.method in (VoteProcedure.PAPER, VoteProcedure.SECRET) or bool(stage.tally_keys)
         self.ballot.setVisible(has_ballots and not is_done)

@@ -197,6 +197,18 @@ class SecretBallotRequestPanel(CardPanel):
         self.closed.emit()
 
 
+def ask_reason_to_go_on(
+    context: UiContext, parent: QWidget, meeting_id: int, verb: str, caution: str, call: Callable[[str], object]
+) -> FactDialog:
+    """Open the dialog that asks why the meeting goes on despite a ``caution``, and passes the reason to ``call``."""
+    dialog = FactDialog(context, parent, verb, caution, height=280)
+    dialog.form.add("reason", _("Reason"), QLineEdit(), required=True, help=_("It is printed in the minutes."))
+    dialog.submit_button.setText(verb)
+    return dialog.open_with(
+        f"sitting:reason:{meeting_id}", {"reason": ""}, dict, lambda values: call(values["reason"]), "reason"
+    )
+
+
 def ask_amendment(
     context: UiContext, parent: QWidget, resolution: ResolutionRow, known_names: Collection[str]
 ) -> FactDialog:

@@ -95,11 +95,8 @@ def describe_vote_state(
         tone, text, detail = _describe_finished(resolution, slate)
         verb = _("Go to {number}", number=following) if following else _("Finish")
         return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
-    if not quorum.is_reached:
-        detail = _(
-            "{margin} Nothing can be voted until somebody comes.",
-            margin=live_meeting_text.format_quorum_progress(quorum),
-        )
+    if not quorum.allows_voting:
+        detail = live_meeting_text.format_quorum_progress(quorum)
         return VoteStripContent(
             tone="bad", text=_("The quorum is lost"), detail=detail, verb=_("Proclaim"), may_act=False
         )
@@ -193,6 +190,8 @@ def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> 
         return "neutral", _("Withdrawn") if is_withdrawn else _("Not put to the vote"), resolution.explanation
     tone, text, detail = _describe_result(resolution.stage, figures, figures.tally, slate)
     checked = _("{counts}. Quorum checked when proclaimed.", counts=detail.removesuffix("."))
+    if figures.quorum.reason:
+        checked = " ".join((detail, _("The vote is held without a quorum.")))
     return tone, text, f"{checked} {figures.explanation}".strip()
 
 
@@ -235,7 +234,8 @@ class VoteView(QWidget):
         self.enter_key = KeyCap(pgettext("key", "Enter"))
         self.settle = button("", icon="grid", large=True, on=self.tie_break_requested.emit)
         self.pending_writes = 0  # Data loaded while counts are being saved is out of date.
-        for widget in (self.settle, self.proclaim, self.enter_key):
+        self.anyway = button(_("Vote anyway…"), large=True)
+        for widget in (self.settle, self.anyway, self.proclaim, self.enter_key):
             self.strip.add_action(widget)
         self.explanation = make_placeholder_edit(_("Why the counts and the votes present differ"))
         self.casting = SegmentedControl(
@@ -574,7 +574,10 @@ class VoteView(QWidget):
         # An extraordinary part has its own quorum (AG-22), and recusals may change it too.
         has_own_quorum = is_done or resolution.part is AssemblyPart.EXTRAORDINARY or bool(resolution.recused)
         quorum = entry.detail.quorum if has_own_quorum else snapshot.quorum
-        is_lost = not is_done and not quorum.is_reached
+        is_lost = not is_done and not quorum.allows_voting
+        self.anyway.setVisible(is_lost)
+        for widget in (self.proclaim, self.enter_key):
+            widget.setVisible(not is_lost)
         decision = preview.decision
         self.skip.setVisible(not is_done and (is_lost or not self.is_running or not preview.tally.total))
         may_cast = resolution.rule.has_casting_vote

@@ -82,7 +82,8 @@ class LiveVotingMethodActions:
             disabled = {} if may_elect else dict.fromkeys(_CANDIDATE_METHODS, reason)
         else:
             return
-        self.popup.open_below(tag, current, proposed, disabled, is_election=election is not None)
+        anchor = page.vote.card.other_methods if tag.isHidden() else tag
+        self.popup.open_below(anchor, current, proposed, disabled, is_election=election is not None)
 
     def choose(self, method: VotingMethod) -> None:
         """Apply a voting method to the current point, asking for proposals or candidates if needed."""

@@ -46,6 +46,7 @@ _ICONS = {
     MinutesEntryKind.ANNEX: "file",
     MinutesEntryKind.PROXY: "sign",
     MinutesEntryKind.OFFICERS: "usercheck",
+    MinutesEntryKind.ROLL: "usercheck",
 }
 
 StyledLines = list[tuple[MarkdownLine | MarkdownTable, RichLineStyle]]

@@ -18,6 +18,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
+from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.live_meeting.commands import TakeNote
 from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode
@@ -81,6 +82,11 @@ class MinutesLocation:
 
     def build_dialog(self, title: str, subtitle: str = "", height: int = 300) -> FactDialog:
         return FactDialog(self.context, self.parent, title, subtitle, height=height)
+
+    def watch(self, dialog: FactDialog, read: Callable[[MinutesEditorData], object]) -> None:
+        """Make a dialog refuse to save if someone else has changed the fact that ``read`` picks from the page."""
+        shown, minutes = (read(self.page),), self.context.opened.minutes
+        dialog.check_unchanged = lambda: check_value_unchanged(shown, (read(minutes.page(self.meeting_id)),))
 
     def build_draft_name(self, kind: str, number: int | None = None) -> str:
         """Return the name under which the unsaved input of a fact dialog is stored."""
@@ -158,6 +164,7 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
             (name for name, party_id in people.items() if party_id == existing.party_id), existing.name
         )
         values["step"] = "left" if existing.kind is MovementKind.LEFT else existing.mode.value
+        location.watch(dialog, lambda page: [row for row in page.live_meeting.movements if row.id == movement_id])
         dialog.add_secondary_action(_("This did not happen"), partial(writing.remove_movement, existing.id))
     name_field.textChanged.connect(preselect_movement)
     return dialog.open_with(
@@ -183,6 +190,7 @@ def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) ->
     dialog.form.add("from_at", _("Suspended at"), TimeEdit(), 6, required=True)
     dialog.form.add("to_at", _("Resumed at"), TimeEdit(), 6, required=True)
     if existing is not None:
+        location.watch(dialog, lambda page: [row for row in page.live_meeting.pauses if row.id == pause_id])
         dialog.add_secondary_action(_("This did not happen"), partial(writing.remove_pause, existing.id))
 
     def build_command(values: dict[str, Any]) -> CorrectPause:

@@ -31,6 +31,7 @@ class FactDialog(ModalDialog):
         self._context = context
         self._build_command: Callable[[dict[str, Any]], Any] = dict
         self._call: Callable[[Any], object] = id
+        self.check_unchanged: Callable[[], None] = lambda: None  # runs in the background, before any saving
         self.form, self.error_strip = FormWidget(), ResultStrip("bad", "")
         fields = Panel("surface", margins=(0,))
         fields.add(self.form, None)
@@ -43,8 +44,12 @@ class FactDialog(ModalDialog):
     def add_secondary_action(self, text: str, call: Callable[[], object], icon: str = "trash") -> None:
         """Add a button at the left of the footer that runs ``call`` in the background and closes the dialog."""
 
+        def save(_progress: object) -> None:
+            self.check_unchanged()
+            call()
+
         def run() -> None:
-            act(self._context, lambda _p: call(), on_done=self._on_done, on_refused=self._on_error, owner=self)
+            act(self._context, save, on_done=self._on_done, on_refused=self._on_error, owner=self)
 
         self.secondary_button = button(text, "quiet", icon=icon, on=run)
         self.footer.insertWidget(0, self.secondary_button)
@@ -79,10 +84,19 @@ class FactDialog(ModalDialog):
         """Validate the form and run its command, or show the error."""
         command = build_command_from_form(self.form, self._build_command, on_refused=self._on_error)
         if command is not None:
-            form, call = self.form, self._call
             submit_form_command(
-                self._context, form, command, call, on_done=self._on_done, on_refused=self._on_error, owner=self
+                self._context,
+                self.form,
+                command,
+                self._save,
+                on_done=self._on_done,
+                on_refused=self._on_error,
+                owner=self,
             )
+
+    def _save(self, command: object) -> object:
+        self.check_unchanged()
+        return self._call(command)
 
     def _on_done(self, _answer: object) -> None:
         self.accept()

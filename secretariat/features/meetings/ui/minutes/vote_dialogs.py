@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date, datetime
 from functools import partial
 from typing import Any
@@ -20,6 +21,7 @@ from secretariat.features.meetings.minutes.commands import (
     CorrectVote,
     WriteResolution,
 )
+from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.features.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
 from secretariat.features.meetings.minutes.rules.vote_text import format_stage_title
@@ -41,6 +43,33 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 def format_resolution_label(fact: ResolutionFact) -> str:
     """Format the number and title of a resolution, e.g. « Résolution 5 · Budget 2027 »."""
     return " · ".join(filter(None, (_("Resolution {number}", number=fact.number), fact.title)))
+
+
+def _read_result(resolution_id: int, page: MinutesEditorData) -> object:
+    """Pick from the page all that a correction of a resolution's vote overwrites."""
+    return [
+        (
+            fact.state,
+            fact.tally,
+            fact.roll_call,
+            fact.colleges,
+            fact.instant if fact.tally else None,
+            [figures.tally for _stage, figures in fact.rounds],
+        )
+        for item in page.facts.all_items
+        for fact in item.resolutions
+        if fact.id == resolution_id
+    ]
+
+
+def _read_election(election_id: int, page: MinutesEditorData) -> object:
+    """Pick from the page the counts of an election and the end of its mandates."""
+    return [
+        (fact.mandate_ends_on, [replace(round_, movements=()) for round_ in fact.rounds])
+        for item in page.facts.all_items
+        for fact in (*item.elections, *(resolution.election for resolution in item.resolutions))
+        if fact is not None and fact.id == election_id
+    ]
 
 
 def open_resolution_text_dialog(
@@ -102,6 +131,8 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     is_live = fact is not None and fact.tally is not None and not fact.is_typed_up
     tallies = _get_tallies_by_college(location, fact)
     dialog = _create_vote_dialog(location, fact, len(tallies), is_live=is_live)
+    if fact is not None:
+        location.watch(dialog, partial(_read_result, fact.id))
     form = dialog.form
     values: dict[str, Any] = _add_count_fields(dialog, tallies, fact)
     near = fact.instant if fact is not None and fact.instant and fact.tally else location.at
@@ -267,6 +298,7 @@ def open_mandate_end_dialog(location: MinutesLocation, election_id: int, ends_on
     dialog.form.add(
         "ends_on", _("The mandates end on"), DateEdit(DateTense.COMING, today=location.context.today), 6, required=True
     )
+    location.watch(dialog, partial(_read_election, election_id))
     end = partial(location.context.opened.minutes.set_mandate_end, election_id)
     return dialog.open_with(
         location.build_draft_name("mandates", election_id), {"ends_on": ends_on}, lambda values: values["ends_on"], end
@@ -324,6 +356,7 @@ def open_round_dialog(location: MinutesLocation, election: ElectionFact, fact: R
     """Open a dialog to correct the ballots and candidates' votes of a closed round, advance votes included."""
     height = min(290 + (70 if fact.is_approved else 35) * len(fact.candidates), _MAX_HEIGHT)
     dialog = location.build_dialog(_("Count of round {number}", number=fact.number), election.title, height)
+    location.watch(dialog, partial(_read_election, election.id))
     form = dialog.form
     ballot_labels = {"ballot_count": _("Ballots in the box"), "blank_count": _("Blank"), "null_count": _("Null")}
     values = {key: getattr(fact, key) for key in ballot_labels}
@@ -372,6 +405,7 @@ def open_proposal_counts_dialog(location: MinutesLocation, fact: ResolutionFact,
         2 * len(stage.letters) + 1 if stage.voting_method is VotingMethod.MENTIONS else len(stage.letters) // 3 + 2
     )
     dialog = location.build_dialog(_("Count of the vote"), subtitle, min(200 + 70 * (rows + is_stated), _MAX_HEIGHT))
+    location.watch(dialog, partial(_read_result, fact.id))
     boxes, values = tuple(_iter_count_fields(stage)), {}
     for rank, (college, tally) in enumerate(tallies.items()):
         if college:
@@ -429,6 +463,7 @@ def _iter_count_fields(stage: VoteStage) -> Iterator[tuple[BallotChoice | str, s
 def open_roll_call_dialog(location: MinutesLocation, fact: ResolutionFact) -> FactDialog:
     """Open a dialog to correct one voter's answer in a roll-call vote."""
     dialog = location.build_dialog(_("Answer to the roll call"), format_resolution_label(fact), 280)
+    location.watch(dialog, partial(_read_result, fact.id))
     answers = {party_id: choice.value for party_id, _who, choice in fact.roll_call}
     who = ComboField([(party_id, f"{who.text} · {_(choice.label)}") for party_id, who, choice in fact.roll_call])
     answer = ComboField([(choice.value, capitalise_first(_(choice.label))) for choice in tuple(BallotChoice)[:3]])

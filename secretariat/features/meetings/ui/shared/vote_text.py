@@ -11,8 +11,8 @@ from secretariat.features.meetings.voting.rules.for_against_majority import Vote
 from secretariat.ui.badge_and_gauge_painting import BarPart
 
 
-def build_quorum_segments(quorum: QuorumCount, *, with_remote: bool = True, with_proxies: bool = True) -> list[BarPart]:
-    """Build the segments of the quorum gauge: room, video, proxies and advance votes."""
+def build_quorum_segments(quorum: QuorumCount) -> list[BarPart]:
+    """Build the segments of the quorum gauge: room, video, proxies and advance votes, if they count."""
     parts = [
         BarPart(value=quorum.room, token="ok_fill", text=_("{count} in the room", count=quorum.room)),
         BarPart(value=quorum.remote, token="info_fill", text=_("{count} on video", count=quorum.remote)),
@@ -22,7 +22,7 @@ def build_quorum_segments(quorum: QuorumCount, *, with_remote: bool = True, with
             text=ngettext("{count} proxy", "{count} proxies", quorum.represented),
         ),
     ]
-    included = [True, with_remote, with_proxies]
+    included = [True, quorum.counts_remote, quorum.counts_represented]
     segments = [part for part, is_included in zip(parts, included, strict=True) if is_included]
     if quorum.advance:
         text = ngettext("{count} voted in advance", "{count} voted in advance", quorum.advance)

@@ -98,10 +98,11 @@ def load_attendance_at(
 ) -> PresenceSnapshot:
     """Load attendance at an instant, with the quorum required for a meeting part or agenda item (AG-22)."""
     detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
+    detail = detail.with_roll_at(at)
     part_statutes = load_statutes_for_part(session, meeting, part, item_id)
     if part_statutes != detail.statutes:
         rules = replace(detail.statutes, **{name: getattr(part_statutes, name) for name in _QUORUM_RULE_NAMES})
-        figures = rolls.load_roll_detail(session, meeting, rules, today).quorum
+        figures = rolls.load_roll_detail(session, meeting, rules, today).as_of(at).quorum
         detail = replace(detail, statutes=rules, figures=figures)
     detail = add_advance_voters(session, detail)
     moment = detail.snapshot(at)
@@ -123,9 +124,14 @@ def _compute_quorum_without(
     today: date,
 ) -> QuorumCount:
     """Compute a commission's quorum, leaving recused members out of both base and count (NET-35)."""
-    entries = rolls.load_roll_detail(session, meeting, detail.statutes, today).entries
+    entries = rolls.load_roll_detail(session, meeting, detail.statutes, today).as_of(at).entries
     figures = compute_quorum_figures((entry for entry in entries if entry.party_id not in recused_ids), detail.statutes)
-    figures = replace(figures, non_voter_ids=detail.figures.non_voter_ids - recused_ids)
+    figures = replace(
+        detail.figures,
+        base=figures.base,
+        threshold=figures.threshold,
+        non_voter_ids=detail.figures.non_voter_ids - recused_ids,
+    )
     electors = tuple(elector for elector in detail.electors if elector.party_id not in recused_ids)
     return replace(detail, electors=electors, figures=figures).snapshot(at).quorum
 

@@ -46,6 +46,7 @@ class QuorumSnapshot:
     threshold: int | None
     counted: int
     counts_votes: bool = False
+    reason: str = ""  # why the vote was held without a quorum
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,11 +7,12 @@ from datetime import datetime
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.models import LiveMeetingPause
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState
 from secretariat.features.meetings.service.base_and_state_checks import (
@@ -23,6 +24,7 @@ from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Election, ElectionRound, Resolution
 from secretariat.features.meetings.voting.rules.electorate import Electorate
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, RoundState
+from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
 from secretariat.features.members.models import Party
 
 
@@ -135,13 +137,21 @@ class VotingServiceBase(MeetingsServiceBase):
 
 
 def check_quorum_reached(moment: PresenceSnapshot) -> None:
-    """Raise ``NoQuorumError`` if the quorum is not reached."""
-    if not moment.quorum.is_reached:
+    """Raise ``NoQuorumError`` if the quorum is not reached, unless the chair has decided to go on."""
+    if not moment.quorum.allows_voting:
         raise NoQuorumError(
-            N_("The quorum does not hold: {counted} of the {threshold} needed. Nothing can be voted now."),
+            N_("The quorum is not reached: {counted} of the {threshold} needed. The chair may decide to vote anyway."),
             counted=moment.quorum.counted,
             threshold=moment.quorum.threshold or 0,
         )
+
+
+def record_vote_quorum(unit: WriteUnit, meeting: Meeting, quorum: QuorumCount) -> QuorumSnapshot:
+    """Return the quorum to store with a vote. If it is reached, a later loss will need a new reason."""
+    live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
+    if quorum.is_reached and live_meeting is not None and live_meeting.no_quorum_reason:
+        live_meeting.no_quorum_reason = ""
+    return copy_fields(QuorumSnapshot, quorum)
 
 
 def build_not_a_voter_error(unit: WriteUnit, party_id: int) -> NotAVoterError:

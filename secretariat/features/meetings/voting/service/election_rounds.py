@@ -41,6 +41,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     InvalidVoteTimeError,
     VoteStateError,
     VotingServiceBase,
+    record_vote_quorum,
 )
 from secretariat.features.meetings.voting.service.election_results import end_election
 from secretariat.features.meetings.voting.service.imported_election_ballots import (
@@ -49,7 +50,6 @@ from secretariat.features.meetings.voting.service.imported_election_ballots impo
 )
 from secretariat.features.meetings.voting.service.resolution_vote_lifecycle import (
     AnotherVoteOpenError,
-    build_quorum_snapshot,
 )
 
 
@@ -174,7 +174,7 @@ class RoundActions(VotingServiceBase):
             opened_at=round_.opened_at,
             ways=compute_turnout_by_channel(voters),
             votes_present=voters.votes,
-            quorum=build_quorum_snapshot(moment.quorum),
+            quorum=record_vote_quorum(unit, meeting, moment.quorum),
             expressed=_load_round_count(unit, round_).expressed,
             seats=len(outcome.elected) + outcome.vacant,
             needs_next=outcome.needs_next or bool(tied_ids),

@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Recusal, Resolution
@@ -31,7 +31,6 @@ from secretariat.features.meetings.voting.rules.imported_ballots import build_po
 from secretariat.features.meetings.voting.rules.resolution_outcome import find_missing_grades
 from secretariat.features.meetings.voting.rules.result_snapshots import (
     GroupTally,
-    QuorumSnapshot,
     RecusalSnapshot,
     VoteFigures,
     compute_turnout_by_channel,
@@ -42,6 +41,7 @@ from secretariat.features.meetings.voting.service.base_and_state_checks import (
     VotingServiceBase,
     build_already_voted_error,
     build_not_a_voter_error,
+    record_vote_quorum,
 )
 from secretariat.features.meetings.voting.service.election_results import apply_slate_result, check_slate
 from secretariat.features.meetings.voting.service.vote_reset import start_next_round
@@ -207,7 +207,7 @@ class ResolutionVotingActions(VotingServiceBase):
             opened_at=since,
             ways=compute_turnout_by_channel(voters),
             votes_present=voters.votes,
-            quorum=build_quorum_snapshot(moment.quorum),
+            quorum=record_vote_quorum(unit, meeting, moment.quorum),
             tally=tally,
             by_way=queries.sum_by_channel(counted),
             rule=rule,
@@ -288,8 +288,3 @@ def check_resolution_votable(unit: WriteUnit, meeting: Meeting, resolution: Reso
 def _get_round_start(resolution: Resolution) -> datetime | None:
     """Return when the resolution's current round began."""
     return next((figures.at for figures in reversed(queries.get_earlier_rounds(resolution))), resolution.opened_at)
-
-
-def build_quorum_snapshot(quorum: QuorumCount) -> QuorumSnapshot:
-    """Copy the current quorum into the form stored with a vote's figures."""
-    return copy_fields(QuorumSnapshot, quorum)

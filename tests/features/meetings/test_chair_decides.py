@@ -1,0 +1,246 @@
+"""The program advises and the chair decides: one quorum, opening anyway, late voters, proxies (AGM-04, 05, 09)."""
+
+from __future__ import annotations
+
+import io
+from datetime import UTC, datetime, timedelta
+
+import pypdfium2
+import pytest
+from sqlalchemy import select
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
+from secretariat.features.association.models import StatuteParameter
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import RecordPresence
+from secretariat.features.meetings.dashboard import load_assembly_figure
+from secretariat.features.meetings.live_meeting.commands import (
+    CorrectRoll,
+    MeetingCheckIn,
+    MeetingCheckOut,
+    OpenLiveMeeting,
+)
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.planning.commands import CallSecondMeeting
+from secretariat.features.meetings.proxies.commands import RecordProxy
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.voting.service.base_and_state_checks import NoQuorumError
+from tests.helpers.meetings import generate_minutes
+from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.services.meeting_newcomers import join
+from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, convoke, prepare
+from tests.helpers.services.voting_sample import VotingSample, add_resolution, set_rule
+
+EVENING = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
+REMOTE = ParticipationMode.REMOTE
+
+
+class Assembly:
+    """Run an assembly that needs three members of five. Brume has not paid. Each step takes a minute."""
+
+    def __init__(self, app: Application, clock: FixedClock, sample: MeetingSample) -> None:
+        self.app, self.clock, self.id, self.members = app, clock, sample.meeting_id, sample.members
+
+    def set_rules(self, **rules: object) -> None:
+        for name, value in rules.items():
+            set_rule(self.app, name, value, MeetingKind.ORDINARY)
+
+    def wait(self) -> None:
+        self.clock.instant = max(self.clock.instant, EVENING) + timedelta(minutes=1)
+
+    def arrive(self, *names: str, mode: ParticipationMode = ParticipationMode.ROOM) -> None:
+        self.wait()
+        for name in names:
+            self.app.live_meeting.check_in(MeetingCheckIn(meeting_id=self.id, party_id=self.members[name], mode=mode))
+
+    def leave(self, name: str) -> None:
+        self.wait()
+        self.app.live_meeting.check_out(MeetingCheckOut(meeting_id=self.id, party_id=self.members[name]))
+
+    def give_proxy(self, giver: str, holder: str) -> None:
+        self.app.proxies.record(
+            RecordProxy(meeting_id=self.id, giver_id=self.members[giver], holder_id=self.members[holder])
+        )
+
+    def open(self, reason: str = "") -> None:
+        self.wait()
+        self.app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=self.id, **{"reason": reason} if reason else {}))
+
+    def admit(self, name: str) -> None:
+        self.wait()
+        self.app.live_meeting.correct_roll(
+            CorrectRoll(meeting_id=self.id, party_id=self.members[name], may_vote=True, reason="Chèque remis")
+        )
+
+    def adopt(self, resolution: int, votes: int) -> None:
+        self.wait()
+        self.app.voting.open_vote(resolution)
+        VotingSample(app=self.app, meeting=self.id, people={}, resolution=resolution).vote(votes, 0)
+        self.app.voting.proclaim(resolution)
+
+    def close_and_read(self) -> str:
+        self.wait()
+        self.app.live_meeting.close_meeting(self.id)
+        return " ".join(generate_minutes(self.app, self.id).split())
+
+    def read_extract(self, *numbers: int) -> str:
+        self.app.minute_book.print_extract(self.id, numbers, file := io.BytesIO())
+        return " ".join(" ".join(page.get_textpage().get_text_range() for page in pypdfium2.PdfDocument(file)).split())
+
+    def count(self) -> int:
+        return self.app.live_meeting.snapshot(self.id).quorum.counted
+
+
+@pytest.fixture
+def assembly(app: Application, clock: FixedClock) -> Assembly:
+    held = Assembly(app, clock, prepare(app))
+    held.set_rules(quorum="1/2")
+    return held
+
+
+def forget_rules(app: Application, *names: str) -> None:
+    """Make the statutes silent on some rules."""
+    with app.store.write("Silent statutes") as unit:
+        for rule in unit.session.scalars(select(StatuteParameter).where(StatuteParameter.name.in_(names))):
+            unit.delete(rule)
+
+
+def test_a_holder_on_video_who_does_not_count_brings_no_proxy_to_the_quorum(assembly: Assembly) -> None:
+    assembly.set_rules(remote_allowed=True, quorum_counts_remote=False)
+    assembly.give_proxy("Perdue", "Abeille")
+    assembly.arrive("Abeille", mode=REMOTE)
+    assembly.arrive("Tramontane")
+    assert assembly.count() == 1
+    assert load_assembly_figure(assembly.app, HELD_ON).sentence.split()[2] == "1"
+    assembly.open("Urgence")
+    assert "1 présent ou représenté sur 5" in assembly.close_and_read()
+    assert assembly.app.meetings.quorum(assembly.id).counted == 1
+
+
+def test_an_attendance_list_is_counted_like_the_check_ins(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(remote_allowed=True, quorum_counts_remote=False)
+    assembly.wait()
+    for name, presence, holder in (
+        ("Abeille", AttendanceStatus.REMOTE, ""),
+        ("Tramontane", AttendanceStatus.PRESENT, ""),
+        ("Perdue", AttendanceStatus.REPRESENTED, "Claire Aubert"),
+    ):
+        party_id = assembly.members[name]
+        app.meetings.record_presence(
+            RecordPresence(meeting_id=assembly.id, party_id=party_id, presence=presence, represented_by=holder)
+        )
+    minutes = " ".join(generate_minutes(app, assembly.id).split())
+    assert "1 présent ou représenté sur 5" in minutes
+    assert "seconde assemblée" not in minutes
+    assert app.meetings.quorum(assembly.id).counted == 1
+
+
+def test_silent_statutes_count_members_on_video_under_a_caution(app: Application, assembly: Assembly) -> None:
+    forget_rules(app, "remote_allowed", "quorum_counts_remote")
+    assembly.give_proxy("Perdue", "Abeille")
+    assembly.arrive("Abeille", "Tramontane", mode=REMOTE)
+    assert assembly.count() == 3
+    assembly.open("Tous acceptent la visio")
+    assert "en comptant les membres en visio. Motif : Tous acceptent la visio." in assembly.close_and_read()
+
+
+def test_a_meeting_opened_by_an_earlier_version_keeps_its_count(app: Application, assembly: Assembly) -> None:
+    forget_rules(app, "remote_allowed", "quorum_counts_remote")
+    assembly.give_proxy("Perdue", "Abeille")
+    assembly.arrive("Abeille", "Tramontane", mode=REMOTE)
+    with app.store.write("Migration") as unit:
+        unit.get(Meeting, assembly.id).quorum_counts_proxies_apart = True
+    assert assembly.count() == 1
+
+
+def test_a_meeting_opened_anyway_votes_and_its_papers_say_so(app: Application, assembly: Assembly) -> None:
+    resolution = add_resolution(app, assembly.id)
+    assembly.arrive("Abeille", "Tramontane")
+    assembly.open("La banque attend la décision")
+    assembly.adopt(resolution, 2)
+    for paper in (assembly.close_and_read(), assembly.read_extract(1)):
+        assert "sans quorum (2 présents ou représentés sur 5, pour 3 requis). Motif : La banque attend" in paper
+        assert not any(words in paper for words in ("valablement", "quorum est atteint", "seconde assemblée"))
+
+
+def test_each_loss_of_the_quorum_needs_its_own_reason(app: Application, assembly: Assembly) -> None:
+    first, second, third = (add_resolution(app, assembly.id, title) for title in "ABC")
+    assembly.arrive("Abeille", "Tramontane", "Perdue")
+    assembly.open()
+    assembly.leave("Perdue")
+    with pytest.raises(ValidationError):
+        app.live_meeting.vote_without_quorum(assembly.id, " ")
+    app.live_meeting.vote_without_quorum(assembly.id, "Dernier train")
+    assembly.adopt(first, 2)
+    assembly.arrive("Doyenne")
+    assembly.adopt(second, 3)
+    app.undo()
+    app.voting.proclaim(second)
+    assembly.leave("Doyenne")
+    with pytest.raises(NoQuorumError):
+        app.voting.open_vote(third)
+    assert assembly.close_and_read().count("Motif : Dernier train.") == 1
+
+
+@pytest.mark.both_databases
+def test_who_pays_after_a_vote_votes_from_then_on(app: Application, assembly: Assembly) -> None:
+    assembly.set_rules(quorum_base="roll_up_to_date")
+    first, second = (add_resolution(app, assembly.id, title) for title in "AB")
+    assembly.arrive("Abeille", "Tramontane", "Brume")
+    assembly.open()
+    assembly.adopt(first, 2)
+    before, totals = app.voting.vote_detail(first), app.minutes.attendance_sheet(assembly.id).totals
+    assembly.admit("Brume")
+    app.undo()
+    assembly.admit("Brume")
+    assembly.arrive("Perdue")
+    assembly.adopt(second, 4)
+    minutes = assembly.close_and_read()
+    after = app.voting.vote_detail(first)
+    assert (after.quorum, after.votes_present) == (before.quorum, 2)
+    assert app.minutes.attendance_sheet(assembly.id).totals[3] == totals[3]
+    assert (app.meetings.quorum(assembly.id).counted, app.meetings.quorum(assembly.id).base) == (2, 4)
+    assert minutes.index("sur 4, pour 2 requis") < minutes.index("droit de vote. Motif : Chèque remis.")
+    assert minutes.index("Motif : Chèque remis.") < minutes.index("4 présents ou représentés sur 5")
+
+
+def test_a_member_added_during_the_meeting_leaves_the_opening_figure(app: Application, assembly: Assembly) -> None:
+    resolution = add_resolution(app, assembly.id)
+    assembly.arrive("Abeille", "Tramontane", "Perdue")
+    assembly.open()
+    assembly.adopt(resolution, 3)
+    assembly.wait()
+    join(app, "Tardive", HELD_ON)
+    app.live_meeting.add_newcomers(assembly.id)
+    assert app.live_meeting.snapshot(assembly.id).quorum.base == 6
+    minutes = assembly.close_and_read()
+    assert "3 présents ou représentés sur 5" in minutes
+    assert "Tardive" in minutes
+
+
+def test_a_correction_before_the_opening_is_told(assembly: Assembly) -> None:
+    assembly.arrive("Abeille", "Tramontane", "Brume")
+    assembly.admit("Brume")
+    assembly.open()
+    minutes = assembly.close_and_read()
+    assert minutes.index("Avant l’ouverture") < minutes.index("Motif : Chèque remis.")
+
+
+@pytest.mark.parametrize("is_forbidden", [False, True])
+def test_a_proxy_is_worth_what_its_form_says(app: Application, assembly: Assembly, tmp_path, is_forbidden) -> None:
+    assembly.set_rules(proxies_members_only=True, proxies_carry_over=False, second_gap_days=0)
+    if not is_forbidden:
+        forget_rules(app, "proxies_carry_over")
+    convoke(app, assembly.id, tmp_path / "letters.pdf")
+    form = " ".join(" ".join(texts(tmp_path / "letters.pdf")).split())
+    assert ("assemblée ultérieure" in form, "pouvoir à un autre membre" in form) == (not is_forbidden, True)
+    assembly.give_proxy("Perdue", "Abeille")
+    assembly.open()
+    app.live_meeting.close_meeting(assembly.id, without_quorum=True)
+    window = app.planning.second_meeting_window(assembly.id)
+    second = app.planning.call_second_meeting(CallSecondMeeting(meeting_id=assembly.id, held_on=window.proposed_on))
+    assert app.proxies.detail(second).counting == (0 if is_forbidden else 1)
+    assert app.meetings.detail(second).sending.days_left == 0
