@@ -10,7 +10,6 @@ import pytest
 from secretariat.core.signed_qr_codes import build_card_code
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from tests.helpers.services.voting_sample import add_resolution, set_rule
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.live_assembly import assembly, check_in_members  # noqa: F401  (a fixture)
@@ -60,7 +59,7 @@ def test_voting_goes_on_after_the_quorum_is_lost(assembly: Held) -> None:
     give_reason(assembly, "Dernier train")
     vote.proclaim.click()
     assembly.settle()
-    assert assembly.states() == [ResolutionState.OPEN]
+    assert vote.is_running
 
 
 def test_other_ways_of_voting_wait_behind_one_link(assembly: Held) -> None:
