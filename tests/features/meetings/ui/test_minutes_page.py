@@ -17,6 +17,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.db.store import Store
 from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.minutes.commands import CorrectMovement
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references
 from secretariat.features.meetings.rules import MeetingState, MinutesState
@@ -254,6 +255,21 @@ def test_a_fact_is_corrected_in_the_sitting_and_the_votes_after_it_follow(
     hands.type("/v")
     submit_fact_dialog(settle, title="Motion", text="Le conseil remercie.", for_0=15, against_0=2)
     assert "Le conseil remercie. 15 pour · 2 contre · 0 abstention M. Hugo" in editor_text(view)
+
+
+def test_the_second_person_to_correct_a_fact_is_told(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+) -> None:
+    scroll_to_text(view, HUGO)
+    view.actions_.correct_current_fact()
+    left = app.live_meeting.detail(meeting).movements[-1]
+    other = CorrectMovement(
+        meeting_id=meeting, party_id=left.party_id, kind=left.kind, at=left.at.replace(second=30), movement_id=left.id
+    )
+    app.minutes.correct_movement(other)
+    settle()
+    assert visible_text(submit_fact_dialog(settle, at=time(15, 35)).error_strip)
+    assert app.live_meeting.detail(meeting).movements[-1].at == other.at
 
 
 def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
