@@ -358,6 +358,8 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
     match route:
         case SendConvocationRoute(meeting_id, is_erratum):
             return app.meetings.convocation_letters(meeting_id, is_erratum=is_erratum)
+        case SendMinutesRoute(meeting_id, is_draft=True):
+            return app.minute_book.build_review_letters(meeting_id)
         case SendMinutesRoute(meeting_id):
             return app.minute_book.build_minutes_letters(meeting_id)
     return None

@@ -19,13 +19,19 @@ from secretariat.features.meetings.documents.convocation_letters import Convocat
 from secretariat.features.meetings.documents.sample_convocation import SAMPLE_DRAFT, build_sample_convocation_values
 from secretariat.features.meetings.minute_book.approval_sync import check_mailed_minutes_current
 from secretariat.features.meetings.routes import MeetingRoute
-from secretariat.features.meetings.rules import LOCKED_MINUTES
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.features.meetings.service.convocations import (
     check_convocation_mailing,
     is_convocation_stale,
     on_convocations_sent,
 )
-from secretariat.features.meetings.text.letter_templates import CANCELLATION, CONVOCATION, MINUTES, PROXY
+from secretariat.features.meetings.text.letter_templates import (
+    CANCELLATION,
+    CONVOCATION,
+    MINUTES,
+    MINUTES_REVIEW,
+    PROXY,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -37,6 +43,9 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
     if template is MINUTES:
         signed = [row.id for row in app.meetings.meetings() if row.minutes_state in LOCKED_MINUTES]
         yield from map(app.minute_book.build_minutes_letters, signed[:MAX_SAMPLE_RECORDS])
+    elif template is MINUTES_REVIEW:
+        drafts = [row.id for row in app.meetings.meetings() if row.minutes_state is MinutesState.DRAFT]
+        yield from map(app.minute_book.build_review_letters, drafts[:MAX_SAMPLE_RECORDS])
     else:
         meetings = sorted(app.meetings.meetings(), key=lambda row: row.kind not in ASSEMBLIES)[:MAX_SAMPLE_RECORDS]
         yield from (_select_proxy_form(template, app.meetings.convocation_letters(row.id)) for row in meetings)
@@ -91,4 +100,5 @@ KINDS = (
     _declare(template=PROXY, build_fictional_sample=_build_fictional_convocation),
     _declare(template=CANCELLATION, stale_checks={is_convocation_stale: StaleReason.MEETING}),
     _declare(template=MINUTES, on_queued=check_mailed_minutes_current),
+    _declare(template=MINUTES_REVIEW),
 )

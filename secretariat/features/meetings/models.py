@@ -53,6 +53,7 @@ class Meeting(Record):
     minutes_state: Mapped[MinutesState] = mapped_column(EnumType(MinutesState), default=MinutesState.NONE)
     statutes: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
     convened_on: Mapped[date | None] = mapped_column(default=None)
+    convened_way: Mapped[str] = mapped_column(default="")  # outside the program: a ``Channel`` value, or "mouth"
     first_meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     candidacies_due_on: Mapped[date | None] = mapped_column(default=None)
     # Set only by migration 0027: meetings opened before it keep the figures that they announced.
@@ -159,6 +160,9 @@ class MeetingMinutes(Record):
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))
     body: Mapped[str] = mapped_column(Text, default="")
+    rewordings: Mapped[str] = mapped_column(
+        Text, default=""
+    )  # the draft's reworded facts, kept at signing for extracts
     chaired_by: Mapped[str] = mapped_column(default="")
     secretary: Mapped[str] = mapped_column(default="")
     saved_at: Mapped[datetime] = mapped_column(UtcDateTime)

@@ -98,6 +98,7 @@ class SendConvocationRoute(ComposerRoute):
 
 @dataclass(frozen=True)
 class SendMinutesRoute(ComposerRoute):
-    """Compose the mailing of a meeting's signed minutes to the people convened."""
+    """Compose the mailing of a meeting's signed minutes to the people convened, or of their draft for review."""
 
     meeting_id: int
+    is_draft: bool = False

@@ -220,6 +220,7 @@ class MeetingDetail:
     state: MeetingState
     minutes_state: MinutesState
     convened_on: date | None
+    convened_way: str = ""
     statutes: Statutes
     agenda: tuple[AgendaRow, ...]
     documents: tuple[DocumentRow, ...]

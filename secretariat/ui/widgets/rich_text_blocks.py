@@ -238,12 +238,16 @@ def get_list_depth(block: QTextBlock) -> int:
 
 
 class RichTextSpan(NamedTuple):
-    """Hold the document range of one fact (``key``) or of one free-text line or table (``part``)."""
+    """Hold the document range of one fact (``key``) or of one free-text line or table (``part``).
+
+    ``lines`` are the lines and tables of a fact.
+    """
 
     key: str
     part: MarkdownLine | MarkdownTable | None
     start: int
     end: int
+    lines: tuple[MarkdownLine | MarkdownTable, ...] = ()
 
 
 def iter_spans(document: QTextDocument) -> Iterator[RichTextSpan]:
@@ -260,10 +264,11 @@ def iter_spans(document: QTextDocument) -> Iterator[RichTextSpan]:
         if fact is not None and fact.key != key:
             yield fact
             fact = None
+        part = _to_markdown_table(table) if table is not None else read_line(block)
         if key:
-            fact = RichTextSpan(key, None, fact.start if fact else start, end)
+            fact = RichTextSpan(key, None, fact.start if fact else start, end, (*(fact.lines if fact else ()), part))
         else:
-            yield RichTextSpan("", _to_markdown_table(table) if table is not None else read_line(block), start, end)
+            yield RichTextSpan("", part, start, end)
         block = document.findBlock(end).next() if table is not None else block.next()
     if fact is not None:
         yield fact

@@ -33,10 +33,7 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     build_formatted_name,
     format_resolution_ordinal,
     prefix_with_of,
-    spell_day_and_month,
     spell_number,
-    spell_time,
-    spell_year,
 )
 from secretariat.features.meetings.minutes.rules.vote_text import (
     build_election_blocks,
@@ -94,15 +91,6 @@ def test_every_number_has_letters_only_and_a_name_of_its_own(number: int) -> Non
     words = spell_number(number)
     assert all(character.isalpha() or character in " -" for character in words)
     assert words != spell_number(number + 1)
-
-
-def test_days_and_hours_are_written_out() -> None:
-    assert spell_year(date(2027, 6, 17)) == "L’an deux mille vingt-sept"
-    assert spell_day_and_month(date(2027, 6, 17)) == "le dix-sept juin"
-    assert spell_day_and_month(date(2027, 8, 1)) == "le premier août"
-    assert spell_time(time(18, 30)) == "dix-huit heures trente"
-    assert spell_time(time(21, 1)) == "vingt et une heures une"
-    assert spell_time(time(1, 0)) == "une heure"
 
 
 def test_resolutions_are_named_in_letters_up_to_the_twentieth() -> None:

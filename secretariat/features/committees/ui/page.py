@@ -7,10 +7,11 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.routes import CommitteesRoute, Route
@@ -35,6 +36,7 @@ from secretariat.features.committees.ui.shared.mandates_page import MANDATES, Ma
 from secretariat.features.committees.ui.shared.officers_dialog import ask_officers
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.basic_controls import (
@@ -49,6 +51,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import (
     CardPanel,
     EmptyState,
@@ -56,6 +59,7 @@ from secretariat.ui.widgets.layout_containers import (
     ScrollColumn,
 )
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_NAMES = 8
 
@@ -311,13 +315,36 @@ class CommitteesPage(MandatesPage):
         self.header.subtitle.setText(ngettext("{count} person in office", "{count} persons in office", people_count))
 
     def _ratify(self, mandate_id: int) -> None:
-        if self._loaded is not None:
-            self._run_action(partial(self._app.committees.ratify, mandate_id, self._loaded.today))
+        ratify = partial(self._app.committees.ratify, mandate_id)
+        self._ask_past_day(_("Co-option ratified"), _("Day of the assembly"), f"ratify:{mandate_id}", None, ratify)
+
+    def _ask_past_day(
+        self, title: str, name: str, draft_name: str, proposed: date | None, record: Callable[[date], object]
+    ) -> None:
+        """Ask for the day of something already done, then ``record`` it in the background."""
+        form = FormWidget()
+        form.add("on", name, DateEdit(DateTense.PAST, today=self.context.today), 6, required=True)
+        dialog = FormDialog(
+            self,
+            form,
+            title=title,
+            verb=_("Save"),
+            make=lambda values: values["on"],
+            send=record,
+            size=QSize(480, 240),
+            draft_name=draft_name,
+        )
+        dialog.begin({"on": proposed})
 
     def _declare(self, change: DeclarationRow) -> None:
-        if self._loaded is not None:
-            command = RecordDeclaration(changed_on=change.changed_on, declared_on=self._loaded.today)
-            self._run_action(partial(self._app.committees.record_declaration, command))
+        service, changed_on = self._app.committees, change.changed_on
+        self._ask_past_day(
+            _("Declared to the prefecture"),
+            _("Declared on"),
+            f"declare:{changed_on.isoformat()}",
+            self.context.today(),
+            lambda day: service.record_declaration(RecordDeclaration(changed_on=changed_on, declared_on=day)),
+        )
 
     def _print_officers(self, changed_on: date) -> None:
         service = self._app.committees

@@ -8,16 +8,19 @@ from zoneinfo import ZoneInfo
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date_and_time, format_long_date, format_short_date, format_time
+from secretariat.features.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.features.meetings.planning.text import (
     format_deadline_name,
     format_deadline_rule,
     format_deadline_status,
     format_late_warning,
 )
-from secretariat.features.meetings.rules import RollEntry
+from secretariat.features.meetings.rules import CONVOCATION_WAYS, VERBAL_CONVOCATION, RollEntry
+from secretariat.features.members.rules import Channel
 
 
 class MinutesAlreadyStartedError(UserError):
@@ -30,6 +33,11 @@ def add_commands(commands: Any) -> None:
     add_command(meetings, "list", list_meetings, _("meetings to come, then past ones"), has_json=True)
     show_parser = add_command(meetings, "show", show_meeting, _("one meeting, its agenda and its roll"), has_json=True)
     show_parser.add_argument("reference", metavar="REF")
+
+    convened = add_command(meetings, "convened", record_convocation, _("record a convocation made outside the program"))
+    convened.add_argument("reference", metavar="REF")
+    convened.add_argument("--on", required=True, metavar=_("DATE"))
+    convened.add_argument("--way", required=True, choices=list(CONVOCATION_WAYS))
 
     planning_help = _("what must be done by when before the meetings to come")
     planning = add_command(meetings, "planning", show_planning, planning_help, has_json=True)
@@ -139,6 +147,19 @@ def show_meeting(context: CommandContext, arguments: Any) -> None:
         if not entry.may_vote:
             reasons = ", ".join(_(message, **values) for message, values in entry.reasons)
             echo(f"  {entry.number}  {entry.name}: {reasons}")
+
+
+def record_convocation(context: CommandContext, arguments: Any) -> None:
+    """Record or correct the day and way of a convocation made outside the program."""
+    app = context.app
+    app.minutes.record_external_convocation(
+        RecordExternalConvocation(
+            meeting_id=app.meetings.find(arguments.reference),
+            sent_on=parse_date(arguments.on, DateTense.PAST, app.today),
+            channel=None if arguments.way == VERBAL_CONVOCATION else Channel(arguments.way),
+        )
+    )
+    echo(_("Convocation recorded"))
 
 
 def write_convocations(context: CommandContext, arguments: Any) -> None:

@@ -14,8 +14,13 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import echo, echo_error, echo_json_rows, echo_table
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date
+
+
+class ApprovalDayMissingError(UserError):
+    """Raised when an approval is recorded without its day or its meeting."""
 
 
 def add_minute_book_commands(commands: Any) -> None:
@@ -42,6 +47,7 @@ def add_minute_book_commands(commands: Any) -> None:
         parser.add_argument("--on", default="", metavar=_("DATE"))
     for parser in (sign_parser, seal_parser):
         parser.add_argument("--held", action="store_true", help=_("record with it that the meeting took place"))
+    sign_parser.add_argument("--place", default="", help=_("the town in which they are signed"))
     approve_parser.add_argument("--by", default="", metavar="REF", help=_("the meeting that approved them"))
     erratum_parser.add_argument("text", metavar=_("TEXT"))
     pack_parser.add_argument("folder", metavar=_("FOLDER"))
@@ -82,12 +88,18 @@ def sign_minutes(context: CommandContext, arguments: Any) -> None:
     """Record that a meeting's minutes were signed, and archive their PDF."""
     app = context.app
     signed_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
-    echo(app.minute_book.sign(app.meetings.find(arguments.reference), signed_on, is_held=arguments.held).citation)
+    echo(
+        app.minute_book.sign(
+            app.meetings.find(arguments.reference), signed_on, place=arguments.place, is_held=arguments.held
+        ).citation
+    )
 
 
 def approve_minutes(context: CommandContext, arguments: Any) -> None:
     """Record that a meeting's signed minutes were approved."""
     app = context.app
+    if not (arguments.on or arguments.by):
+        raise ApprovalDayMissingError(N_("Give the day of the approval with --on, or the meeting with --by."))
     approved_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     approving_meeting_id = app.meetings.find(arguments.by) if arguments.by else None
     app.minute_book.approve(app.meetings.find(arguments.reference), approving_meeting_id, approved_on)

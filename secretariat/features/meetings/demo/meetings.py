@@ -149,7 +149,11 @@ def _hold_boards(
     """
     previous_id = assembly_id
     for rank, day in enumerate(days):
-        app.minute_book.sign(previous_id, app.meetings.detail(previous_id).held_on + timedelta(days=7))
+        app.minute_book.sign(
+            previous_id,
+            app.meetings.detail(previous_id).held_on + timedelta(days=7),
+            place=app.association.detail().city,
+        )
         meeting = _create_meeting(app, _build_board_meeting(board, address, day))
         meeting_id = meeting.meeting_id
         simulate_board_meeting(meeting, random, board, rank)

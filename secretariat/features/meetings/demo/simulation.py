@@ -125,7 +125,7 @@ class LiveMeetingSimulator:
         return votes
 
     def write_minutes(self, chaired_by: str) -> None:
-        """Generate the minutes: save an empty text, which recording the convocation details then fills in."""
+        """Generate the minutes from the facts, with the way of the convocation."""
         self.app.meetings.save_minutes(
             SaveMinutes(meeting_id=self.meeting_id, body="", chaired_by=chaired_by, secretary=SECRETARY)
         )
@@ -134,6 +134,7 @@ class LiveMeetingSimulator:
         self.app.minutes.record_external_convocation(
             RecordExternalConvocation(meeting_id=self.meeting_id, sent_on=sent_on, channel=Channel.EMAIL)
         )
+        self.app.minutes.begin_minutes(self.meeting_id)
 
 
 def simulate_assembly(meeting: LiveMeetingSimulator, random: Random, board: DemoBoard, convened_on: date) -> None:
@@ -293,7 +294,9 @@ def record_older_board_meeting(meeting: LiveMeetingSimulator, random: Random, bo
 
 def _sign_and_approve(meeting: LiveMeetingSimulator) -> None:
     """Sign and approve the minutes without sealing them, because they predate the minute book."""
-    meeting.app.minute_book.sign(meeting.meeting_id, meeting.held_on + timedelta(days=7))
+    meeting.app.minute_book.sign(
+        meeting.meeting_id, meeting.held_on + timedelta(days=7), place=meeting.app.association.detail().city
+    )
     meeting.app.minute_book.approve(meeting.meeting_id, on=meeting.held_on + timedelta(days=28))
 
 

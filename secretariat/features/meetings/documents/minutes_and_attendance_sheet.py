@@ -12,7 +12,7 @@ from secretariat.features.association.letterhead_data import build_letterhead, f
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
-from secretariat.features.meetings.rules import LOCKED_MINUTES, AttendanceStatus, QuorumFigures
+from secretariat.features.meetings.rules import CONVOCATION_WAYS, LOCKED_MINUTES, AttendanceStatus, QuorumFigures
 from secretariat.features.meetings.text import OF_MEETING, format_meeting_time, format_quorum_share, join_clauses
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
@@ -38,7 +38,7 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
         facts=_build_facts(draft),
         agenda=tuple(item.title for item in meeting.agenda),
         attendees=tuple(
-            Attendee(name=row.name, mode=_MODES[row.presence], detail=_format_attendee_detail(row))
+            Attendee(name=row.name, mode=_find_group(row, row.presence), detail=_format_attendee_detail(row))
             for row in draft.attendance
             if row.presence is not None
         ),
@@ -114,6 +114,8 @@ def _format_convocation(draft: MinutesDraft) -> str:
         return ""
     when = format_date(meeting.convened_on)
     sent = _("sent on {date} by e-mail", date=when) if draft.is_by_email else _("sent on {date}", date=when)
+    if meeting.convened_way and not draft.is_by_email:
+        sent = f"{sent} {_(CONVOCATION_WAYS[meeting.convened_way])}"
     return f"{sent}, {meeting.convened_by}" if meeting.convened_by else sent
 
 
@@ -129,6 +131,13 @@ def format_quorum_result(figures: QuorumFigures, quorum: QuorumCount) -> str:
         threshold=figures.threshold,
         share=format_quorum_share(figures),
         verdict=verdict,
+    )
+
+
+def _find_group(row: MeetingAttendanceRow, presence: AttendanceStatus) -> AttendeeGroup:
+    is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+    return (
+        AttendeeGroup.NON_VOTING if is_attending and not (row.votes and row.key.startswith("p")) else _MODES[presence]
     )
 
 

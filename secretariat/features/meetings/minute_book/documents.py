@@ -88,7 +88,10 @@ def build_minute_book_listing(
 
 @dataclass(frozen=True, kw_only=True)
 class MinutesLetters(LetterCorrespondence):
-    """Produce a cover letter that cites the fingerprints; ``documents`` maps enclosure keys to files."""
+    """Produce the e-mail that carries minutes.
+
+    ``marks`` fill the optional fingerprint box; ``documents`` maps enclosure keys to files.
+    """
 
     detail: MeetingDetail
     marks: tuple[str, ...]

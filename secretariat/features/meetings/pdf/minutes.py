@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.core.rich_text import escape_markdown_inline
-from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_CHOICE, FIRST_ITEM, ITEM_BODY, NEXT_CHOICE, NEXT_ITEM
+from secretariat.features.meetings.minutes.rules.fact_placeholders import split_annexes
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
+from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_ITEM, ITEM_BODY, NEXT_ITEM
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, paragraph
 from secretariat.pdf.docx_writer import WordColumns, WordDocument, write_docx
@@ -20,12 +20,11 @@ from secretariat.pdf.markdown_layout import lay_out_markdown
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import INK, INK_SOFT, MARGIN, TEXT_WIDTH
-from secretariat.pdf.text_wrapping import break_lines, break_spans
+from secretariat.pdf.text_wrapping import break_lines
 from secretariat.pdf.writer import create_pdf
 from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
 
 _LABEL_WIDTH = 42.0
-_COLUMN_GAP = 5.0
 _KEPT_LINES = 4
 
 
@@ -35,6 +34,7 @@ class AttendeeGroup(Enum):
     PRESENT = N_("Attending in the room")
     REMOTE = N_("Attending remotely")
     REPRESENTED = N_("Attending by proxy")
+    NON_VOTING = N_("Attending without a vote")
     ADVANCE = N_("Voted online or by post")
     EXCUSED = N_("Sent apologies")
     ABSENT = N_("Did not attend")
@@ -94,10 +94,12 @@ def write_minutes(
         start = build_heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
         start += _lay_out_facts(minutes.facts) + _lay_out_agenda(minutes.agenda)
         # Without facts, the body describes the opening and comes first, as on screen; the names go last.
-        names = _lay_out_attendance(minutes.attendees)
+        names = [
+            strip for block in lay_out_markdown(format_attendee_groups(minutes.attendees)) for strip in block.strips
+        ]
         start, names = (start + names, []) if minutes.facts else (start, names)
         ending = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
-        body, annexes = map(lay_out_markdown, _split_annexes(minutes.body))
+        body, annexes = map(lay_out_markdown, split_annexes(minutes.body))
         if ending and body:
             body[-1] = _keep_with_signatures(body[-1])
             ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
@@ -116,14 +118,9 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
     if minutes.agenda:
         items = (f"{number}. {escape(text)}" for number, text in enumerate(minutes.agenda, start=1))
         start.append("\n".join((f"## {_('Agenda')}", *items)))
-    names: list[str | WordColumns] = []
-    for mode in AttendeeGroup:
-        people = [person for person in minutes.attendees if person.mode is mode]
-        if texts := [escape(", ".join(filter(None, (person.name, person.detail)))) for person in people]:
-            rows = tuple(tuple(texts[rank : rank + 2]) for rank in range(0, len(texts), 2))
-            names += [f"## {_(mode.value)} ({len(texts)})", WordColumns(rows=rows, widths=(TEXT_WIDTH / 2,) * 2)]
-    start, names = (start + names, []) if minutes.facts else (start, names)
-    body, annexes = _split_annexes(minutes.body)
+    names = [format_attendee_groups(minutes.attendees)]
+    start, names = ([*start, *names], []) if minutes.facts else (start, names)
+    body, annexes = split_annexes(minutes.body)
     document = WordDocument(
         letterhead=minutes.letterhead,
         title=minutes.title,
@@ -134,13 +131,6 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
         mark=minutes.mark,
     )
     write_docx(target, document)
-
-
-def _split_annexes(body: str) -> tuple[str, str]:
-    """Split the body into (main text, final list of annexes); the signatures go between the two."""
-    title = re.escape(_("Annexes"))
-    match = re.search(rf"\n#+ {title}(?:\n+- .*)+\n*\Z", body)
-    return (body[: match.start()], match[0]) if match else (body, "")
 
 
 def _keep_with_signatures(block: Block) -> Block:
@@ -186,31 +176,20 @@ def _lay_out_agenda(items: Sequence[str]) -> list[Strip]:
     return strips
 
 
-def _lay_out_attendance(attendees: Sequence[Attendee]) -> list[Strip]:
-    """Lay out each attendee group with its count, and its names in two columns read row by row."""
-    strips: list[Strip] = []
-    wide = (TEXT_WIDTH - _COLUMN_GAP) / 2
+def format_attendee_groups(attendees: Sequence[Attendee]) -> str:
+    """Format the attendance list as Markdown: one paragraph for each group, with its count and its names."""
+    paragraphs = []
     for mode in AttendeeGroup:
-        group = [person for person in attendees if person.mode is mode]
-        if not group:
-            continue
-        strips += _lay_out_heading(f"{_(mode.value)} ({len(group)})")
-        for start in range(0, len(group), 2):
-            texts: list[PlacedText] = []
-            deepest = 0
-            for column, person in enumerate(group[start : start + 2]):
-                detail = ((Face.REGULAR, f", {person.detail}"),) if person.detail else ()
-                pieces = ((Face.MEDIUM, person.name), *detail)
-                lines = break_spans(pieces, 9.0, wide)
-                deepest = max(deepest, len(lines))
-                x = MARGIN + column * (wide + _COLUMN_GAP)
-                begins = NEXT_CHOICE if start + column else FIRST_CHOICE
-                texts += [
-                    PlacedText(x, 3.4 + rank * 4.5, line, 9.0, INK, None if rank else begins)
-                    for rank, line in enumerate(lines)
-                ]
-            strips.append(Strip(deepest * 4.5 + 0.3, tuple(texts)))
-    return strips
+        names = [
+            escape_markdown_inline(f"{person.name} ({person.detail})" if person.detail else person.name)
+            for person in attendees
+            if person.mode is mode
+        ]
+        if names:
+            paragraphs.append(
+                _("**{label}** ({count}): {names}", label=_(mode.value), count=len(names), names=", ".join(names))
+            )
+    return "\n\n".join(paragraphs)
 
 
 def _lay_out_heading(text: str) -> list[Strip]:

@@ -66,7 +66,6 @@ class AgendaSuggestion:
     title: str
     details: str
     why: str
-    presenter: str
     ballot: Ballot
     part: AssemblyPart
     subject: AgendaSubject = AgendaSubject.OTHER

@@ -96,6 +96,7 @@ class MeetingDeadline:
     is_chosen: bool = False
     is_advisory: bool = False
     notice_given: int = 0
+    months: int = 0  # if the statutes count the notice in months
 
     @property
     def breaks_rule(self) -> bool:
@@ -177,6 +178,7 @@ def _build_sending_deadline(meeting: PlanningContext) -> MeetingDeadline:
         status=_compute_status(limit.last_on, meeting.today, is_done=meeting.convened_on is not None),
         days_left=(limit.last_on - meeting.today).days,
         notice_given=limit.notice_given,
+        months=limit.months,
         is_advisory=limit.is_advised,
     )
 

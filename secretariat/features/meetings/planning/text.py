@@ -48,10 +48,11 @@ def format_late_warning(deadline: MeetingDeadline) -> str:
     if deadline.step is PlanningStep.CANDIDACIES:
         return _("The statutes close candidacies on {date}.", date=format_date(deadline.ruled_on))
     actual_notice = ngettext("{count} day", "{count} days", deadline.notice_given)
+    required = ngettext("{count} month", "{count} months", deadline.months) if deadline.months else deadline.days
     requirement = (
-        _("{article} asks for {days}", article=format_article(deadline.article), days=deadline.days)
+        _("{article} asks for {days}", article=format_article(deadline.article), days=required)
         if deadline.article
-        else _("the statutes ask for {days}", days=deadline.days)
+        else _("the statutes ask for {days}", days=required)
     )
     if deadline.status is DeadlineStatus.DONE:
         return _("Sent too late: the notice was of {given}, {asks}.", given=actual_notice, asks=requirement)

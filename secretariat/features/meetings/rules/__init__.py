@@ -23,6 +23,17 @@ from secretariat.features.association.rules import (
     compute_quorum_threshold,
     compute_sending_deadline,
 )
+from secretariat.features.members.rules import Channel
+
+VERBAL_CONVOCATION = "mouth"
+"""Stored way of a convocation made by word of mouth; the other ways are ``Channel`` values."""
+CONVOCATION_WAYS: Mapping[str, str] = {
+    Channel.EMAIL.value: N_("by e-mail"),
+    Channel.PAPER.value: N_("by post"),
+    Channel.REGISTERED.value: N_("by registered letter"),
+    Channel.HAND.value: N_("by hand"),
+    VERBAL_CONVOCATION: N_("by word of mouth"),
+}
 
 
 class MeetingState(TextChoices):

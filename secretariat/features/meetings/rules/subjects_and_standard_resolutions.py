@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 
@@ -151,3 +152,8 @@ def parse_report_year(title: str, last_began_on: date) -> int | None:
         return None
     year = int(match[1])
     return year - (last_began_on.month > 1 and not match[2] and year > last_began_on.year)
+
+
+def lacks_amended_statutes(text: str, document_titles: Iterable[str]) -> bool:
+    """Return whether a change of the statutes is given neither in its own ``text`` nor in a document."""
+    return not omit_standard_text(text).strip() and not any("statut" in title.casefold() for title in document_titles)

@@ -211,4 +211,5 @@ MINUTES = TemplateType(
         Placeholder(mark="[empreinte]", label=N_("Fingerprint"), origin=N_("taken from the signed minutes")),
     ),
 )
-TEMPLATES = (CONVOCATION, PROXY, CANCELLATION, MINUTES)
+MINUTES_REVIEW = TemplateType(name="minutes_review", label=N_("Draft minutes to review"), fields=_BASIC_FIELDS)
+TEMPLATES = (CONVOCATION, PROXY, CANCELLATION, MINUTES, MINUTES_REVIEW)

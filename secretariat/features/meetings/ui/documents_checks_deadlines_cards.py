@@ -22,7 +22,11 @@ from secretariat.features.meetings.planning.text import (
 )
 from secretariat.features.meetings.rows import DocumentRow, MeetingDetail
 from secretariat.features.meetings.rules import DocumentState, MeetingState
-from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    guess_subject,
+    lacks_amended_statutes,
+)
 from secretariat.features.meetings.text import (
     explain_sending_deadline,
     format_reasons,
@@ -232,6 +236,12 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
             )
         )
     agenda_warnings = _build_agenda_warnings(plan) if plan is not None else []
+    if any(
+        item.subject is AgendaSubject.STATUTES and lacks_amended_statutes(item.details, detail.attached_titles)
+        for item in detail.agenda
+    ):
+        advice = _("Attach the new statutes, or write the changed articles under this item.")
+        agenda_warnings.append(("alert", "warn", _("The amended statutes are not attached"), advice))
     checks += agenda_warnings
     if detail.agenda and not agenda_warnings:
         count = ngettext("{count} item.", "{count} items.", len(detail.agenda))

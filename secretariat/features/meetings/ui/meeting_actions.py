@@ -23,7 +23,7 @@ from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.routes import MeetingStep, SendConvocationRoute
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
-from secretariat.features.meetings.rules import AssemblyPart, MeetingState, awaits_closing
+from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, MeetingState, awaits_closing
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
@@ -273,8 +273,10 @@ class MeetingActions(QObject):
             menu.addAction(
                 _("Note the sending of the convocations…"), lambda: self.step_requested.emit(MeetingStep.REGISTER)
             )
-        elif detail.state is MeetingState.DRAFT:
-            menu.addAction(_("Record as convened"), self.record_convened)
+        elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
+            menu.addAction(_("Record as convened…"), self.record_convened)
+        elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
+            menu.addAction(_("Correct the day of the convocation…"), self.record_convened)
         elif detail.state is MeetingState.CONVENED and detail.issued_count:
             menu.addAction(_("Send everybody a corrected convocation…"), self.compose_corrected_convocation)
         if not is_over and not awaits_closing(detail.state, detail.minutes_state):
@@ -315,10 +317,11 @@ class MeetingActions(QObject):
         menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
 
     def record_convened(self) -> None:
-        """Mark the meeting shown as convened."""
-        detail = self._detail
-        if detail is not None:
-            self._run_action(lambda: self._app.meetings.convene(detail.id, detail.version))
+        """Ask when and how the meeting shown was convened outside the program."""
+        from secretariat.features.meetings.ui.minutes.fact_dialogs import open_convocation_dialog
+
+        if self._detail is not None:
+            open_convocation_dialog(self._context, self._page, self._detail)
 
     def end_meeting(self, state: MeetingState) -> None:
         """End the meeting shown as held, cancelled or lacking a quorum, according to ``state``."""

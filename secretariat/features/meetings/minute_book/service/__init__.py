@@ -15,6 +15,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_list
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.change_journal import RowChange
 from secretariat.db.model_base import Base
@@ -50,7 +51,9 @@ from secretariat.features.meetings.minute_book.service.integrity_verification im
 from secretariat.features.meetings.minutes import queries as minutes_queries
 from secretariat.features.meetings.minutes.documents import build_full_minutes
 from secretariat.features.meetings.minutes.queries import load_annexes, load_checks_for_facts
-from secretariat.features.meetings.minutes.rules.minutes_generator import render_minutes
+from secretariat.features.meetings.minutes.rules.attendance_text import format_signing_line
+from secretariat.features.meetings.minutes.rules.fact_placeholders import add_signing_line, extract_rewordings
+from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.features.meetings.models import Meeting, MeetingDocument, MeetingMinutes
 from secretariat.features.meetings.pdf.minutes import write_minutes
@@ -168,7 +171,7 @@ _LOCK_SERIES = "signed"  # A counter used only as a lock between workstations.
 
 
 def archive_signed_document(
-    unit: WriteUnit, meeting: Meeting, signed_on: date, today: date, *, erratum: str = ""
+    unit: WriteUnit, meeting: Meeting, signed_on: date, today: date, *, erratum: str = "", is_generated: bool = False
 ) -> SignedDocument:
     """Add the minutes, or an ``erratum``, to the signature chain and store the fingerprinted PDF."""
     session, kind = unit.session, SealKind.ERRATUM if erratum else SealKind.MINUTES
@@ -193,7 +196,10 @@ def archive_signed_document(
         for name in APPROVAL_COLUMNS:
             del content["facts"]["minutes"][name]
         content["annexes"] = [annex.digest for annex in load_annexes(session, meeting.id) if annex.digest]
-        document = replace(build_full_minutes(draft, facts), annexes=load_embedded_annexes(session, meeting.id))
+        document = replace(
+            build_full_minutes(draft, facts, is_generated=is_generated),
+            annexes=load_embedded_annexes(session, meeting.id),
+        )
     text, pdf = to_canonical_json(content), io.BytesIO()
     fingerprint = compute_chain_fingerprint(previous, text)
     write_minutes(
@@ -305,8 +311,10 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
         with self._store.read() as unit:
             return load_approval_row(unit.session, unit.get(Meeting, meeting_id), self._today(unit))
 
-    def sign(self, meeting_id: int, on: date | None = None, *, is_held: bool = False) -> SignedDocumentRow:
-        """Sign the minutes on a date (default today): lock their text and archive them as PDF.
+    def sign(
+        self, meeting_id: int, on: date | None = None, *, place: str = "", is_held: bool = False
+    ) -> SignedDocumentRow:
+        """Sign the minutes on a date (default today) at a ``place``, if given: lock their text and archive them as PDF.
 
         ``is_held`` also records that the meeting took place. Minutes approved while still a draft become approved at
         once. Raises ``MeetingNotHeldError``, ``MinutesIncompleteError`` or ``MinutesStateError``.
@@ -329,13 +337,15 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
                     N_("The minutes are not signed without this: {things}."), things=format_list(lacking)
                 )
             minutes = get_or_create_minutes(unit, meeting)
-            minutes.body, minutes.signed_on = render_minutes(facts, minutes.body), day
+            is_generated, minutes.rewordings = is_linked_to_facts(facts, minutes.body), extract_rewordings(minutes.body)
+            signing_line = format_signing_line(collapse_spaces(place), day)
+            minutes.body, minutes.signed_on = add_signing_line(render_minutes(facts, minutes.body), signing_line), day
             minutes.chaired_by = minutes.chaired_by or (facts.signing_chair.text if facts.signing_chair else "")
             minutes.secretary = minutes.secretary or (facts.signing_secretary.text if facts.signing_secretary else "")
             if minutes.approved_on is None and (later := find_approving_meeting(session, meeting)) is not None:
                 minutes.approved_on, minutes.approved_in_id = later.held_on, later.id
             meeting.minutes_state = MinutesState.APPROVED if minutes.approved_on else MinutesState.SIGNED
-            archive_signed_document(unit, meeting, day, today)
+            archive_signed_document(unit, meeting, day, today, is_generated=is_generated)
             document = queries.load_signed_document_rows(session, meeting)[0]
         self.record_fingerprint()
         return document

@@ -19,13 +19,16 @@ from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.documents import build_officers_list, write_officers
+from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.queries.officers_and_declarations import (
     build_remaining_bureau_notices,
     build_vacant_office_notices,
     load_officers_change,
 )
 from secretariat.features.committees.rows import OfficersDiff
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
@@ -48,10 +51,11 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFac
 from secretariat.features.meetings.minutes.service import NoSuchResolutionError, select_resolutions
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
+from secretariat.features.meetings.queries import load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
-from secretariat.features.meetings.text.letter_templates import MINUTES
+from secretariat.features.meetings.text.letter_templates import MINUTES, MINUTES_REVIEW
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 from secretariat.pdf.merge_and_sanitize import count_pdf_pages
@@ -223,6 +227,37 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
                 documents={key: file for key, (_label, file) in files.items()},
             )
 
+    def build_review_letters(self, meeting_id: int) -> MinutesLetters:
+        """Build the mailing of draft minutes to be read over. Those of an assembly go to the board, if it is known."""
+        with self._store.read() as unit:
+            session, meeting, today = unit.session, unit.get(Meeting, meeting_id), self._today(unit)
+            detail, rows = self._load_detail(unit, meeting_id), load_minutes_recipients(session, meeting, today)
+            if meeting.kind in ASSEMBLIES:
+                board_ids = {
+                    party_id
+                    for mandate in load_mandate_rows(session, today)
+                    if mandate.is_sitting and mandate.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
+                    for party_id in (mandate.person_id, mandate.organisation_id)
+                }
+                rows = tuple(row for row in rows if row.id in board_ids) or rows
+            recipients = [copy_fields(MemberAddressee, row, party_id=row.id) for row in rows]
+            name = _("Draft minutes {reference}", reference=detail.reference)
+            content = self._get_minutes_pdf(unit, meeting)
+            file = MailAttachment(name=safe_file_name(f"{name}.pdf"), content=content, media_type="application/pdf")
+            enclosure = Enclosure(key="document-0", label=name, is_personal=False)
+            return MinutesLetters(
+                **self._load_letter_fields(unit, MINUTES_REVIEW, recipients, attach_letter=False, annexes=[enclosure]),
+                title=_("Send for review"),
+                called=name,
+                subtitle=detail.title,
+                about_table=Meeting.__tablename__,
+                about_id=meeting_id,
+                addressees=tuple(map(build_addressee, recipients)),
+                detail=detail,
+                marks=(),
+                documents={enclosure.key: file},
+            )
+
     def _load_tasks(self, unit: ReadUnit, meeting: Meeting) -> PostMeetingTasks:
         return load_post_meeting_tasks(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
@@ -291,6 +326,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             resolutions,
             elections=elections,
             notes=build_extract_source_notes(draft, queries.load_signed_document_rows(unit.session, meeting)),
+            rewordings=minutes.rewordings if (minutes := load_minutes_record(unit.session, meeting.id)) else "",
             signed_on=draft.meeting.today,
             name=name or (signatory.name if signatory else secretary.text if secretary else ""),
             quality=quality or (signatory.title if signatory else _("Secretary of the meeting")),

@@ -13,7 +13,20 @@ from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
-from secretariat.features.meetings.minutes.rules.attendance_text import format_markdown_heading
+from secretariat.features.meetings.minutes.rules.attendance_text import (
+    build_opening_blocks,
+    format_attendance_counts,
+    format_markdown_heading,
+    format_opening_quorum,
+    format_signing_line,
+    join_sentences,
+)
+from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    MinutesEntryKind,
+    add_signing_line,
+    apply_rewordings,
+    build_entry_key,
+)
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_fact, escape_markdown_inline
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ElectionFact,
@@ -21,21 +34,23 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.minutes_generator import render_minutes
+from secretariat.features.meetings.minutes.rules.minutes_generator import (
+    build_minutes_entries,
+    is_linked_to_facts,
+    render_minutes,
+)
 from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     FormattedName,
     format_resolution_ordinal,
     join_formatted_names,
-    spell_year,
 )
 from secretariat.features.meetings.minutes.rules.vote_text import (
-    build_election_blocks,
-    build_resolution_blocks,
     format_short_result,
 )
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot
 from secretariat.features.meetings.rows import MinutesDraft
+from secretariat.features.meetings.rules import LOCKED_MINUTES
 from secretariat.features.meetings.text import OF_MEETING, format_vote_count
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
@@ -46,6 +61,9 @@ from secretariat.formats.table_writer import build_csv_bytes
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
+
+# How generated minutes began in earlier versions, which stored them as plain text.
+_FORMER_OPENINGS = ("L’an deux mille", "In the year ")
 
 
 class _Count(NamedTuple):
@@ -216,28 +234,30 @@ def _format_heading(draft: MinutesDraft) -> str:
     return f"{draft.association.name} · {meeting.title} · {format_date(meeting.held_on)}"
 
 
-def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts) -> MinutesContent:
-    """Build the printable minutes, omitting the header sections that their text already contains."""
-    body = render_minutes(facts, draft.meeting.minutes.body)
-    document = replace(build_minutes_document(draft), body=body)
-    if spell_year(facts.held_on) in body:
-        document = replace(document, facts=())
-    if format_markdown_heading(_("Agenda")) in body:
-        document = replace(document, agenda=())
-    if draft.meeting.kind not in ASSEMBLIES and format_markdown_heading(_("Attendance and quorum")) in body:
+def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts, *, is_generated: bool = False) -> MinutesContent:
+    """Build the printable minutes. Only a free text gets the key facts and the agenda above it.
+
+    ``is_generated`` tells that the text, whose references were expanded for signing, came from the facts.
+    """
+    meeting, stored = draft.meeting, draft.meeting.minutes.body
+    body, document = render_minutes(facts, stored), build_minutes_document(draft)
+    openings = (build_opening_blocks(escape_fact(replace(facts, items=())))[0], *_FORMER_OPENINGS)
+    is_generated = is_generated or is_linked_to_facts(facts, stored) or any(text in body for text in openings)
+    if is_generated:
+        document = replace(document, facts=(), agenda=(), subtitle=_format_subtitle(draft))
+    if is_generated and meeting.kind not in ASSEMBLIES:
         document = replace(document, attendees=())
     else:
         document = replace(document, attendees=(*document.attendees, *_iter_advance_attendees(facts)))
-    votes = build_votes_csv(
-        draft.meeting.reference,
-        facts.held_on,
-        sorted(
-            (resolution for item in facts.all_items for resolution in item.resolutions),
-            key=lambda resolution: resolution.number,
-        ),
-        [election for item in facts.all_items for election in item.elections],
-    )
-    return replace(document, signatories=build_minutes_signatories(facts), votes=votes)
+    if meeting.minutes_state not in LOCKED_MINUTES:
+        body = add_signing_line(body, _("Done in {city}, on {date}.", city="…" * 10, date="…" * 8).removesuffix("."))
+    elections = [election for item in facts.all_items for election in item.elections]
+    votes = build_votes_csv(meeting.reference, facts.held_on, facts.resolutions, elections)
+    return replace(document, body=body, signatories=build_minutes_signatories(facts), votes=votes)
+
+
+def _format_subtitle(draft: MinutesDraft) -> str:
+    return f"{capitalise_first(format_long_date(draft.meeting.held_on))} · {draft.meeting.reference}"
 
 
 def _iter_advance_attendees(facts: MeetingFacts) -> Iterator[Attendee]:
@@ -252,8 +272,8 @@ def build_minutes_signatories(facts: MeetingFacts) -> tuple[DocumentSignatory, .
     """Return the meeting's chair and secretary as signatories, with a gendered title for the chair."""
     chair, secretary = facts.signing_chair, facts.signing_secretary
     return (
-        DocumentSignatory(role=format_chair_title(chair), name=chair.text if chair else ""),
-        DocumentSignatory(role=_("Secretary of the meeting"), name=secretary.text if secretary else ""),
+        DocumentSignatory(role=format_chair_title(chair), name=chair.text_with_office if chair else ""),
+        DocumentSignatory(role=_("Secretary of the meeting"), name=secretary.text_with_office if secretary else ""),
     )
 
 
@@ -271,13 +291,15 @@ def build_certified_extract(
     *,
     elections: Sequence[ElectionFact] = (),
     notes: Sequence[str] = (),
+    rewordings: str = "",
     signed_on: date,
     name: str,
     quality: str,
 ) -> MinutesContent:
     """Build a certified extract of the minutes with the given resolutions and elections in full (AG-35).
 
-    ``notes`` describe the source; ``name`` and ``quality`` identify the person certifying.
+    ``notes`` describe the source; ``name`` and ``quality`` identify the person certifying. ``rewordings`` holds the
+    passages that were reworded before signing, which the extract quotes as signed.
     """
     meeting, association = draft.meeting, draft.association
     blocks = [
@@ -288,25 +310,33 @@ def build_certified_extract(
             date=format_long_date(meeting.held_on),
         )
     ]
-    for item in facts.all_items:  # in the order of the agenda
-        for resolution in filter(resolutions.__contains__, item.resolutions):
-            fact = escape_fact(replace(resolution, movements=(), has_new_quorum=False))
-            blocks += build_resolution_blocks(fact, fact.chair or facts.chair, level="##")
-        for election in filter(elections.__contains__, item.elections):
-            rounds = tuple(replace(round_, movements=()) for round_ in election.rounds)
-            blocks += build_election_blocks(escape_fact(replace(election, rounds=rounds)), level="##")
+    escaped = escape_fact(replace(facts, items=()))
+    blocks.append(
+        join_sentences(
+            format_attendance_counts(escaped.attendance) if escaped.attendance.is_recorded else "",
+            format_opening_quorum(escaped.quorum, escaped) if escaped.quorum else "",
+        )
+    )
+    entries = apply_rewordings(rewordings or meeting.minutes.body, build_minutes_entries(facts))
+    wanted = {build_entry_key(MinutesEntryKind.VOTE, fact.id) for fact in resolutions}
+    wanted |= {build_entry_key(MinutesEntryKind.ELECTION, fact.id) for fact in elections}
+    blocks += [
+        block for entry in entries if entry.kind is MinutesEntryKind.RULES and resolutions for block in entry.blocks
+    ]
+    for item in facts.all_items:
+        if chosen := [entry for entry in entries if entry.key in wanted and entry.item_id == (item.id or None)]:
+            blocks.append(format_markdown_heading(escape_markdown_inline(item.title)))
+            blocks += [block for entry in chosen for block in entry.blocks]
     blocks += [
         *map(escape_markdown_inline, notes),
         "**{}**".format(_("Certified true extract")),
-        _("Done in {city}, on {date}.", city=escape_markdown_inline(association.city), date=format_date(signed_on))
-        if association.city
-        else _("Done on {date}.", date=format_date(signed_on)),
+        format_signing_line(association.city, signed_on),
     ]
     return MinutesContent(
         letterhead=build_letterhead(association, draft.logo),
         title=_("Extract of the minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
-        subtitle=f"{capitalise_first(format_long_date(meeting.held_on))} · {meeting.reference}",
-        body="\n\n".join(blocks),
+        subtitle=_format_subtitle(draft),
+        body="\n\n".join(filter(None, blocks)),
         signatories=(DocumentSignatory(role=quality, name=name),),
         votes=build_votes_csv(meeting.reference, facts.held_on, resolutions, elections),
     )

@@ -27,6 +27,7 @@ from secretariat.features.meetings.proxies.rules import VALID_PROXY_STATUSES, Pr
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules import AttendanceStatus, find_guardian_note
 from secretariat.features.meetings.text import format_representative, format_vote_count, join_clauses
+from secretariat.features.members.rules import Gender
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 
 _ABSENCE_HEADINGS = {AttendanceStatus.EXCUSED: N_("Excused members"), AttendanceStatus.ABSENT: N_("Absent members")}
@@ -73,7 +74,7 @@ def _build_signing_rows(
 
     def note(party_id: int) -> str:
         if party_id in holder_by_giver:
-            return _("represented by {name}", name=names.get(holder_by_giver[party_id], ""))
+            return _format_represented(timeline, party_id, names.get(holder_by_giver[party_id], ""))
         if party_id in remote:
             return _("remote, {hours}", hours=_format_time_spans(remote[party_id], detail, timeline))
         return ""
@@ -84,7 +85,7 @@ def _build_signing_rows(
             name=elector.name,
             detail=_format_row_detail(elector, detail, titles.get(elector.party_id, "")),
             votes=str(elector.votes + sum(votes.get(giver, 0) for giver in givers_by_holder.get(elector.party_id, ())))
-            if elector.may_vote
+            if elector.may_vote and elector.party_id not in holder_by_giver
             else NOTHING,
             note=note(elector.party_id),
             proxies=_format_proxies(
@@ -203,10 +204,8 @@ class _FilledAttendanceBuilder:
         }
 
     def _describe_representation(self, period: ProxyPeriod) -> str:
-        name = self._names.get(period.holder_id, "")
-        if self._covers_whole_meeting([period.span]):
-            return _("represented by {name}", name=name)
-        return _("represented by {name}, {hours}", name=name, hours=self._format_spans([period.span]))
+        text = _format_represented(self._timeline, period.giver_id, self._names.get(period.holder_id, ""))
+        return text if self._covers_whole_meeting([period.span]) else f"{text}, {self._format_spans([period.span])}"
 
     def _describe_held_proxies(self, holder_id: int) -> list[str]:
         """Describe each proxy of a holder, e.g. « de Mme A (caduc à 15 h 40) »."""
@@ -281,6 +280,12 @@ class _FilledAttendanceBuilder:
 
     def _format_time(self, at: datetime) -> str:
         return format_time(self._timeline.to_local_time(at))
+
+
+def _format_represented(timeline: AttendanceTimeline, giver_id: int, holder: str) -> str:
+    if timeline.names.format_party(giver_id).gender is Gender.WOMAN:
+        return pgettext("woman", "represented by {name}", name=holder)
+    return _("represented by {name}", name=holder)
 
 
 def _append_votes(text: str, votes: int) -> str:

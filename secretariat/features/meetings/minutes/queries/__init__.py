@@ -56,6 +56,7 @@ from secretariat.features.meetings.queries.convocation_send_log import select_cu
 from secretariat.features.meetings.queries.quorum import count_listed_quorum, rewind_to_opening
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.rules import (
+    VERBAL_CONVOCATION,
     AttendanceStatus,
     Ballot,
     MeetingState,
@@ -158,12 +159,13 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         convened_on=days,
         last_sending_on=None if detail.meeting.sending.is_advised else detail.meeting.sending.last_on,
         channels=channels,
+        is_convened_verbally=not channels and meeting.convened_way == VERBAL_CONVOCATION,
         documents=detail.meeting.attached_titles,
         agenda=tuple(item.title for item in detail.meeting.agenda),
         opened_at=timeline.to_local_time(detail.opened_at) if detail.opened_at else None,
         closed_at=timeline.to_local_time(detail.closed_at) if detail.closed_at else meeting.ends if attended else None,
-        chair=typed_chair or names.format_chair(first),
-        secretary=names.format_typed_name(first.secretary or last.secretary or minutes.secretary),
+        chair=names.add_office(typed_chair or names.format_chair(first)),
+        secretary=names.add_office(names.format_typed_name(first.secretary or last.secretary or minutes.secretary)),
         tellers=", ".join(
             teller.text for name in detail.tellers.split(", ") if (teller := names.format_typed_name(name))
         ),
@@ -192,8 +194,8 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
                 key=lambda row: row.reference,
             )
         ),
-        last_chair=names.format_chair(last) if has_successor else None,
-        last_secretary=names.format_typed_name(last.secretary) if has_successor else None,
+        last_chair=names.add_office(names.format_chair(last)) if has_successor else None,
+        last_secretary=names.add_office(names.format_typed_name(last.secretary)) if has_successor else None,
         annexes=load_annexes(session, meeting.id),
     )
 
@@ -351,7 +353,7 @@ def _load_convocation_dates(session: Session, meeting: Meeting) -> tuple[tuple[d
     rows = list(session.execute(query))
     days = sorted({sent_on for sent_on, _channel in rows})
     if not days and meeting.convened_on is not None:
-        days = [meeting.convened_on]
+        return (meeting.convened_on,), tuple(channel for channel in Channel if channel.value == meeting.convened_way)
     used = {channel for _sent_on, channel in rows}
     return tuple(days), tuple(channel for channel in Channel if channel in used)
 
@@ -466,8 +468,14 @@ def _load_check_context(session: Session, meeting: Meeting, today: date) -> comp
         .join(MeetingAgendaItem, MeetingAgendaItem.id == Resolution.agenda_item_id)
         .where(Resolution.meeting_id == meeting.id)
     )
-    texts = {id_: get_standard_resolution_text(subject, meeting.kind) for id_, subject in session.execute(subjects)}
+    subject_by_id = dict(session.execute(subjects).all())
+    texts = {id_: get_standard_resolution_text(subject, meeting.kind) for id_, subject in subject_by_id.items()}
+    amending_ids = frozenset(
+        id_
+        for id_, subject in subject_by_id.items()
+        if subject is AgendaSubject.STATUTES and meeting.kind in ASSEMBLIES
+    )
     unfit = {id_: _load_ineligible_winners(session, meeting, id_, today) for id_ in committees}
     return completeness_checks.MinutesCheckContext(
-        usual_texts=texts, usual_ends=ends, undeclared=undeclared, ineligible=unfit
+        usual_texts=texts, amending_ids=amending_ids, usual_ends=ends, undeclared=undeclared, ineligible=unfit
     )

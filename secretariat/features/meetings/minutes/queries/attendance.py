@@ -43,6 +43,10 @@ class AttendanceTimeline:
         self._reported_until = detail.opened_at or detail.now
         self._in_session_proxies = {proxy.id: proxy for proxy in detail.proxies if proxy.is_given_in_session}
 
+    @property
+    def names(self) -> ParticipantNames:
+        return self._names
+
     def to_local_time(self, at: datetime) -> time:
         """Convert an instant to the meeting's local time, truncated to the minute."""
         return at.astimezone(self._zone).time().replace(second=0, microsecond=0)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import cached_property
 
 from sqlalchemy import select
@@ -13,7 +14,7 @@ from secretariat.core.text_normalization import is_same_name, name_key, normaliz
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rows import MandateRow
-from secretariat.features.committees.rules import FUNCTION_LABELS, CommitteeKind
+from secretariat.features.committees.rules import FUNCTION_LABELS, CommitteeKind, MandateFunction, select_in_office
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
 from secretariat.features.meetings.minutes.rules.names_and_numbers import (
@@ -55,6 +56,30 @@ class ParticipantNames:
         """Return the committee mandates as of the meeting's date."""
         return load_mandate_rows(self._session, self._held_on)
 
+    @cached_property
+    def _offices(self) -> dict[str, str]:
+        """Return the offices held at the end of the meeting, such as « trésorière », by name key."""
+        held = [
+            row
+            for row in self.mandates
+            if row.body_kind in (CommitteeKind.BOARD, CommitteeKind.BUREAU)
+            and row.function is not MandateFunction.MEMBER
+        ]
+        # An office that ends on the day stands unless somebody takes it over on that day.
+        return {
+            name_key(row.person): row.title[:1].lower() + row.title[1:]
+            for function in MandateFunction
+            for row in select_in_office([row for row in held if row.function is function], self._held_on)
+        }
+
+    def add_office(self, name: FormattedName | None) -> FormattedName | None:
+        """Return the name with the office that this person holds in the association, if any."""
+        if name is None:
+            return None
+        text = " ".join(name.text.split())
+        bare = text.split(" ", 1)[-1] if text.casefold().startswith(_TITLES) else text
+        return replace(name, office=self._offices.get(name_key(bare), ""))
+
     def format_party(self, party_id: int) -> FormattedName:
         """Format a party's name: « Mme Claire Aubert », or « Abeille Data (Mme Claire Aubert) »."""
         name, civility, kind = self._get_party(party_id)
@@ -63,7 +88,10 @@ class ParticipantNames:
             child = build_formatted_name(elector.name, civility)
             return FormattedName(text=f"{child.text} ({format_reasons((note,))})", gender=child.gender)
         if kind is PartyKind.PERSON or not self._is_assembly:
-            return build_formatted_name(elector.name if elector else name, civility)
+            person_name = build_formatted_name(elector.name if elector else name, civility)
+            return (
+                person_name if self._is_assembly else replace(person_name, office=self._offices.get(name_key(name), ""))
+            )
         person = self._persons.get(party_id) or (elector.representative if elector else "")
         return build_formatted_name(
             person, self._civilities.get(name_key(person), ""), organisation=elector.name if elector else name

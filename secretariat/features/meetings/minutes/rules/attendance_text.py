@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, time
 
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
-from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_list, format_time
 from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
     MeetingFacts,
@@ -26,16 +27,14 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     join_formatted_names,
     prefix_with_of,
     prefix_with_to,
-    spell_day_and_month,
     spell_fraction_with_article,
-    spell_time,
-    spell_year,
 )
+from secretariat.features.meetings.rules import CONVOCATION_WAYS, VERBAL_CONVOCATION
 from secretariat.features.meetings.text import format_meeting_kind, format_quorum_bounds, join_clauses
-from secretariat.features.members.rules import Channel, Gender
+from secretariat.features.members.rules import Gender
 
 
-def format_quorum_rule_sentence(quorum: QuorumFact) -> str:
+def format_quorum_rule_sentence(quorum: QuorumFact, *, follows_verdict: bool = False) -> str:
     """Format the sentence stating the required quorum and its article; empty if the statutes set none."""
     if quorum.fraction is None:
         return ""
@@ -55,6 +54,8 @@ def format_quorum_rule_sentence(quorum: QuorumFact) -> str:
         share = _("{share} of the members", share=share)
     share += format_quorum_bounds(quorum.floor, quorum.cap)
     article = f"{NO_BREAK}({quorum.article})" if quorum.article else ""
+    if follows_verdict:
+        return _("It is set at {share}{article}.", share=share, article=article)
     return _("The quorum is {share}{article}.", share=share, article=article)
 
 
@@ -102,7 +103,7 @@ def format_quorum_update(quorum: QuorumFact, *, has_new_rule: bool = False) -> s
     if quorum.threshold is None:
         return ngettext("One member takes part.", "{count} members take part.", quorum.counted)
     if has_new_rule:
-        figures = _("There are {figures}{ways}.", figures=format_quorum_numbers(quorum), ways="")
+        figures = _("There are {figures}.", figures=format_quorum_numbers(quorum))
         return " ".join(part for part in (format_quorum_rule_sentence(quorum), figures) if part)
     if quorum.is_reached:
         return _("The quorum remains reached: {figures}.", figures=format_quorum_numbers(quorum))
@@ -244,60 +245,32 @@ def _format_givers(people: Sequence[FormattedName]) -> str:
     return format_list([prefix_with_of(person.text) for person in people])
 
 
-CONVOCATION_CHANNEL_PHRASES: Mapping[Channel, str] = {
-    Channel.EMAIL: N_("by e-mail"),
-    Channel.PAPER: N_("by post"),
-    Channel.REGISTERED: N_("by registered letter"),
-    Channel.HAND: N_("by hand"),
-}
-
-
-VERBAL_CONVOCATION_PHRASE = N_("by word of mouth")
-
-
 def format_markdown_heading(text: str, level: int = 2) -> str:
     return f"{'#' * level} {text}"
 
 
 def build_opening_blocks(facts: MeetingFacts) -> list[str]:
-    """Write the opening paragraphs of the minutes: date formula, convocation, venue and officers."""
-    blocks = [_format_opening_formula(facts)]
-    if facts.failed_on is not None:
-        blocks.append(
-            _("The quorum was not reached at the first meeting, on {date}.", date=format_date(facts.failed_on))
-        )
-    venue = _format_venue(facts)
-    if venue:
-        blocks.append(venue)
-    officers = _format_officers(facts)
-    if officers:
-        blocks.append(officers)
-    return blocks
-
-
-def _format_opening_formula(facts: MeetingFacts) -> str:
+    """Write the opening paragraphs of the minutes: who met, when and where, then the officers."""
     name = _("the association {name}", name=facts.association)
     if facts.seat and not facts.has_organisations:
         name = _("{association}, based {address},", association=name, address=facts.seat)
     elif facts.seat:
         name = _("{association}, whose seat is {address},", association=name, address=facts.seat)
     members = drop_repeated_association(_format_members(facts.kind, facts.body, name))
-    values = {
-        "year": spell_year(facts.held_on),
-        "day": spell_day_and_month(facts.held_on),
-        "who": members,
-        "convocation": _format_convocation_clause(facts),
-    }
-    if (hour := facts.opened_at or facts.starts) is None:
-        return _("{year}, {day}, {who} met{convocation}.", **values)
-    values["hour"] = spell_time(hour)
-    if facts.kind in ASSEMBLIES:
-        return _(
-            "{year}, {day}, at {hour}, {who} met in {meeting}{convocation}.",
-            meeting=format_meeting_kind(facts.kind),
-            **values,
-        )
-    return _("{year}, {day}, at {hour}, {who} met{convocation}.", **values)
+    when = format_date(facts.held_on)
+    if (hour := facts.opened_at or facts.starts) is not None:
+        when = _("{day} at {hour}", day=when, hour=format_time(hour))
+    met = (
+        _("On {when}, {who} met in {meeting}.", when=when, who=members, meeting=format_meeting_kind(facts.kind))
+        if facts.kind in ASSEMBLIES
+        else _("On {when}, {who} met.", when=when, who=members)
+    )
+    return [block for block in (join_sentences(met, _format_venue(facts)), _format_officers(facts)) if block]
+
+
+def join_sentences(*sentences: str) -> str:
+    """Join the non-empty sentences into one paragraph."""
+    return " ".join(filter(None, sentences))
 
 
 def _format_members(kind: MeetingKind, body: str, association: str) -> str:
@@ -310,19 +283,28 @@ def _format_members(kind: MeetingKind, body: str, association: str) -> str:
     return _("the members of the group “{body}” of {association}", body=body, association=association)
 
 
-def _format_convocation_clause(facts: MeetingFacts) -> str:
-    """Format the clause « sur première convocation de… »; empty if no sending was recorded."""
-    if not facts.convened_on:
-        return ""
-    parts = [_("on convocation")]
-    if facts.kind in ASSEMBLIES:
-        parts = [_("on first convocation") if facts.rank == 1 else _("on second convocation")]
-    if facts.convened_by:
-        parts.append(prefix_with_of(facts.convened_by))
-    parts.append(_format_sending_dates(facts.convened_on))
-    if facts.channels:
-        parts.append(format_list([_(CONVOCATION_CHANNEL_PHRASES[channel]) for channel in facts.channels]))
-    return (", " if facts.kind in ASSEMBLIES else " ") + " ".join(parts)
+def build_convocation_blocks(facts: MeetingFacts) -> list[str]:
+    """Write who convened the meeting, when and how, and the documents provided; empty if nothing was recorded."""
+    sentences = []
+    if facts.failed_on is not None:
+        sentences.append(
+            _("The quorum was not reached at the first meeting, on {date}.", date=format_date(facts.failed_on))
+        )
+    if facts.convened_on:
+        ways = [VERBAL_CONVOCATION] if facts.is_convened_verbally else [channel.value for channel in facts.channels]
+        details = join_sentences(
+            prefix_with_of(facts.convened_by) if facts.convened_by else "",
+            _format_sending_dates(facts.convened_on),
+            format_list([_(CONVOCATION_WAYS[way]) for way in ways]),
+        )
+        sentences.append(
+            _("Second convocation {details}.", details=details)
+            if facts.rank == 2
+            else _("Convocation {details}.", details=details)
+        )
+    if facts.documents:
+        sentences.append(_("Documents provided: {names}.", names=", ".join(facts.documents)))
+    return [join_sentences(*sentences)] if sentences else []
 
 
 def _format_sending_dates(days: Sequence[date]) -> str:
@@ -334,9 +316,9 @@ def _format_sending_dates(days: Sequence[date]) -> str:
 
 def _format_venue(facts: MeetingFacts) -> str:
     if facts.place and facts.is_remote_possible:
-        return _("The meeting takes place at: {place}, and remotely by video.", place=facts.place)
+        return _("Place: {place}, and by video.", place=facts.place)
     if facts.place:
-        return _("The meeting takes place at: {place}.", place=facts.place)
+        return _("Place: {place}.", place=facts.place)
     return _("The meeting takes place remotely, by video.") if facts.is_remote_possible else ""
 
 
@@ -352,55 +334,51 @@ def _format_officers(facts: MeetingFacts) -> str:
 
 
 def build_agenda_blocks(facts: MeetingFacts) -> list[str]:
-    """Write the numbered agenda and the list of documents provided, as Markdown blocks."""
-    blocks = []
-    if facts.agenda:
-        blocks.append(format_markdown_heading(_("Agenda")))
-        blocks.append("\n".join(f"{rank}. {title}" for rank, title in enumerate(facts.agenda, start=1)))
-    if facts.documents:
-        blocks.append(_("Documents provided: {names}.", names=", ".join(facts.documents)))
-    return blocks
+    """Write the agenda of a meeting that lacked its quorum; other minutes have its items as headings."""
+    if not (facts.has_failed and facts.agenda):
+        return []
+    return [_("Agenda: {titles}.", titles=join_clauses(facts.agenda))]
 
 
 def build_attendance_blocks(facts: MeetingFacts) -> list[str]:
-    """Write the attendance section of the minutes: counts or names, proxies, quorum and online votes."""
+    """Write the attendance section of the minutes: counts or names, quorum, proxies and online votes."""
     attendance = facts.attendance
     if not attendance.is_recorded and facts.quorum is None:
         return [*facts.online, *_describe_imported_proxies(attendance)]
-    blocks = [format_markdown_heading(_("Attendance and quorum"))]
-    blocks += _format_attendance_names(attendance) if attendance.lists_names else _format_attendance_counts(attendance)
+    blocks = _format_attendance_names(attendance) if attendance.lists_names else []
+    sentences = [] if attendance.lists_names else [format_attendance_counts(attendance)]
     if attendance.by_guardian:
-        blocks.append(
+        sentences.append(
             _("The members counted as present include {names}.", names=join_formatted_names(attendance.by_guardian))
         )
     if attendance.non_voter_count:
-        blocks.append(
+        sentences.append(
             ngettext(
                 "One of the members present or represented has no right to vote.",
                 "Of the members present or represented, {count} have no right to vote.",
                 attendance.non_voter_count,
             )
         )
+    if attendance.guests and not attendance.lists_names:
+        sentences.append(_("Also attending without a vote: {names}.", names=join_formatted_names(attendance.guests)))
+    blocks.append(join_sentences(*sentences))
     if attendance.pouvoirs:
-        blocks.append(_("Proxies:"))
-        blocks.append(
-            "\n".join(
-                "- "
-                + ngettext(
-                    "{holder} holds the proxy {of_names}",
-                    "{holder} holds the proxies {of_names}",
-                    len(proxies.givers),
-                    holder=proxies.holder.text,
-                    of_names=format_list([prefix_with_of(giver.text) for giver in proxies.givers]),
-                )
-                for proxies in attendance.pouvoirs
+        held = [
+            ngettext(
+                "{holder} holds the proxy {of_names}",
+                "{holder} holds the proxies {of_names}",
+                len(proxies.givers),
+                holder=proxies.holder.text,
+                of_names=_format_givers(proxies.givers),
             )
-        )
+            for proxies in attendance.pouvoirs
+        ]
+        blocks.append(f"{join_clauses(held)}.")
     blocks += [_format_roll_change(change, _("Before the opening")) for change in attendance.roll_changes]
     if facts.quorum is not None:
         blocks.append(format_opening_quorum(facts.quorum, facts))
     return [
-        *blocks,
+        *filter(None, blocks),
         *facts.online,
         *_describe_advance_voters_present(attendance),
         *_describe_imported_proxies(attendance),
@@ -435,25 +413,16 @@ def _describe_imported_proxies(attendance: AttendanceFact) -> list[str]:
     return [_("Proxies used online or by post:"), "\n".join(lines)] if lines else []
 
 
-def format_external_convocation(sent_on: date | None, channel: Channel | None) -> str:
-    """Format the minutes' sentence on a convocation made outside the program.
-
-    No ``channel`` means verbally. Omit ``sent_on`` if the opening already gives the date.
-    """
-    channel_text = _(VERBAL_CONVOCATION_PHRASE if channel is None else CONVOCATION_CHANNEL_PHRASES[channel])
-    if sent_on is None:
-        return _("The convocation was made {way}.", way=channel_text)
-    return _("The meeting was convened on {date}, {way}.", date=format_date(sent_on), way=channel_text)
-
-
-def _format_attendance_counts(attendance: AttendanceFact) -> list[str]:
+def format_attendance_counts(attendance: AttendanceFact) -> str:
+    """State how many members were present, represented, excused and absent; empty if nobody was recorded."""
     parts = []
-    if attendance.room:
+    if attendance.room and not attendance.remote:
+        parts.append(ngettext("one member present", "{count} members present", len(attendance.room)))
+    elif attendance.room:
         parts.append(
             ngettext("one member present in the room", "{count} members present in the room", len(attendance.room))
         )
-        if attendance.remote:
-            parts.append(ngettext("one remotely", "{count} remotely", len(attendance.remote)))
+        parts.append(ngettext("one remotely", "{count} remotely", len(attendance.remote)))
     elif attendance.remote:
         parts.append(
             ngettext("one member present remotely", "{count} members present remotely", len(attendance.remote))
@@ -470,19 +439,7 @@ def _format_attendance_counts(attendance: AttendanceFact) -> list[str]:
         parts.append(
             ngettext("one without the right to vote", "{count} without the right to vote", attendance.without_vote)
         )
-    sentences = (
-        [
-            _(
-                "At the opening of the sitting there are {figures}, as the attendance sheet shows.",
-                figures=format_list(parts),
-            )
-        ]
-        if parts
-        else []
-    )
-    if attendance.guests:
-        sentences.append(_("Also attending without a vote: {names}.", names=join_formatted_names(attendance.guests)))
-    return sentences
+    return _("Attendance: {figures}.", figures=format_list(parts)) if parts else ""
 
 
 def _format_attendance_names(attendance: AttendanceFact) -> list[str]:
@@ -504,7 +461,7 @@ def _format_attendance_names(attendance: AttendanceFact) -> list[str]:
         if people:
             label = _format_singular_label(people[0], feminine, masculine) if len(people) == 1 else ""
             label = label or (feminine if is_all_women(people) else masculine)
-            names = ", ".join(person.text for person in people)
+            names = ", ".join(person.text_with_office for person in people)
             lines.append("- " + _("**{label}** ({count}): {names}", label=label, count=len(people), names=names))
     return ["\n".join(lines)] if lines else []
 
@@ -525,24 +482,20 @@ def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
             "On second convocation, {body} can validly deliberate whatever the number of members there.", body=body
         )
     if facts.is_quorum_unknown:
-        return _("No quorum is applied to this sitting.")
+        return ""
     if quorum.threshold is None:
-        return _("The statutes ask for no quorum: {body} can validly deliberate.", body=body)
-    rule = format_quorum_rule_sentence(quorum)
-    breakdown = _format_quorum_breakdown(quorum)
-    figures = _(
-        "There are {figures}{ways}.", figures=format_quorum_numbers(quorum), ways=f" ({breakdown})" if breakdown else ""
-    )
+        return _("The statutes set no quorum.")
+    rule, figures = format_quorum_rule_sentence(quorum), format_quorum_numbers(quorum)
     if quorum.is_in_doubt:
-        verdict = add_reason(_("The quorum is reached only if the members on video are counted."), quorum.reason)
-    elif not quorum.is_reached and not facts.has_failed:
-        verdict = add_reason(_("The quorum is not reached. The meeting is held all the same."), quorum.reason)
+        verdict = _("The quorum is reached only if the members on video are counted.")
     elif quorum.is_reached:
-        verdict = _("The quorum being reached, {body} can validly deliberate.", body=body)
+        verdict = _("The quorum is reached: {figures}.", figures=figures)
+        return join_sentences(verdict, format_quorum_rule_sentence(quorum, follows_verdict=True))
+    elif facts.has_failed:
+        return join_sentences(rule, format_quorum_failure(quorum, facts))
     else:
-        verdict = format_quorum_failure(quorum, facts)
-        return " ".join(part for part in (rule, verdict) if part)
-    return " ".join(part for part in (rule, figures, verdict) if part)
+        verdict = _("The quorum is not reached. The meeting is held all the same.")
+    return join_sentences(rule, _("There are {figures}.", figures=figures), add_reason(verdict, quorum.reason))
 
 
 def format_quorum_failure(quorum: QuorumFact, facts: MeetingFacts) -> str:
@@ -557,20 +510,6 @@ def format_quorum_failure(quorum: QuorumFact, facts: MeetingFacts) -> str:
     return " ".join((text, _("A new meeting will be convened with the same agenda.")))
 
 
-def _format_quorum_breakdown(quorum: QuorumFact) -> str:
-    parts = []
-    if quorum.remote or quorum.advance or (quorum.represented and quorum.counts_represented):
-        if quorum.room:
-            parts.append(_("{count} in the room", count=quorum.room))
-        if quorum.remote:
-            parts.append(_("{count} remotely", count=quorum.remote))
-        if quorum.represented and quorum.counts_represented:
-            parts.append(ngettext("{count} represented", "{count} represented", quorum.represented))
-        if quorum.advance:
-            parts.append(ngettext("{count} voted in advance", "{count} voted in advance", quorum.advance))
-    return ", ".join(parts)
-
-
 def format_suspension(pause: PauseFact) -> str:
     """Format the minutes' sentence on when the meeting was suspended and resumed."""
     if pause.to_at is None:
@@ -582,33 +521,19 @@ def format_suspension(pause: PauseFact) -> str:
     )
 
 
-def build_closing_blocks(facts: MeetingFacts, *, is_done: bool) -> list[str]:
-    """Write the closing time and signature formula (13.6); ``is_done`` if the agenda was completed."""
-    blocks = []
-    if facts.closed_at is not None:
-        start = min(filter(None, (facts.starts, facts.opened_at)), default=time.min)
-        closed = compute_end_datetime(facts.held_on, start, facts.closed_at)
-        day, hour = format_date(closed.date()), format_time(facts.closed_at)
-        if facts.closed_at < start:  # The meeting ran past midnight.
-            if not is_done:
-                blocks.append(_("The sitting is closed on {day} at {hour}.", day=day, hour=hour))
-            else:
-                blocks.append(
-                    _("Nothing being left on the agenda, the sitting is closed on {day} at {hour}.", day=day, hour=hour)
-                )
-        elif not is_done:
-            blocks.append(_("The sitting is closed at {hour}.", hour=hour))
-        else:
-            blocks.append(_("Nothing being left on the agenda, the sitting is closed at {hour}.", hour=hour))
-    woman_chair = facts.signing_chair is not None and facts.signing_chair.gender is Gender.WOMAN
-    woman_secretary = facts.signing_secretary is not None and facts.signing_secretary.gender is Gender.WOMAN
-    signed = format_list(
-        [
-            pgettext("woman", "the chair of the sitting")
-            if woman_chair
-            else pgettext("man", "the chair of the sitting"),
-            pgettext("woman", "the secretary") if woman_secretary else pgettext("man", "the secretary"),
-        ]
-    )
-    blocks.append(_("Of all the above these minutes were drawn up, signed by {people}.", people=signed))
-    return blocks
+def build_closing_blocks(facts: MeetingFacts) -> list[str]:
+    """Write the closing time, with its day if the meeting ran past midnight; empty if it was not recorded."""
+    if facts.closed_at is None:
+        return []
+    start, hour = min(filter(None, (facts.starts, facts.opened_at)), default=time.min), format_time(facts.closed_at)
+    if facts.closed_at >= start:
+        return [_("The sitting is closed at {hour}.", hour=hour)]
+    day = compute_end_datetime(facts.held_on, start, facts.closed_at).date()
+    return [_("The sitting is closed on {day} at {hour}.", day=format_date(day), hour=hour)]
+
+
+def format_signing_line(place: str, day: date) -> str:
+    """Format « Fait à Coulon, le 30 janvier 2026. », without the place if it is empty."""
+    if place:
+        return _("Done in {city}, on {date}.", city=escape_markdown_inline(place), date=format_date(day))
+    return _("Done on {date}.", date=format_date(day))

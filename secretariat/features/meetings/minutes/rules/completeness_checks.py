@@ -6,20 +6,17 @@ import enum
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date, timedelta
+from datetime import date
+from textwrap import shorten
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import capitalise_first, normalize
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.meetings.minutes.rules.attendance_text import (
-    CONVOCATION_CHANNEL_PHRASES,
-    VERBAL_CONVOCATION_PHRASE,
-    format_external_convocation,
-)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     MinutesEntryKind,
+    apply_rewordings,
     build_entry_key,
 )
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
@@ -29,10 +26,14 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
+from secretariat.features.meetings.minutes.rules.minutes_generator import (
+    build_minutes_entries,
+    is_linked_to_facts,
+    render_minutes,
+)
 from secretariat.features.meetings.minutes.rules.names_and_numbers import format_resolution_ordinal
-from secretariat.features.meetings.minutes.rules.vote_text import build_resolution_blocks
-from secretariat.features.meetings.rules import Reason
+from secretariat.features.meetings.rules import CONVOCATION_WAYS, Reason
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import lacks_amended_statutes
 from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
@@ -55,6 +56,8 @@ class MinutesFixTarget(enum.Enum):
     ATTENDANCE = enum.auto()
     ASSOCIATION = enum.auto()
     PERSON = enum.auto()
+    ANNEX = enum.auto()
+    REWORDING = enum.auto()  # keep it, or restore the proposed text
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -90,6 +93,7 @@ class MinutesCheckContext:
     """
 
     usual_texts: Mapping[int, str] = field(default_factory=dict)
+    amending_ids: frozenset[int] = frozenset()  # the resolutions that change the statutes
     usual_ends: Mapping[int, date] = field(default_factory=dict)
     undeclared: Mapping[int, tuple[tuple[int, str, int], ...]] = field(default_factory=dict)
     ineligible: Mapping[int, tuple[tuple[int, str, str], ...]] = field(default_factory=dict)
@@ -112,10 +116,12 @@ def compute_minutes_checks(
     With ``context``, also check the notice period and the follow-up of elections. A free text may state unrecorded
     facts in its own words, so for it only the text and the signers are required.
     """
+    entries = entries or build_minutes_entries(facts)
     text, is_linked = _normalize_for_search(render_minutes(facts, body, entries)), is_linked_to_facts(facts, body)
     results = list(_iter_meeting_checks(facts, text))
+    results += (_build_rewording_check(entry) for entry in apply_rewordings(body, entries) if entry.is_outdated)
     if context is not None and facts.last_sending_on is not None:
-        results += _iter_notice_checks(facts, text, facts.last_sending_on)
+        results += _iter_notice_checks(facts, facts.last_sending_on)
     for item in () if facts.has_failed else facts.all_items:
         for resolution in item.resolutions:
             results += _iter_resolution_checks(
@@ -175,14 +181,15 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     yield _build_check(
         N_("the place of the meeting"), facts.place or facts.is_remote_possible, MinutesFixTarget.OPENING, hint=opening
     )
-    # A verbal convocation leaves no record, so the text is searched too.
+    # The user may have typed the convocation's day and way as text.
     is_dated = facts.convened_on or _CONVENED_ON.search(text)
     yield _build_check(
         N_("the day on which the convocation was sent"), is_dated, MinutesFixTarget.CONVOCATION, hint=opening
     )
-    has_channel = facts.channels or any(
-        _normalize_for_search(_(phrase)) in text
-        for phrase in (*CONVOCATION_CHANNEL_PHRASES.values(), VERBAL_CONVOCATION_PHRASE)
+    has_channel = (
+        facts.channels
+        or facts.is_convened_verbally
+        or any(_normalize_for_search(_(phrase)) in text for phrase in CONVOCATION_WAYS.values())
     )
     yield _build_check(N_("how the convocation was sent"), has_channel, MinutesFixTarget.CONVOCATION, hint=opening)
     has_agenda = facts.agenda or re.search(_normalize_for_search(_("Agenda")) + " ?:", text)
@@ -199,16 +206,25 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
         )
 
 
-def _iter_notice_checks(facts: MeetingFacts, text: str, last_on: date) -> Iterator[MinutesCheck]:
-    """Warn about a late convocation. It may be true, so it does not block signing."""
-    late = (last_on + timedelta(days=offset + 1) for offset in range((facts.held_on - last_on).days))
-    written = (
-        day
-        for day in late
-        for channel in (*CONVOCATION_CHANNEL_PHRASES, None)
-        if _normalize_for_search(format_external_convocation(day, channel)) in text
+def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:
+    """Warn about a passage that the user reworded before its facts changed."""
+    proposed = re.sub(r"[*#|\\]|-{3,}", "", " ".join(entry.proposed or ()))
+    return MinutesCheck(
+        reason=(
+            N_("a new reading of your text, as the facts changed: “{text}”"),
+            {"text": shorten(proposed, 50, placeholder="…")},
+        ),
+        is_met=False,
+        is_required=False,
+        goal=MinutesFixTarget.REWORDING,
+        key=entry.key,
+        hint=_("Proposed text: “{text}”", text=shorten(proposed, 400, placeholder="…")),
     )
-    sent_on = min(facts.convened_on, default=None) or next(written, None)
+
+
+def _iter_notice_checks(facts: MeetingFacts, last_on: date) -> Iterator[MinutesCheck]:
+    """Warn about a late convocation. It may be true, so it does not block signing."""
+    sent_on = min(facts.convened_on, default=None)
     if sent_on is not None and sent_on > last_on:
         message = _("sent on {date}; the last day was {last}", date=format_date(sent_on), last=format_date(last_on))
         yield replace(
@@ -256,7 +272,7 @@ def _iter_resolution_checks(
             base_check,
             reason=(N_("the text of resolution {number}"), values),
             goal=MinutesFixTarget.RESOLUTION,
-            is_met=bool(fact.text.strip()) or (bool(typed) and _has_typed_resolution_text(fact, typed)),
+            is_met=bool(fact.text.strip()) or (bool(typed) and _has_typed_resolution_text(fact, facts, typed)),
             is_required=fact.state in _VOTED,
             suggestion=context.usual_texts.get(fact.id),
         )
@@ -264,6 +280,16 @@ def _iter_resolution_checks(
         yield replace(base_check, goal=MinutesFixTarget.RESULT)
     else:
         yield replace(base_check, hint=_format_item_hint(item, _("not put to the vote? To be confirmed")))
+    if fact.state is ResolutionState.ADOPTED and fact.id in context.amending_ids:
+        titles = (*facts.documents, *(annex.title for annex in facts.annexes))
+        yield replace(
+            base_check,
+            reason=(N_("the amended statutes"), {}),
+            goal=MinutesFixTarget.ANNEX,
+            is_met=not lacks_amended_statutes(fact.text, titles),
+            is_required=False,
+            hint=_format_item_hint(item, _("to attach as an annex")),
+        )
     if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
         yield _build_no_quorum_check(base_check, item, (N_("the quorum at the vote on resolution {number}"), values))
     # Secret ballots count only actual voters.
@@ -392,9 +418,11 @@ def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCh
     return (MinutesCheck(reason=reason, is_met=False, goal=MinutesFixTarget.TEXT) for reason in omissions)
 
 
-def _has_typed_resolution_text(fact: ResolutionFact, text: str) -> bool:
+def _has_typed_resolution_text(fact: ResolutionFact, facts: MeetingFacts, text: str) -> bool:
     """Return whether text was typed between a resolution's heading and the account of its vote."""
-    heading, after = map(_normalize_for_search, build_resolution_blocks(fact)[:2])
+    key = build_entry_key(MinutesEntryKind.VOTE, fact.id)
+    blocks = next(entry.blocks for entry in build_minutes_entries(facts) if entry.key == key)
+    heading, after = map(_normalize_for_search, blocks[:2])
     _before, separator, rest = text.partition(heading)
     return bool(separator) and not rest.lstrip().startswith(after)
 

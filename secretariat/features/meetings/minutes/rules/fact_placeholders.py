@@ -1,24 +1,37 @@
-"""Store minutes as typed text with a ``{{key}}`` reference in place of each fact (decision 049)."""
+"""Store minutes as typed text with a ``{{key}}`` reference in place of each fact (decision 049).
+
+A reworded fact is still one paragraph: its reference, a digest of the text then proposed, and the user's wording with
+each line quoted. No quoted line means that the user removed the text::
+
+    {{vote 12}}
+    {{3fa85f64}}
+    > The accounts are approved.
+"""
 
 from __future__ import annotations
 
 import enum
+import hashlib
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, time
 from itertools import pairwise
 
+from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
+from secretariat.features.meetings.text import join_clauses
 
 
 class MinutesEntryKind(enum.StrEnum):
     """List the kinds of entry; the value is the first word of an entry's key."""
 
     OPENING = "opening"
+    CONVOCATION = "convocation"
     AGENDA = "agenda"
     ATTENDANCE = "attendance"
+    RULES = "rules"
     PART = "part"
     ITEM = "item"
     NOTE = "note"
@@ -31,14 +44,22 @@ class MinutesEntryKind(enum.StrEnum):
     ELECTION = "election"
     AWAITED = "awaited"  # A vote or election of the agenda for which nothing is recorded yet.
     DECISIONS = "decisions"
-    CLOSING = "closing"
+    CLOSING = "closing"  # No longer generated; older drafts refer to it.
     END = "end"
     ANNEX = "annex"  # Never placed automatically; stays where the user put it.
     ANNEXES = "annexes"
 
 
 _REFERENCE = re.compile(rf"^\{{\{{((?:{'|'.join(MinutesEntryKind)})(?: \w+)*)\}}\}}$", re.MULTILINE)
-_HEADINGS = (MinutesEntryKind.OPENING, MinutesEntryKind.ITEM, MinutesEntryKind.CLOSING)
+_REWORDING = re.compile(r"\n\{\{([0-9a-f]{8})\}\}((?:\n>.*)*)")
+_HEADINGS = (MinutesEntryKind.OPENING, MinutesEntryKind.ITEM, MinutesEntryKind.END)
+_AFTER_ITEM = (
+    MinutesEntryKind.ITEM,
+    MinutesEntryKind.PART,
+    MinutesEntryKind.DECISIONS,
+    MinutesEntryKind.END,
+    MinutesEntryKind.ANNEXES,
+)
 _HEADING_WEIGHT = 1_000
 
 
@@ -47,6 +68,7 @@ class MinutesEntry:
     """Hold one fact written as Markdown ``blocks``, with its local time ``at`` for the margin.
 
     ``item_id`` and ``item`` identify its agenda item. ``fact`` is the source data, used for corrections.
+    If the user reworded it, ``proposed`` holds the generated blocks, and ``is_outdated`` tells that they changed since.
     """
 
     key: str
@@ -56,6 +78,8 @@ class MinutesEntry:
     item_id: int | None = None
     item: str = ""
     fact: object = None
+    proposed: tuple[str, ...] | None = None
+    is_outdated: bool = False
 
     @property
     def kind(self) -> MinutesEntryKind:
@@ -64,7 +88,7 @@ class MinutesEntry:
     @property
     def printed_paragraphs(self) -> list[str]:
         """Return the entry's paragraphs for the final text, preceded by its time."""
-        hour = [f"[{format_time(self.at)}]"] if self.at is not None else []
+        hour = [f"[{format_time(self.at)}]"] if self.at is not None and self.blocks else []
         return [*hour, *(part for block in self.blocks for part in split_paragraphs(block))]
 
 
@@ -87,9 +111,52 @@ def format_fact_reference(key: str) -> str:
 
 
 def parse_fact_reference(paragraph: str) -> str:
-    """Return the key of a ``{{key}}`` paragraph; empty for a typed paragraph."""
-    match = _REFERENCE.fullmatch(paragraph)
-    return match[1] if match else ""
+    """Return the key of a ``{{key}}`` paragraph, reworded or not; empty for a typed paragraph."""
+    match = _REFERENCE.match(paragraph)
+    return match[1] if match and (match[0] == paragraph or _REWORDING.fullmatch(paragraph, match.end())) else ""
+
+
+def format_rewording(entry: MinutesEntry, paragraphs: Sequence[str]) -> str:
+    """Format the stored paragraph of a fact that the user worded as ``paragraphs``; none removes its text."""
+    lines = [f"> {line}" if line else ">" for line in join_paragraphs(paragraphs).split("\n")[:-1]]
+    digest = _compute_digest(entry.proposed or entry.blocks)
+    return "\n".join((format_fact_reference(entry.key), format_fact_reference(digest), *lines))
+
+
+def _compute_digest(blocks: Sequence[str]) -> str:
+    return hashlib.sha256(join_paragraphs(blocks).encode()).hexdigest()[:8]
+
+
+def _parse_rewording(paragraph: str) -> tuple[str, list[str]] | None:
+    """Return (digest, the user's paragraphs) of a reworded fact; None for any other paragraph."""
+    match = _REWORDING.search(paragraph) if parse_fact_reference(paragraph) else None
+    return (match[1], split_paragraphs(re.sub(r"\n> ?", "\n", match[2]))) if match else None
+
+
+def extract_rewordings(body: str) -> str:
+    """Return only the reworded facts of a draft, in their stored form."""
+    return join_paragraphs(filter(_parse_rewording, split_paragraphs(body)))
+
+
+def apply_rewordings(body: str, entries: Sequence[MinutesEntry]) -> tuple[MinutesEntry, ...]:
+    """Return the generated entries with the wording that the user gave them in ``body``."""
+    rewordings = {parse_fact_reference(part): _parse_rewording(part) for part in reversed(split_paragraphs(body))}
+    return tuple(
+        replace(
+            entry,
+            blocks=tuple(rewording[1]),
+            proposed=entry.blocks,
+            is_outdated=rewording[0] != _compute_digest(entry.blocks),
+        )
+        if (rewording := rewordings.get(entry.key))
+        else entry
+        for entry in entries
+    )
+
+
+def replace_fact_paragraph(body: str, key: str, paragraph: str) -> str:
+    """Store ``paragraph``, a plain reference or a rewording, in place of the fact with this key."""
+    return join_paragraphs(paragraph if parse_fact_reference(part) == key else part for part in split_paragraphs(body))
 
 
 def has_references(body: str) -> bool:
@@ -99,14 +166,14 @@ def has_references(body: str) -> bool:
 
 def strip_fact_references(body: str) -> str:
     """Remove the ``{{key}}`` references from minutes, leaving the typed text."""
-    return _REFERENCE.sub("", body)
+    return _REFERENCE.sub("", _REWORDING.sub(r"\2", body))
 
 
 def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     """Return the minutes with one reference per entry, in order, keeping all typed text.
 
     Typed text stays after the fact that it followed. If that fact was removed or moved, the text stays in place under
-    its item; new facts come after it.
+    its item; new facts come after it. A fact keeps its rewording; a second one, left by a merge, becomes typed text.
     """
     ranks = {entry.key: rank for rank, entry in enumerate(entries) if entry.kind is not MinutesEntryKind.ANNEX}
     annex_keys = {entry.key for entry in entries if entry.kind is MinutesEntryKind.ANNEX}
@@ -114,15 +181,18 @@ def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     keys = [parse_fact_reference(part) for part in parts]
     anchors = _select_anchors([(index, ranks[key]) for index, key in enumerate(keys) if key in ranks], entries)
     typed_after: dict[int, list[str]] = {}
+    reworded: dict[str, str] = {}
     rank = -1
     for index, (part, key) in enumerate(zip(parts, keys, strict=True)):
         rank = anchors.get(index, rank)
         if not key or key in annex_keys:
             annex_keys.discard(key)
             typed_after.setdefault(rank, []).append(part)
+        elif (rewording := _parse_rewording(part)) and reworded.setdefault(key, part) != part:
+            typed_after.setdefault(rank, []).extend(rewording[1])
     output = typed_after.get(-1, [])
     for key, rank in ranks.items():
-        output += [format_fact_reference(key), *typed_after.get(rank, ())]
+        output += [reworded.get(key, format_fact_reference(key)), *typed_after.get(rank, ())]
     return join_paragraphs(output)
 
 
@@ -148,9 +218,10 @@ def find_position_after(before: Sequence[str]) -> MinutesPosition | None:
 def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, spot: MinutesPosition) -> str:
     """Synchronise the minutes' references and put a new fact at ``spot``, if its time allows that."""
     parts, new_reference = split_paragraphs(sync_fact_references(body, entries)), format_fact_reference(key)
-    if format_fact_reference(spot.key) not in parts:
+    keys = [parse_fact_reference(part) for part in parts]
+    if spot.key not in keys:
         return join_paragraphs(parts)
-    start = parts.index(format_fact_reference(spot.key)) + 1
+    start = keys.index(spot.key) + 1
     stop = next(
         (index for index in range(start, len(parts)) if find_position_after(parts[index : index + 1])), len(parts)
     )
@@ -161,12 +232,44 @@ def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, 
 
 
 def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
-    """Replace each reference in the minutes with its entry's text, for printing and signing."""
-    entries_by_key = {entry.key: entry for entry in entries}
+    """Replace each reference in the minutes with its entry's text, for printing and signing.
+
+    Agenda items with nothing under their heading are named together in one line, after the last item.
+    """
+    body = sync_fact_references(body, entries)
+    entries_by_key = {entry.key: entry for entry in apply_rewordings(body, entries)}
+    parts = [(entries_by_key.get(parse_fact_reference(part)), part) for part in split_paragraphs(body)]
+    parts = [(entry, part) for entry, part in parts if entry is None or entry.blocks]
     output: list[str] = []
-    for part in split_paragraphs(sync_fact_references(body, entries)):
-        output += entries_by_key[key].printed_paragraphs if (key := parse_fact_reference(part)) else [part]
+    empty_titles: list[str] = []
+    items_end, is_in_item = 0, False
+    for index, (entry, part) in enumerate(parts):
+        if entry is not None and entry.kind in _AFTER_ITEM:
+            is_in_item = entry.kind is MinutesEntryKind.ITEM
+        printed = entry.printed_paragraphs if entry else [part]
+        is_last = all(other is not None and other.kind in _AFTER_ITEM for other, _part in parts[index + 1 : index + 2])
+        if entry and entry.kind is MinutesEntryKind.ITEM and is_last and len(printed) == 1 and printed[0][0] == "#":
+            empty_titles.append(printed[0].lstrip("# "))
+        else:
+            output += printed
+        items_end = len(output) if is_in_item else items_end
+    if empty_titles:
+        output.insert(items_end, _("Also on the agenda: {titles}.", titles=join_clauses(empty_titles)))
     return join_paragraphs(output)
+
+
+def split_annexes(text: str) -> tuple[str, str]:
+    """Split printed minutes into (main text, final list of annexes); the signatures go between the two."""
+    match = re.search(rf"\n#+ {re.escape(_('Annexes'))}(?:\n+- .*)+\n*\Z", text)
+    return (text[: match.start()], match[0]) if match else (text, "")
+
+
+def add_signing_line(text: str, line: str) -> str:
+    """Put « Fait à…, le… » at the end of printed minutes, before their annexes, unless the user typed one."""
+    main, annexes = split_annexes(text)
+    if re.search(r"^[*_]*(Fait (à|le)|Done (in|on)) ", main, re.MULTILINE):
+        return text
+    return f"{main.rstrip()}\n\n{line}\n{annexes}"
 
 
 def restore_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:

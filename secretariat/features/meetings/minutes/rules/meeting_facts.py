@@ -350,6 +350,7 @@ class MeetingFacts:
     convened_by: str = ""
     convened_on: tuple[date, ...] = ()
     channels: tuple[Channel, ...] = ()
+    is_convened_verbally: bool = False
     documents: tuple[str, ...] = ()
     agenda: tuple[str, ...] = ()
     opened_at: time | None = None
@@ -381,6 +382,13 @@ class MeetingFacts:
     def all_items(self) -> tuple[ItemFact, ...]:
         """Return the agenda items, followed by an item for any votes outside the agenda."""
         return (*self.items, self.off_agenda_item) if self.off_agenda_item else self.items
+
+    @property
+    def resolutions(self) -> tuple[ResolutionFact, ...]:
+        """Return all resolutions, by number."""
+        return tuple(
+            sorted((fact for item in self.all_items for fact in item.resolutions), key=lambda fact: fact.number)
+        )
 
     @property
     def signing_chair(self) -> FormattedName | None:

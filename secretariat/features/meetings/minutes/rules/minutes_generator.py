@@ -15,6 +15,7 @@ from secretariat.features.meetings.minutes.rules.attendance_text import (
     build_agenda_blocks,
     build_attendance_blocks,
     build_closing_blocks,
+    build_convocation_blocks,
     build_opening_blocks,
     format_markdown_heading,
     format_movement_sentence,
@@ -42,10 +43,15 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     NoteFact,
     ResolutionFact,
 )
-from secretariat.features.meetings.minutes.rules.vote_text import build_election_blocks, build_resolution_blocks
+from secretariat.features.meetings.minutes.rules.vote_text import (
+    VoteContext,
+    build_election_blocks,
+    build_resolution_blocks,
+    build_usual_rule_blocks,
+    find_usual_rules,
+)
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import omit_standard_text
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
 _PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
 _VOTES = (MinutesEntryKind.VOTE, MinutesEntryKind.ELECTION)
@@ -74,27 +80,23 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
     escaped = escape_fact(replace(facts, items=(), off_agenda_item=None, notes=(), last_movements=()))
     entries = [
         MinutesEntry(key=MinutesEntryKind.OPENING.value, blocks=tuple(build_opening_blocks(escaped))),
+        MinutesEntry(key=MinutesEntryKind.CONVOCATION.value, blocks=tuple(build_convocation_blocks(escaped))),
         MinutesEntry(key=MinutesEntryKind.AGENDA.value, blocks=tuple(build_agenda_blocks(escaped))),
-        MinutesEntry(
-            key=MinutesEntryKind.ATTENDANCE.value, blocks=tuple(build_attendance_blocks(escaped)), at=facts.opened_at
-        ),
+        MinutesEntry(key=MinutesEntryKind.ATTENDANCE.value, blocks=tuple(build_attendance_blocks(escaped))),
     ]
     if facts.has_failed:
         entries += map(_build_note_entry, facts.notes)
     else:
         proceedings, last = _build_proceedings(facts)
-        entries += proceedings
+        rules = build_usual_rule_blocks(escape_fact(facts.resolutions))
+        entries += [MinutesEntry(key=MinutesEntryKind.RULES.value, blocks=tuple(rules)), *proceedings, *last]
         if facts.decisions:
             entries.append(
                 MinutesEntry(
                     key=MinutesEntryKind.DECISIONS.value, blocks=tuple(build_decision_blocks(escaped.decisions))
                 )
             )
-        entries += [
-            MinutesEntry(key=MinutesEntryKind.CLOSING.value, blocks=(format_markdown_heading(_("Closing")),)),
-            *last,
-        ]
-    closing = build_closing_blocks(escaped, is_done=_is_agenda_exhausted(facts))
+    closing = build_closing_blocks(escaped)
     entries.append(MinutesEntry(key=MinutesEntryKind.END.value, blocks=tuple(closing), at=facts.closed_at))
     entries += _build_annex_entries(facts)
     zone, seen = ZoneInfo(facts.time_zone), Counter[str]()
@@ -107,25 +109,16 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
     return tuple(entry for entry in keyed_entries if entry.blocks)
 
 
-def _is_agenda_exhausted(facts: MeetingFacts) -> bool:
-    """Return whether every planned vote was held."""
-    left = (ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.NOT_PUT)
-    if facts.has_failed or any(
-        election.candidates and not (election.rounds or election.is_typed_up)
-        for item in facts.all_items
-        for election in item.elections
-    ):
-        return False
-    return not any(resolution.state in left for item in facts.all_items for resolution in item.resolutions)
-
-
 def _build_proceedings(facts: MeetingFacts) -> tuple[list[MinutesEntry], list[MinutesEntry]]:
     """Return (entries of the items in the order dealt with, movements after the last vote).
 
     An item without a known time keeps its agenda position; a resumed item gets a second heading.
     """
     items = facts.all_items
-    item_entries = [list(_iter_item_entries(item, facts)) for item in items]
+    usual = replace(find_usual_rules(escape_fact(facts.resolutions)), chair=facts.chair)
+    item_entries = [
+        list(_iter_item_entries(item, replace(usual, heading=escape_markdown_inline(item.title)))) for item in items
+    ]
     others = [*map(_build_note_entry, facts.notes), *map(_build_movement_entry, facts.last_movements)]
     others += [
         MinutesEntry(
@@ -260,18 +253,18 @@ def _build_item_blocks(item: ItemFact, is_again: bool) -> tuple[str, ...]:
     return (*blocks, *escape_markdown_lines(omit_standard_text(item.details)))
 
 
-def _iter_item_entries(item: ItemFact, facts: MeetingFacts) -> Iterator[MinutesEntry]:
+def _iter_item_entries(item: ItemFact, context: VoteContext) -> Iterator[MinutesEntry]:
     """Yield an item's notes and votes, with the movements before each vote as separate entries."""
     yield from map(_build_note_entry, item.notes)
     for resolution in item.resolutions:
         yield from map(_build_movement_entry, resolution.movements)
-        yield _build_vote_entry(replace(resolution, movements=()), facts)
+        yield _build_vote_entry(replace(resolution, movements=()), context)
     for election in item.elections:
         if election.rounds:
             first, *later = election.rounds
             yield from map(_build_movement_entry, first.movements)
             election = replace(election, rounds=(replace(first, movements=()), *later))
-        yield _build_election_entry(election)
+        yield _build_election_entry(election, context.heading)
     if item.awaited is not None:
         yield MinutesEntry(
             key=build_entry_key(MinutesEntryKind.AWAITED, item.id),
@@ -280,15 +273,15 @@ def _iter_item_entries(item: ItemFact, facts: MeetingFacts) -> Iterator[MinutesE
         )
 
 
-def _build_vote_entry(fact: ResolutionFact, facts: MeetingFacts) -> MinutesEntry:
-    blocks = build_resolution_blocks(escape_fact(fact), fact.chair or facts.chair)
+def _build_vote_entry(fact: ResolutionFact, context: VoteContext) -> MinutesEntry:
+    blocks = build_resolution_blocks(escape_fact(fact), replace(context, chair=fact.chair or context.chair))
     return MinutesEntry(
         key=build_entry_key(MinutesEntryKind.VOTE, fact.id), blocks=tuple(blocks), instant=fact.instant, fact=fact
     )
 
 
-def _build_election_entry(fact: ElectionFact) -> MinutesEntry:
-    blocks = build_election_blocks(escape_fact(fact))
+def _build_election_entry(fact: ElectionFact, heading: str) -> MinutesEntry:
+    blocks = build_election_blocks(escape_fact(fact), heading)
     return MinutesEntry(
         key=build_entry_key(MinutesEntryKind.ELECTION, fact.id), blocks=tuple(blocks), instant=fact.instant, fact=fact
     )

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from datetime import date, time
+from dataclasses import dataclass, field
 from fractions import Fraction
 
-from secretariat.core.i18n import _, get_language, pgettext
-from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_list, format_time
+from secretariat.core.i18n import _, get_language
+from secretariat.core.locale_formatting import NO_BREAK, format_fraction, format_list
 from secretariat.core.text_normalization import prefix_with_elision
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.members.rules import Gender, infer_gender
@@ -20,6 +19,11 @@ class FormattedName:
 
     text: str
     gender: Gender = Gender.NONE
+    office: str = field(default="", compare=False)  # « trésorière »; set for signers and the attendees of a board
+
+    @property
+    def text_with_office(self) -> str:
+        return f"{self.text} ({self.office})" if self.office else self.text
 
 
 def build_formatted_name(name: str, civility: str = "", organisation: str = "") -> FormattedName:
@@ -100,20 +104,6 @@ _UNITS = (
     "dix-neuf",
 )
 _TENS = {20: "vingt", 30: "trente", 40: "quarante", 50: "cinquante", 60: "soixante", 80: "quatre-vingt"}
-_MONTHS = (
-    "janvier",
-    "février",
-    "mars",
-    "avril",
-    "mai",
-    "juin",
-    "juillet",
-    "août",
-    "septembre",
-    "octobre",
-    "novembre",
-    "décembre",
-)
 _ORDINALS = (
     "première",
     "deuxième",
@@ -138,7 +128,7 @@ _ORDINALS = (
 )
 
 
-def spell_number(number: int, *, is_feminine: bool = False) -> str:
+def spell_number(number: int) -> str:
     """Spell out a number up to 999 999 in French (TV-LET-01); otherwise, or in English, use digits."""
     if get_language() != "fr" or not 0 <= number < 1_000_000:
         return str(number)
@@ -148,8 +138,7 @@ def spell_number(number: int, *, is_feminine: bool = False) -> str:
         words += [*([_spell_hundreds(thousands, is_final=False)] if thousands > 1 else []), "mille"]
     if rest or not thousands:
         words.append(_spell_hundreds(rest, is_final=True))
-    text = " ".join(words)
-    return text + "e" if is_feminine and (text == "un" or text.endswith((" un", "-un"))) else text
+    return " ".join(words)
 
 
 def _spell_hundreds(number: int, *, is_final: bool) -> str:
@@ -175,30 +164,6 @@ def _spell_tens(number: int, *, is_final: bool) -> str:
         return "quatre-vingts" if ten == 80 and is_final else _TENS[ten]
     joint = " et " if unit in (1, 11) and ten != 80 else "-"
     return f"{_TENS[ten]}{joint}{_UNITS[unit]}"
-
-
-def spell_year(on: date) -> str:
-    """Format the year as minutes begin, e.g. « L’an deux mille vingt-sept »."""
-    return _("In the year {year}", year=spell_number(on.year))
-
-
-def spell_day_and_month(on: date) -> str:
-    """Spell out a date, e.g. « le dix-sept juin »; in English, use the ordinary date format."""
-    if get_language() != "fr":
-        return pgettext("opening", "on {date}", date=format_date(on))
-    day = "premier" if on.day == 1 else spell_number(on.day)
-    return pgettext("opening", "on {date}", date=f"{day} {_MONTHS[on.month - 1]}")
-
-
-def spell_time(at: time) -> str:
-    """Spell out a time in French, e.g. « dix-huit heures trente »; in English, use digits."""
-    if get_language() != "fr":
-        return format_time(at)
-    hours = spell_number(at.hour, is_feminine=True)
-    words = [hours, "heure" if at.hour < 2 else "heures"]
-    if at.minute:
-        words.append(spell_number(at.minute, is_feminine=True))
-    return " ".join(words)
 
 
 def format_resolution_ordinal(number: int) -> str:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_list
-from secretariat.core.text_normalization import capitalise_first
+from secretariat.core.text_normalization import capitalise_first, is_same_name
 from secretariat.features.association.rules import MajorityBase
 from secretariat.features.meetings.minutes.rules.attendance_text import (
     add_reason,
@@ -16,6 +17,7 @@ from secretariat.features.meetings.minutes.rules.attendance_text import (
     format_quorum_rule_sentence,
     format_quorum_update,
     format_vote_without_quorum,
+    join_sentences,
 )
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_lines
 from secretariat.features.meetings.minutes.rules.meeting_facts import (
@@ -58,34 +60,58 @@ from secretariat.features.meetings.voting.text import (
 from secretariat.features.members.rules import Gender
 
 
-def build_election_blocks(fact: ElectionFact, level: str = "###") -> list[str]:
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteContext:
+    """Hold what the minutes say elsewhere, so that the account of a vote does not repeat it.
+
+    ``heading`` is the title of the agenda item. ``way`` and ``rule`` are the sentences stated once for all resolutions.
+    """
+
+    chair: FormattedName | None = None
+    heading: str = ""
+    way: str = ""
+    rule: str = ""
+    is_only_resolution: bool = False
+
+
+def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
     """Write an election as Markdown blocks: seats, candidates, votes per round, winners and their term."""
-    blocks = [f"{level} {fact.title}"]
-    seats = ngettext(
-        "{body}: one seat is to be filled.", "{body}: {count} seats are to be filled.", fact.seats, body=fact.body
-    )
-    ballot = _("The ballot is secret.") if fact.is_secret else _("The vote is open.")
-    blocks.append(f"{seats} {ballot}")
+    blocks = [] if is_same_name(fact.title, heading) else [f"**{fact.title}**"]
+    sentences = []
+    if not fact.is_typed_up or fact.seats > len(fact.elected):
+        sentences.append(
+            ngettext(
+                "{body}: one seat is to be filled.",
+                "{body}: {count} seats are to be filled.",
+                fact.seats,
+                body=fact.body,
+            )
+        )
+    if fact.is_secret is not None and (fact.rounds or fact.elected):
+        sentences.append(_("The ballot is secret.") if fact.is_secret else _("The vote is open."))
+    listed = {candidate.who for round_ in fact.rounds[:1] for candidate in round_.candidates}
     if fact.lists:
-        blocks += [
+        sentences += [
             _("List “{name}”: {names}.", name=name, names=join_formatted_names(people)) for name, people in fact.lists
         ]
-    elif fact.candidates:
-        blocks.append(format_candidates_sentence(fact))
-    else:
-        blocks.append(_("Nobody stands."))
+    elif not (listed or set(fact.elected)).issuperset(fact.candidates):
+        sentences.append(format_candidates_sentence(fact))
+    elif not (fact.candidates or fact.elected or fact.is_missing):
+        sentences.append(_("Nobody stands."))
+    blocks.append(join_sentences(*sentences))
     for round_ in fact.rounds:
-        reported_round = (
-            replace(round_, needs_next=False) if round_ is fact.rounds[-1] else round_
-        )  # Seats stay vacant.
+        # After the last round, seats stay vacant.
+        reported_round = replace(round_, needs_next=False) if round_ is fact.rounds[-1] else round_
         blocks += build_election_round_blocks(
             reported_round, of_several=len(fact.rounds) > 1, is_secret=bool(fact.is_secret)
         )
-    if fact.rounds:
+    if fact.is_missing:
+        blocks.append(_("The result is not entered."))
+    elif fact.rounds or fact.elected:
         blocks.append(format_election_winners(fact))
     elif fact.candidates:
         blocks.append(_("This election is not put to the vote."))
-    return blocks
+    return [block for block in blocks if block]
 
 
 def format_candidates_sentence(fact: ElectionFact) -> str:
@@ -115,6 +141,15 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
         blocks.append(" ".join(moved))
     if not fact.has_quorum:
         blocks.append(add_reason(_("The vote is held without a quorum."), fact.no_quorum_reason))
+    if fact.is_typed_up:
+        counts = (
+            (fact.ballot_count, ngettext("{count} ballot", "{count} ballots", fact.ballot_count)),
+            (fact.blank_count, ngettext("{count} blank", "{count} blank", fact.blank_count)),
+            (fact.null_count, ngettext("{count} null", "{count} null", fact.null_count)),
+        )
+        if known := ", ".join(text for count, text in counts if count):
+            blocks.append(_("**{title}**: {counts}.", title=_("Count"), counts=known))
+        return [*blocks, _format_votes_table(fact)] if fact.candidates else blocks
     title = _("{rank} round", rank=capitalise_first(spell_ordinal(fact.number))) if of_several else _("Count")
     expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
     # A show of hands has no ballots.
@@ -151,7 +186,7 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
 
 def _format_votes_table(fact: RoundFact) -> str:
     """Format the candidates' votes as a Markdown table, or state that there were none."""
-    if not fact.ballot_count:
+    if not fact.ballot_count and not fact.is_typed_up:
         return _("Nobody took part in the vote.")
     if not fact.candidates:
         return _("No candidate received a vote.")
@@ -222,6 +257,16 @@ def format_election_winners(fact: ElectionFact) -> str:
                 names=format_list(approved),
             )
         )
+    elif fact.elected and fact.is_unanimous:
+        sentences.append(
+            ngettext(
+                "{names} is **{elected}** unanimously.",
+                "{names} are **{elected}** unanimously.",
+                count,
+                names=join_formatted_names(fact.elected),
+                elected=elected,
+            )
+        )
     elif fact.elected:
         sentences.append(
             ngettext(
@@ -239,6 +284,8 @@ def format_election_winners(fact: ElectionFact) -> str:
 
 def _describe_term_and_vacancies(fact: ElectionFact) -> list[str]:
     count, texts = len(fact.elected), []
+    if count and fact.is_ended:
+        texts.append(ngettext("This person accepts the mandate.", "These people accept their mandates.", count))
     if count and fact.mandate_ends_on is not None:
         until = format_date(fact.mandate_ends_on)
         texts.append(ngettext("The mandate ends on {date}.", "The mandates end on {date}.", count, date=until))
@@ -361,13 +408,14 @@ def format_proposal_result(stage: VoteStage, figures: VoteFigures, chair_phrase:
     return " ".join((*sentences, _("None is retained: this resolution is **rejected**.")))
 
 
-_METHODS: Mapping[VoteProcedure, str] = {
-    VoteProcedure.SHOW_OF_HANDS: N_("Vote by show of hands"),
-    VoteProcedure.ROLL_CALL: N_("Vote by roll call"),
-    VoteProcedure.PAPER: N_("Vote on papers"),
-    VoteProcedure.SECRET: N_("Vote by secret ballot"),
-    VoteProcedure.ELECTRONIC: N_("Vote by electronic means"),
+_WAYS: Mapping[VoteProcedure, str] = {
+    VoteProcedure.SHOW_OF_HANDS: N_("by a show of hands"),
+    VoteProcedure.ROLL_CALL: N_("by a roll call"),
+    VoteProcedure.PAPER: N_("on voting papers"),
+    VoteProcedure.SECRET: N_("by a secret ballot"),
+    VoteProcedure.ELECTRONIC: N_("by electronic means"),
 }
+_VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _BASES: Mapping[MajorityBase, str] = {
     MajorityBase.EXPRESSED: N_("of the votes cast"),
     MajorityBase.BALLOTS: N_("of the votes cast, blank and null ones included"),
@@ -379,40 +427,79 @@ _BASES: Mapping[MajorityBase, str] = {
 }
 
 
-def build_resolution_blocks(fact: ResolutionFact, chair: FormattedName | None = None, level: str = "###") -> list[str]:
-    """Write a resolution as Markdown blocks: heading, full text, rule, movements, voters and result."""
-    name = capitalise_first(format_resolution_ordinal(fact.number))
-    title = _("{resolution}: {title}", resolution=name, title=fact.title) if fact.title else name
-    blocks = [f"{level} {title}"]
-    blocks += build_resolution_text_blocks(fact)
+def find_usual_rules(resolutions: Sequence[ResolutionFact]) -> VoteContext:
+    """Return the way of voting and the majority rule that several of a meeting's resolutions share.
+
+    No way is usual if that of one vote is unknown, since it would then be stated for that vote too.
+    """
+
+    def find_shared(texts: list[str]) -> str:
+        return next((text for text, count in Counter(texts).most_common(1) if count > 1 and all(texts)), "")
+
+    voted = [fact for fact in resolutions if fact.state in _VOTED]
+    return VoteContext(
+        way=find_shared([_format_way(fact) for fact in voted]),
+        rule=find_shared([_format_rule(fact) for fact in voted]),
+        is_only_resolution=len(resolutions) == 1,
+    )
+
+
+def build_usual_rule_blocks(resolutions: Sequence[ResolutionFact]) -> list[str]:
+    """State once how the resolutions were voted and by which majority; empty if they share neither."""
+    usual, voted = find_usual_rules(resolutions), [fact for fact in resolutions if fact.state in _VOTED]
+    way, rule = "", usual.rule
+    if usual.way and all(_format_way(fact) == usual.way for fact in voted):
+        way = _("The resolutions are voted {way}.", way=usual.way)
+    elif usual.way:
+        way = _("Unless stated otherwise, the resolutions are voted {way}.", way=usual.way)
+    if rule and any(_format_rule(fact) != rule for fact in voted):
+        rule = _("Unless stated otherwise, {rule}", rule=rule[0].lower() + rule[1:])
+    return [join_sentences(way, rule)] if way or rule else []
+
+
+def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = None) -> list[str]:
+    """Write a resolution as Markdown blocks: its name and full text, then the result in one paragraph."""
+    context = context or VoteContext()
+    name = _("Resolution") if context.is_only_resolution else capitalise_first(format_resolution_ordinal(fact.number))
+    if fact.title and not is_same_name(fact.title, context.heading):
+        name = _("{resolution}: {title}", resolution=name, title=fact.title.strip())
+    blocks = [f"**{name.rstrip('.')}.**", *build_resolution_text_blocks(fact)]
+    if len(blocks) > 1 and not blocks[1].startswith(("- ", "**")):
+        blocks[:2] = [join_sentences(*blocks[:2])]
     blocks += build_proposal_blocks(fact.stage.question)
-    if fact.election is not None and fact.election.candidates:
+    if fact.election is not None and not set(fact.election.elected).issuperset(fact.election.candidates):
         blocks.append(format_candidates_sentence(fact.election))
+    remarks = []
     if fact.is_late:
         added = _("This resolution was added to the agenda after the convocations had been sent.")
-        blocks.append(_append_explanation(fact.late_reason, added))
+        remarks.append(_append_explanation(fact.late_reason, added))
     elif fact.late_reason:
-        blocks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
-    moved = format_movement_sentences(fact.movements)
-    if moved:
-        blocks.append(" ".join(moved))
+        remarks.append(_append_explanation(fact.late_reason, _("This resolution was not on the agenda.")))
+    remarks += format_movement_sentences(fact.movements)
     if fact.tally is not None and fact.quorum is not None and not fact.quorum.is_reached:
-        blocks.append(format_vote_without_quorum(fact.quorum))
+        remarks.append(format_vote_without_quorum(fact.quorum))
     elif fact.has_new_quorum and fact.quorum is not None:
-        blocks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
-    earlier = _build_earlier_round_blocks(fact, chair)
-    if earlier:
-        blocks += [format_voting_rule_sentence(fact), *earlier]
-    if fact.state in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
-        opening = f"**{format_stage_title(fact.stage)}**." if earlier else format_voting_rule_sentence(fact)
-        blocks.append(" ".join((opening, *_describe_voters(fact))))
-        blocks += _describe_non_voters(fact)
-        if fact.stage.tally_keys:
-            blocks += build_proposal_count_blocks(*fact.rounds[-1])
-        else:
-            blocks += [f"- {_format_college_result(college)}" for college in fact.colleges]
-    blocks.append(format_resolution_result(fact, chair))
-    return blocks
+        remarks.append(format_quorum_update(fact.quorum, has_new_rule=fact.has_new_quorum_rule))
+    is_voted, result = fact.state in _VOTED, format_resolution_result(fact, context.chair)
+    blocks.append(join_sentences(*remarks, *(_describe_non_voters(fact) if is_voted else ())))
+    way, rule = _format_way(fact), _format_rule(fact)
+    rules = join_sentences(
+        _("Vote {way}.", way=way) if way and way != context.way else "", rule if rule != context.rule else ""
+    )
+    if earlier := _build_earlier_round_blocks(fact, context.chair):
+        blocks += [rules, *earlier]
+        rules = f"**{format_stage_title(fact.stage)}**."
+    if is_voted:
+        rules = join_sentences(rules, *_describe_voters(fact))
+        details = (
+            build_proposal_count_blocks(*fact.rounds[-1])
+            if fact.stage.tally_keys
+            else [f"- {_format_college_result(college)}" for college in fact.colleges]
+        )
+        blocks += [rules, *details, result] if earlier or details else [join_sentences(result, rules)]
+    else:
+        blocks.append(result)
+    return [block for block in blocks if block]
 
 
 def build_resolution_text_blocks(fact: ResolutionFact) -> list[str]:
@@ -450,15 +537,21 @@ def _build_earlier_round_blocks(fact: ResolutionFact, chair: FormattedName | Non
     return blocks
 
 
-def format_voting_rule_sentence(fact: ResolutionFact) -> str:
-    """Format the sentence giving a resolution's voting procedure and required majority."""
-    rule = format_required_majority(fact)
-    article = f"{NO_BREAK}({fact.article})" if fact.article else ""
-    is_remote_vote = fact.is_remote and fact.method is VoteProcedure.SHOW_OF_HANDS
-    method = _("Vote expressed remotely") if is_remote_vote else _(_METHODS[fact.method]) if fact.method else _("Vote")
+def _format_way(fact: ResolutionFact) -> str:
+    """Format the way of voting, e.g. « à main levée »; empty if nobody entered it."""
+    if fact.is_remote and fact.method is VoteProcedure.SHOW_OF_HANDS:
+        return pgettext("way of voting", "remotely")
+    return _(_WAYS[fact.method]) if fact.method else ""
+
+
+def _format_rule(fact: ResolutionFact) -> str:
+    """Format the sentence giving the majority that a resolution needs."""
     if fact.stage.voting_method is VotingMethod.MENTIONS:
-        return join_clauses((method, format_majority_judgment_rule(fact.stage.question)))
-    return join_clauses((method, _("majority required: {rule}{article}.", rule=rule, article=article)))
+        return capitalise_first(format_majority_judgment_rule(fact.stage.question))
+    article = f"{NO_BREAK}({fact.article})" if fact.article else ""
+    return capitalise_first(
+        _("majority required: {rule}{article}.", rule=format_required_majority(fact), article=article)
+    )
 
 
 def format_required_majority(fact: ResolutionFact) -> str:
@@ -478,7 +571,9 @@ def format_required_majority(fact: ResolutionFact) -> str:
 
 
 def _describe_voters(fact: ResolutionFact) -> list[str]:
-    if not fact.vote_count:
+    """State how many votes could be cast, unless the result adds up to them and all were cast in the meeting."""
+    is_implied = fact.tally is not None and fact.tally.total == fact.vote_count and not fact.stage.tally_keys
+    if not fact.vote_count or fact.is_typed_up or (is_implied and not fact.advance_count):
         return []
     people = ngettext("one member present", "{count} members present", fact.present_count) if fact.present_count else ""
     if fact.advance_count:
@@ -577,6 +672,8 @@ def format_abstentions(count: int) -> str:
 
 def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None = None) -> str:
     """Format the minutes' sentence stating that a resolution was adopted, rejected, withdrawn or skipped."""
+    if fact.is_missing:
+        return _("The result is not entered.")
     formatter = {
         ResolutionState.ADOPTED: _format_adopted,
         ResolutionState.REJECTED: _format_rejected,
@@ -626,7 +723,7 @@ def _append_explanation(explanation: str, sentence: str) -> str:
 def _format_adopted(fact: ResolutionFact, chair: FormattedName | None) -> str:
     tally = fact.tally
     if tally is None:
-        return _("This resolution, put to the vote, is **adopted**.")
+        return _("Resolution **adopted** unanimously.") if fact.is_unanimous else _("Resolution **adopted**.")
     if fact.verdict is Verdict.CASTING_FOR:
         return _(
             "The votes being equally divided ({counts}), the casting vote {of_chair} decides: this resolution is"
@@ -636,45 +733,20 @@ def _format_adopted(fact: ResolutionFact, chair: FormattedName | None) -> str:
         )
     if fact.colleges and not tally.is_unanimous:
         return _(
-            "This resolution, put to the vote, is **adopted**: weighed by college, the votes for make {score}"
-            " ({counts}).",
+            "Resolution **adopted**: weighed by college, the votes for make {score} ({counts}).",
             score=fact.score,
             counts=format_vote_counts(tally, is_in_brackets=True),
         )
-    if tally.is_unanimous and tally.total < fact.vote_count:
-        return _(
-            "This resolution, put to the vote, is **adopted** by all who voted ({votes}).",
-            votes=format_vote_count(tally.for_count),
-        )
-    if tally.is_unanimous:
-        return _(
-            "This resolution, put to the vote, is **adopted** unanimously ({votes}).",
-            votes=format_vote_count(tally.for_count),
-        )
-    if tally.for_count and not tally.against_count:
-        return _(
-            "This resolution, put to the vote, is **adopted** by all the votes cast ({votes}), less {others}.",
-            votes=format_vote_count(tally.for_count),
-            others=_format_unexpressed(tally),
-        )
-    return _("This resolution, put to the vote, is **adopted** by {counts}.", counts=format_vote_counts(tally))
-
-
-def _format_unexpressed(tally: VoteTally) -> str:
-    parts = []
-    if tally.abstention_count:
-        parts.append(format_abstentions(tally.abstention_count))
-    if tally.blank_count:
-        parts.append(ngettext("one blank vote", "{count} blank votes", tally.blank_count))
-    if tally.null_count:
-        parts.append(ngettext("one null vote", "{count} null votes", tally.null_count))
-    return format_list(parts)
+    is_complete = not fact.is_partial and (fact.is_typed_up or tally.total >= fact.vote_count)
+    if tally.is_unanimous and (is_complete or fact.is_unanimous):
+        return _("Resolution **adopted** unanimously ({votes}).", votes=format_vote_count(tally.for_count))
+    return _("Resolution **adopted** by {counts}.", counts=format_vote_counts(tally))
 
 
 def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
     tally = fact.tally
     if tally is None:
-        return _("This resolution, put to the vote, is **rejected**.")
+        return _("Resolution **rejected**.")
     counts = format_vote_counts(tally, is_in_brackets=True)
     if fact.verdict is Verdict.CASTING_AGAINST:
         return _(
@@ -685,8 +757,7 @@ def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
         )
     if fact.colleges and fact.verdict is not Verdict.NOBODY:
         return _(
-            "This resolution, put to the vote, is **rejected**: weighed by college, the votes for make {score}"
-            " ({counts}).",
+            "Resolution **rejected**: weighed by college, the votes for make {score} ({counts}).",
             score=fact.score,
             counts=counts,
         )
@@ -694,7 +765,7 @@ def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
         return _("The votes being equally divided ({counts}), this resolution is **rejected**.", counts=counts)
     if fact.verdict is Verdict.NOBODY:
         return _("Nobody having voted for or against ({counts}), this resolution is **rejected**.", counts=counts)
-    text = _("This resolution, put to the vote, is **rejected**: {counts}.", counts=format_vote_counts(tally))
+    text = _("Resolution **rejected**: {counts}.", counts=format_vote_counts(tally))
     if fact.needed and tally.against_count < tally.for_count < fact.needed:
         needed = ngettext("one vote for was needed", "{count} votes for were needed", fact.needed)
         return " ".join((text, _("The majority required is not reached: {needed}.", needed=needed)))
@@ -712,14 +783,16 @@ def format_short_result(fact: ResolutionFact) -> str:
     """Format a resolution's result for a table, e.g. « adoptée à l’unanimité » or « retirée »."""
     if fact.state is ResolutionState.WITHDRAWN:
         return pgettext("resolution", "withdrawn")
-    if fact.state not in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
-        return pgettext("resolution", "not put to the vote")
+    if fact.state not in _VOTED:
+        return "" if fact.is_missing else pgettext("resolution", "not put to the vote")
     if fact.stage.tally_keys:
         return format_short_outcome(*fact.rounds[-1])
     is_adopted = fact.state is ResolutionState.ADOPTED
+    if is_adopted and fact.is_unanimous:
+        return pgettext("resolution", "adopted unanimously")
     if fact.tally is None:
         return pgettext("resolution", "adopted") if is_adopted else pgettext("resolution", "rejected")
-    if is_adopted and fact.tally.is_unanimous:
+    if is_adopted and fact.tally.is_unanimous and not fact.is_partial:
         return pgettext("resolution", "adopted unanimously")
     return (
         pgettext("resolution", "adopted ({counts})", counts=format_vote_counts(fact.tally, is_in_brackets=True))

@@ -120,7 +120,7 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         """Print one ballot per voter for the given resolutions, or all undecided ones; return the page count."""
         draft, facts = self._load_draft_and_facts(meeting_id)
         resolutions = select_resolutions(facts, numbers) or [
-            resolution for resolution in _list_resolutions(facts) if resolution.state in _TO_VOTE
+            resolution for resolution in facts.resolutions if resolution.state in _TO_VOTE
         ]
         documents = build_resolution_ballots(draft, resolutions, self._load_voter_weights(meeting_id))
         return write_ballots_pdf(
@@ -167,16 +167,9 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         return queries.load_meeting_facts(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
 
-def _list_resolutions(facts: MeetingFacts) -> list[ResolutionFact]:
-    return sorted(
-        (resolution for item in facts.all_items for resolution in item.resolutions),
-        key=lambda resolution: resolution.number,
-    )
-
-
 def select_resolutions(facts: MeetingFacts, numbers: Sequence[int]) -> list[ResolutionFact]:
     """Return the resolutions with the given numbers, in order. Raises ``NoSuchResolutionError``."""
-    by_number = {resolution.number: resolution for resolution in _list_resolutions(facts)}
+    by_number = {resolution.number: resolution for resolution in facts.resolutions}
     for number in numbers:
         if number not in by_number:
             raise NoSuchResolutionError(N_("This meeting has no resolution no. {number}."), number=number)

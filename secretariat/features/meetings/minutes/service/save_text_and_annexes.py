@@ -13,12 +13,9 @@ from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.features.meetings.minutes import queries
 from secretariat.features.meetings.minutes.commands import AddAnnex, RecordExternalConvocation
-from secretariat.features.meetings.minutes.rules.attendance_text import format_external_convocation
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import (
     TextMergeResult,
-    join_paragraphs,
     merge_texts,
-    split_paragraphs,
 )
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntryKind,
@@ -28,12 +25,12 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     format_fact_reference,
     has_references,
     insert_fact_reference,
-    sync_fact_references,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
 from secretariat.features.meetings.models import Annex, Meeting, MeetingMinutes
-from secretariat.features.meetings.rules import MinutesState
+from secretariat.features.meetings.rules import VERBAL_CONVOCATION, MeetingState, MinutesState
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_minutes_not_signed
+from secretariat.features.meetings.service.convocations import mark_convened
 
 
 class DuplicateAnnexError(UserError):
@@ -69,30 +66,25 @@ class MinutesTextActions(MeetingsServiceBase):
                 )
 
     def record_external_convocation(self, command: RecordExternalConvocation) -> None:
-        """Insert a sentence on the convocation's date and channel below the opening of the minutes.
+        """Record or correct the day and way of a convocation made outside the program.
 
-        Raises ``ValidationError`` for a date after the meeting.
+        A meeting that is still to come becomes convened. Raises ``ValidationError`` for a day after the meeting or in
+        the future.
         """
         with self._store.write("") as unit:
-            meeting = lock_unsigned_meeting(unit, command.meeting_id)
-            unit.label(N_("Minutes of “{title}” saved"), title=meeting.title)
+            meeting, today = lock_unsigned_meeting(unit, command.meeting_id), self._today(unit)
+            unit.label(N_("{title} convened"), title=meeting.title)
             if command.sent_on > meeting.held_on:
                 raise ValidationError(
                     {"sent_on": UserError(N_("A meeting is convened before it is held: give an earlier day."))}
                 )
-            minutes = get_or_create_minutes(unit, meeting)
-            facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
-            is_linked, opening = (
-                is_linked_to_facts(facts, minutes.body),
-                format_fact_reference(MinutesEntryKind.OPENING.value),
-            )
-            parts = split_paragraphs(
-                sync_fact_references(minutes.body, build_minutes_entries(facts)) if is_linked else minutes.body
-            )
-            index = parts.index(opening) + 1 if opening in parts else 1
-            day = None if is_linked and command.sent_on == facts.convened_on else command.sent_on
-            parts.insert(index, format_external_convocation(day, command.channel))
-            minutes.body, minutes.saved_at = join_paragraphs(parts), unit.now
+            if command.sent_on > today:
+                raise ValidationError({"sent_on": UserError(N_("This day is still to come: give an earlier day."))})
+            # The agenda of a past meeting is typed afterwards, which does not make its items late.
+            if meeting.state is MeetingState.DRAFT and meeting.held_on >= today:
+                mark_convened(unit, meeting, command.sent_on, issued_at=unit.now)
+            meeting.convened_on = command.sent_on
+            meeting.convened_way = command.channel.value if command.channel else VERBAL_CONVOCATION
 
     def add_annex(self, command: AddAnnex) -> int:
         """Attach a file to the minutes as their last annex and return its id."""

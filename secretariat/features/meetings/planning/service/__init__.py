@@ -117,7 +117,6 @@ def _suggest_approvals(session: Session, meeting: Meeting) -> list[AgendaSuggest
             about=f"{AgendaSuggestionKind.APPROVAL.value}:{earlier.id}",
             details=get_standard_resolution_text(AgendaSubject.MINUTES, meeting.kind),
             why=earlier.reference,
-            presenter="",
             ballot=Ballot.OPEN,
             part=AssemblyPart.ORDINARY,
         )
@@ -149,7 +148,6 @@ def _suggest_follow_up(session: Session, meeting: Meeting) -> list[AgendaSuggest
             title=_("Follow-up of decisions"),
             details="\n".join(format_decision_line(row) for row in rows),
             why=ngettext("{count} open decision", "{count} open decisions", len(rows)),
-            presenter="",
             ballot=Ballot.NONE,
             part=AssemblyPart.ORDINARY,
         )
@@ -213,7 +211,6 @@ def _suggest_ratifications(session: Session, meeting: Meeting) -> list[AgendaSug
             about=f"{AgendaSuggestionKind.RATIFICATION.value}:{row.id}",
             details=get_standard_resolution_text(AgendaSubject.RATIFICATION, meeting.kind),
             why=_("co-opted on {date}", date=format_date(row.starts_on)),
-            presenter="",
             ballot=Ballot.OPEN,
             part=AssemblyPart.ORDINARY,
         )

@@ -299,7 +299,7 @@ PROXIES = _build_open_blank(
 def _format_requesters(count: int | None, share: str | None) -> str:
     if share is not None:
         return _("{of_share} of those present", of_share=prefix_with_of(_format_share(share)))
-    return _("of nobody") if count is None else ngettext("of one member", "of {count} members", count)
+    return _("of the assembly itself") if count is None else ngettext("of one member", "of {count} members", count)
 
 
 REQUEST_PATTERN = "demand|oppos|exig|reclam|requ[ei]|souhait"

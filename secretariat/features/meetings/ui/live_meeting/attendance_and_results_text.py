@@ -138,6 +138,12 @@ def format_short_result(stage: VoteStage, figures: VoteFigures) -> str:
     return _("adopted, {counts}", counts=counts) if figures.is_adopted else _("rejected, {counts}", counts=counts)
 
 
+def format_share_of_base(count: int, base: int) -> str:
+    """Format a count as a percentage of the votes on which the majority is computed, e.g. « 45 % de 22 voix »."""
+    percent = (count * 200 + base) // (2 * base)
+    return _("{percent} of {votes}", percent=f"{percent}\u00a0%", votes=format_vote_count(base))
+
+
 def format_vote_share(count: int, tally: VoteTally, *, is_short: bool = False) -> str:
     """Format a count as a percentage of the votes cast, e.g. « 83 % des suffrages exprimés »."""
     if not tally.expressed:

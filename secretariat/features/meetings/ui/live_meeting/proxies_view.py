@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime, time
 from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -32,7 +32,16 @@ from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, with_accessible_name
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    fill_layout,
+    label,
+    row,
+    set_shown,
+    with_accessible_name,
+    wrap_layout,
+)
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, wrap_in_card
@@ -141,6 +150,8 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.holder = VoterPicker(_("Holder (empty: blank)"), _("Answers"))
         self.dated = DateEdit(DateTense.PAST, today=self._today)
         with_accessible_name(self.dated, _("Dated"), width=140)
+        self.received = with_accessible_name(DateEdit(DateTense.PAST, today=self._today), _("Received on"), width=140)
+        self._received_box = wrap_layout(column(label(_("Received on"), "field"), self.received, None, spacing=4))
         self.record = button(_("Record"), "primary", icon="plus", on=self._record)
         self.status_strip = ResultStrip()
         self.anyway = button(_("Record all the same"), on=self._record_anyway)
@@ -173,6 +184,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         fill_layout(
             fields,
             column(label(_("Dated"), "field"), self.dated, None, spacing=4),
+            self._received_box,
             column(label("", "field"), self.record, None, spacing=4),
         )
         # Results get the full width.
@@ -224,6 +236,9 @@ class ProxiesView(MeetingSubview, ScanHandler):
             self.status_strip.hide()
         self._meeting_id, self._detail = detail.id, detail
         self.dated.set_value(detail.today)
+        self.received.set_value(detail.today)
+        # The day of receipt matters only after the last day for proxies.
+        set_shown(self._received_box, detail.proxies_due_on is not None and detail.proxies_due_on < detail.today)
         self.load()
         self.giver.field.setFocus()
 
@@ -353,11 +368,19 @@ class ProxiesView(MeetingSubview, ScanHandler):
                 giver_id=self._giver,
                 holder_id=self._holder,
                 dated_on=self.dated.checked_value(),
+                received_at=self._get_received_at(),
             )
         except UserError as error:
             self._show_status("warn", str(error))
             return
         self._submit(command, even_if_void=False)
+
+    def _get_received_at(self) -> datetime | None:
+        """Return the start of the day on which the proxy was received; None, for now, unless that day is past."""
+        day = self.received.checked_value()
+        if self._detail is None or day is None or day >= self._today():
+            return None
+        return datetime.combine(day, time.min, ZoneInfo(self._detail.time_zone))
 
     def _resolve_holder(self) -> bool:
         """Select the only holder matching the text, or warn and return False.

@@ -272,6 +272,9 @@ class CountsPanel(QWidget):
             )
             if choice is BallotChoice.ABSTENTION:
                 caption = _("not among those cast") if stage.tally_keys else _("not among the votes cast")
+            # The statutes may count abstentions or absent members, and the share shown must be the one that decides.
+            if result is not None and not stage.tally_keys and result.base_count > tally.expressed and caption:
+                caption = live_meeting_text.format_share_of_base(votes, result.base_count)
             if result is not None and result.ranking is not None and result.by_college and choice in stage.tally_keys:
                 caption = _("{percent} of the votes weighed", percent=format_version_share(result.ranking, choice))
             if entry.hides_partial_result:

@@ -149,7 +149,11 @@ class MinutesCompleter(QObject):
         self.list.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.correct = button("", "quiet", icon="edit", compact=True, on=correct)
         self._key = KeyCap("F2")
+        self.restore = button(
+            _("Restore the proposed text"), "quiet", icon="undo", compact=True, on=text.restore_current_fact
+        )
         self.fact_bar = self._build_toolbar(
+            self.restore,
             self.correct,
             self._key,
             button(_("Write below"), "quiet", icon="plus", compact=True, on=text.prepare_insertion),
@@ -165,7 +169,13 @@ class MinutesCompleter(QObject):
         text.key_filter = self._handle_key
         text.installEventFilter(self)
         text.edited.connect(self._update_suggestions)
-        for signal in (text.cursorPositionChanged, text.selectionChanged, text.verticalScrollBar().valueChanged):
+        for signal in (
+            text.edited,
+            text.laid_out,
+            text.cursorPositionChanged,
+            text.selectionChanged,
+            text.verticalScrollBar().valueChanged,
+        ):
             signal.connect(self._update_popups)
 
     def _build_toolbar(self, *parts: QWidget) -> Panel:
@@ -200,7 +210,9 @@ class MinutesCompleter(QObject):
         key, popup = event.key(), self.list
         self._add_space_after_name(event.text())
         # open the paragraph after a fact first, so that this does not count as typing
-        if event.text() == "/":
+        cursor = self._text.textCursor()
+        line = cursor.block().text()
+        if event.text() == "/" and (cursor.atBlockStart() or (cursor.atBlockEnd() and not line[-1].isdigit())):
             self._text.prepare_insertion()
         self._is_typing = key == Qt.Key.Key_Backspace or (bool(event.text()) and event.text().isprintable())
         if popup.isHidden():
@@ -226,7 +238,7 @@ class MinutesCompleter(QObject):
         cursor = self._text.textCursor()
         line, offset = cursor.block().text(), cursor.positionInBlock()
         suggestions: list[MinutesSuggestion] = []
-        self._is_slash = is_typing and _SLASH.search(line[:offset]) is not None
+        self._is_slash = is_typing and self._text.is_in_free_text() and _SLASH.search(line[:offset]) is not None
         if self._is_slash:
             suggestions = [addition._replace(take=partial(self._run_addition, addition)) for addition in self.additions]
         elif (
@@ -309,6 +321,7 @@ class MinutesCompleter(QObject):
             self.correct.setText(caption := self.correction())
             for widget in (self.correct, self._key):
                 widget.setVisible(bool(caption))
+            self.restore.setVisible(text.is_in_reworded_fact())
             self.fact_bar.adjustSize()
             top = round(get_block_rect(text, find_fact_bounds(cursor.block())[0]).top())
             right = text.viewport().width() - theme.current().px(RIGHT_MARGIN)

@@ -6,16 +6,18 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from PySide6.QtCore import QPoint, QPointF, QRectF, Qt
-from PySide6.QtGui import QFontMetrics, QPainter, QPen, QTextBlock
+from PySide6.QtGui import QPainter, QPen, QTextBlock
 from PySide6.QtWidgets import QTextEdit
 
-from secretariat.features.meetings.ui.minutes.editor_fact_cards import CARD_PADDING, FactLayout
-from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.core.i18n import _
+from secretariat.features.meetings.ui.minutes.editor_fact_cards import FactLayout
+from secretariat.ui import theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.rich_text_blocks import get_fact_key
 
 PAGE_WIDTH, LEFT_MARGIN, RIGHT_MARGIN = 752, 84, 60
 BADGE_SIZE = 20
+_ALIGN_LEFT = int(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
 _ALIGN_RIGHT = int(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
 
 
@@ -76,10 +78,16 @@ def paint_page(
         top = get_block_rect(text, first).top()
         head = QRectF(left, top, right - left, first.layout().lineAt(0).height())
         if layout.tone:
-            _paint_card(painter, text, layout, head, first, last, is_incomplete=key in numbers)
+            _paint_card(painter, text, layout, head, last, is_incomplete=key in numbers)
         if layout.icon is not None:
             picture = icon_pixmap(*layout.icon, look.px(16), viewport.devicePixelRatioF())
             painter.drawPixmap(QPointF(left, head.center().y() - look.px(8)), picture)
+        if first == last and not first.text():
+            painter.setPen(look.color("text2"))
+            painter.setFont(look.font("small"))
+            painter.drawText(
+                head.adjusted(first.blockFormat().leftMargin() + 4, 0, 0, 0), _ALIGN_LEFT, _("Text removed")
+            )
         if hour:
             painter.setPen(look.color("text2"))
             painter.setFont(theme.with_tabular_figures(look.font("small")))
@@ -106,13 +114,11 @@ def _paint_card(
     text: QTextEdit,
     layout: FactLayout,
     head: QRectF,
-    first: QTextBlock,
     last: QTextBlock,
     *,
     is_incomplete: bool,
 ) -> None:
     look, below = theme.current(), get_block_rect(text, last)
-    foot = QRectF(head.left(), below.top(), head.width(), head.height())
     card = QRectF(head.left(), round(head.top()) - look.px(10), head.width(), 0)
     card.setBottom(round(below.bottom()) + look.px(9))
     edge = card.adjusted(0.5, 0.5, -0.5, -0.5)
@@ -125,27 +131,3 @@ def _paint_card(
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color(f"{layout.tone}_fill"))
         painter.drawRoundedRect(QRectF(card.left(), card.top(), 4, card.height()), 2, 2)
-    used = head.left() + look.px(CARD_PADDING)
-    if layout.pill is not None:
-        used += QFontMetrics(look.font("bodyb")).horizontalAdvance(first.text()[: layout.title]) + 8
-        size = badge_and_gauge_painting.pill_size(layout.pill, small=True)
-        pill = badge_and_gauge_painting.pill_pixmap(layout.pill, text.devicePixelRatioF(), small=True)
-        painter.drawPixmap(QPoint(round(used), round(head.center().y() - size.height() / 2)), pill)
-        used += size.width()
-    _paint_remark(painter, head, used, layout.head)
-    if layout.foot is not None and last.layout().lineCount():
-        rule = QRectF(
-            foot.left() + look.px(CARD_PADDING), round(foot.top()) - look.px(9), foot.width() - look.px(32), 1
-        )
-        painter.fillRect(rule, look.color("border"))
-        _paint_remark(painter, foot, rule.left() + last.layout().lineAt(0).naturalTextWidth(), layout.foot)
-
-
-def _paint_remark(painter: QPainter, line: QRectF, used: float, text: str) -> None:
-    look = theme.current()
-    rect = QRectF(used + 16, line.top(), line.right() - look.px(14) - used - 16, line.height())
-    painter.setPen(look.color("text2"))
-    painter.setFont(look.font("small"))
-    painter.drawText(
-        rect, _ALIGN_RIGHT, painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, int(rect.width()))
-    )

@@ -28,8 +28,13 @@ from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import (
     split_paragraphs,
 )
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
+    apply_rewordings,
+    format_fact_reference,
+    format_rewording,
     parse_fact_reference,
+    replace_fact_paragraph,
     restore_fact_references,
+    strip_fact_references,
     sync_fact_references,
 )
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts
@@ -135,6 +140,7 @@ class MinutesView(Panel):
         self.top.missing_requested.connect(self.guide.go_first)
         self.outline.section_activated.connect(self.show_side_panel)
         self.text.edited.connect(self._on_edited)
+        self.text.restore_requested.connect(self.restore_wording)
         QShortcut(QKeySequence.StandardKey.Save, self).activated.connect(self.save_now)
         theme.current().changed.connect(self._lay_out)
 
@@ -280,6 +286,29 @@ class MinutesView(Panel):
     def _write_from_facts(self, meeting_id: int, _progress: Progress) -> None:
         self._app.minutes.begin_minutes(meeting_id)
 
+    # Reworded facts
+
+    def restore_wording(self, key: str) -> None:
+        """Bring back the proposed text of a fact, and offer to undo this."""
+        autosaver = self.autosaver
+        assert autosaver is not None
+        typed = next(part for part in split_paragraphs(self.text.body()) if parse_fact_reference(part) == key)
+
+        def store(paragraph: str) -> None:
+            if autosaver is self.autosaver and not self.text.isReadOnly():
+                autosaver.replace(replace_fact_paragraph(self.text.body(), key, paragraph))
+
+        store(format_fact_reference(key))
+        self._context.notify(_("The proposed text is restored."), action=_("Undo"), on_action=partial(store, typed))
+
+    def keep_wording(self, key: str) -> None:
+        """Confirm the user's wording of a fact that changed since."""
+        if self.autosaver is None or self._page is None:
+            return
+        body = self.text.body()
+        entry = next(entry for entry in apply_rewordings(body, self._page.entries) if entry.key == key)
+        self.autosaver.replace(replace_fact_paragraph(body, key, format_rewording(entry, entry.blocks)))
+
     # Conflicts between workstations
 
     def _on_conflict(self, conflict: ParagraphConflict) -> None:
@@ -294,7 +323,7 @@ class MinutesView(Panel):
             return
         text = " ".join(
             join_run_texts(part.runs)
-            for part in parse_markdown(self._conflicts[0].theirs)
+            for part in parse_markdown(strip_fact_references(self._conflicts[0].theirs))
             if isinstance(part, MarkdownLine)
         )
         quoted = text if len(text) <= _MAX_QUOTE_LENGTH else f"{text[:_MAX_QUOTE_LENGTH].rstrip()}…"
@@ -456,7 +485,9 @@ class MissingItemNavigator(QObject):
         self._remember_position()
         self._current = check
         view.text.setFocus()
-        if check.goal not in _GOALS_OUTSIDE_EDITOR:
+        if check.goal is MinutesFixTarget.REWORDING:
+            view.restore_wording(check.key)
+        elif check.goal not in _GOALS_OUTSIDE_EDITOR:
             view.text.go_to_fact(check.key, to_write=check.goal is MinutesFixTarget.TEXT)
             if check.goal is not MinutesFixTarget.TEXT:
                 view.actions_.open_fix(check)
@@ -478,7 +509,10 @@ class MissingItemNavigator(QObject):
     def _apply_default(self, check: MinutesCheck) -> None:
         if not self._view.text.isReadOnly():
             self._view.text.setFocus()
-            self._view.actions_.apply_default(check)
+            if check.goal is MinutesFixTarget.REWORDING:
+                self._view.keep_wording(check.key)
+            else:
+                self._view.actions_.apply_default(check)
 
     def _remember_position(self) -> None:
         """Store the line being edited. Moving from one missing item to the next keeps the stored line."""

@@ -281,6 +281,8 @@ class MinutesFactActions(QObject):
             return [("", partial(facts.open_annex_title_dialog, annex=fact))]
         if entry.kind is MinutesEntryKind.ANNEXES:
             return [(annex.title, partial(facts.open_annex_title_dialog, annex=annex)) for annex in page.facts.annexes]
+        if entry.kind is MinutesEntryKind.CONVOCATION and not page.live_meeting.meeting.issued_count:
+            return [("", facts.correct_convocation)]
         if entry.kind in (MinutesEntryKind.OPENING, MinutesEntryKind.END):
             return [
                 (
@@ -318,7 +320,9 @@ class MinutesFactActions(QObject):
         if check.goal is MinutesFixTarget.OPENING:
             facts.open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(check.reason[0], ""))
         elif check.goal is MinutesFixTarget.CONVOCATION:
-            facts.open_convocation_dialog(location)
+            facts.correct_convocation(location)
+        elif check.goal is MinutesFixTarget.ANNEX:
+            facts.open_annex_dialog(location)
         elif check.goal is MinutesFixTarget.MANDATES:
             votes.open_mandate_end_dialog(
                 location, check.subject_id, check.suggestion if isinstance(check.suggestion, date) else None

@@ -30,13 +30,10 @@ from secretariat.features.meetings.minutes.commands import (
     RecordExternalConvocation,
 )
 from secretariat.features.meetings.minutes.rows import MinutesEditorData, get_opening_values
-from secretariat.features.meetings.minutes.rules.attendance_text import (
-    CONVOCATION_CHANNEL_PHRASES,
-    VERBAL_CONVOCATION_PHRASE,
-)
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.minutes.rules.meeting_facts import AnnexFact
-from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.rows import MeetingDetail
+from secretariat.features.meetings.rules import CONVOCATION_WAYS, VERBAL_CONVOCATION, AttendanceStatus
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.members.rules import Channel
 from secretariat.ui.actions import act
@@ -264,32 +261,31 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
     )
 
 
-def open_convocation_dialog(location: MinutesLocation) -> FactDialog:
-    """Open a dialog to record when and how a meeting was convened outside this program."""
-    dialog = location.build_dialog(_("Convocation"), _("A sentence says it below the opening."), 270)
-    options = [
-        *((channel.value, _(text)) for channel, text in CONVOCATION_CHANNEL_PHRASES.items()),
-        ("mouth", _(VERBAL_CONVOCATION_PHRASE)),
-    ]
-    channel_field = ComboField([(None, _("To be chosen")), *options])
-    dialog.form.add(
-        "sent_on", _("Convened on"), DateEdit(DateTense.PAST, today=location.context.today), 6, required=True
-    )
-    dialog.form.add("way", _("Way of sending"), channel_field, 6)
+def open_convocation_dialog(context: UiContext, parent: QWidget, meeting: MeetingDetail) -> FactDialog:
+    """Open a dialog to record or correct when and how a meeting was convened outside this program."""
+    dialog = FactDialog(context, parent, _("Convocation"), meeting.title, height=270)
+    options = [(way, _(text)) for way, text in CONVOCATION_WAYS.items()]
+    dialog.form.add("sent_on", _("Convened on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
+    dialog.form.add("way", _("Way of sending"), ComboField([(None, _("To be chosen")), *options]), 6)
 
     def build_command(values: dict[str, Any]) -> RecordExternalConvocation:
         if values["way"] is None:
             raise ValidationError({"way": UserError(N_("Choose how the meeting was convened."))})
-        channel = None if values["way"] == "mouth" else Channel(values["way"])
-        return RecordExternalConvocation(meeting_id=location.meeting_id, sent_on=values["sent_on"], channel=channel)
+        channel = None if values["way"] == VERBAL_CONVOCATION else Channel(values["way"])
+        return RecordExternalConvocation(meeting_id=meeting.id, sent_on=values["sent_on"], channel=channel)
 
-    day, call = (
-        min(location.page.facts.convened_on, default=None),
-        location.context.opened.minutes.record_external_convocation,
-    )
     return dialog.open_with(
-        location.build_draft_name("convocation"), {"sent_on": day}, build_command, call, "way" if day else "sent_on"
+        f"fact:{meeting.id}:convocation:0",
+        {"sent_on": meeting.convened_on, "way": meeting.convened_way or None},
+        build_command,
+        context.opened.minutes.record_external_convocation,
+        "way" if meeting.convened_on and not meeting.convened_way else "sent_on",
     )
+
+
+def correct_convocation(location: MinutesLocation) -> FactDialog:
+    """Open the convocation dialog from the minutes."""
+    return open_convocation_dialog(location.context, location.parent, location.page.live_meeting.meeting)
 
 
 def open_observer_dialog(location: MinutesLocation) -> FactDialog:

@@ -98,12 +98,16 @@ class MinutesHeader(Panel):
         self.tools = row()
         self.pdf = button(_("PDF"), icon="file", on=self.workflow.show_pdf)
         self.word = button(_("Word"), on=self.workflow.export_word)
+        self.review = button(
+            _("Send for review"), icon="send", on=self.workflow.send_for_review, tip=_("Send for review")
+        )
+        self.review.setAccessibleName(_("Send for review"))
         self.sign = button(
             _("Have signed"), "primary", icon="sign", on=lambda: self.workflow.advance_to(MinutesState.SIGNED)
         )
         self.seal = button(_("Seal…"), "primary", icon="lock", on=lambda: self.workflow.advance_to(MinutesState.SEALED))
         titles = column(row(self.title, self.pill, None, spacing=10), self.subtitle, spacing=0)
-        actions = row(None, self.tools, self.pdf, self.word, self.sign, self.seal)
+        actions = row(None, self.tools, self.review, self.pdf, self.word, self.sign, self.seal)
         self.add(row(self.back, (titles, 1), self.rail, (actions, 1), spacing=12))
         self._lay_out()
 
@@ -144,6 +148,9 @@ class MinutesHeader(Panel):
         self.pdf.setText(_("Signed PDF") if is_locked else _("PDF"))
         for export_button in (self.pdf, self.word):
             set_shown(export_button, is_locked or not self._is_narrow)
+        self.review.setText("" if self._is_narrow else _("Send for review"))
+        set_shown(self.review, not is_locked)
+        self.review.setEnabled(not self._context.opened.store.is_read_only)
         for action_button, step in ((self.sign, MinutesState.SIGNED), (self.seal, MinutesState.SEALED)):
             set_shown(action_button, next_step is step)
             action_button.setEnabled(not self._context.opened.store.is_read_only)

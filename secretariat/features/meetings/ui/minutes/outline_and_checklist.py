@@ -133,7 +133,7 @@ class MinutesOutline(Panel):
         page, document = self._text.page, self._text.document()
         names = {
             MinutesEntryKind.DECISIONS: _("Decisions"),
-            MinutesEntryKind.CLOSING: _("Closing and signatures"),
+            MinutesEntryKind.END: _("Closing and signatures"),
             MinutesEntryKind.ANNEXES: _("Annexes"),
         }
         sections = [MinutesOutlineSection("", _("Opening, attendance"), QTextCursor(document), [])]
@@ -296,6 +296,11 @@ class MissingItemsPanel(Panel):
         hint = _("Standard text: “{text}”", text=check.suggestion) if check.suggestion and not is_date else check.hint
         if hint:
             card.add(label(hint, "small", wrap=True))
+        if check.goal is MinutesFixTarget.REWORDING:
+            self.first_button = button(_("Keep my text"), compact=True, on=partial(self.default_accepted.emit, check))
+            restore = button(_("Restore the proposed text"), compact=True, on=partial(self.fix_requested.emit, check))
+            card.add(row(self.first_button, None), row(restore, None))
+            return card
         fix_label = pgettext("missing", "Write") if needs_text else _("Another day") if is_date else _("Complete")
         buttons = [
             button(

@@ -19,7 +19,9 @@ from secretariat.core.rich_text import (
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
+    apply_rewordings,
     format_fact_reference,
+    format_rewording,
     parse_fact_reference,
 )
 from secretariat.features.meetings.ui.minutes.background_painting import (
@@ -28,7 +30,7 @@ from secretariat.features.meetings.ui.minutes.background_painting import (
     PaintedFact,
     find_fact_bounds,
 )
-from secretariat.features.meetings.ui.minutes.editor_fact_cards import FactLayout, build_fact_layout
+from secretariat.features.meetings.ui.minutes.editor_fact_cards import FactLayout, build_fact_layout, is_result_missing
 from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
 from secretariat.ui import theme
 from secretariat.ui.widgets.rich_text_blocks import (
@@ -67,11 +69,15 @@ class MinutesDocument:
         self._sources: dict[MarkdownLine | MarkdownTable, tuple[tuple[MarkdownLine | MarkdownTable, ...], str]] = {}
         self.entries: Mapping[str, MinutesEntry] = {}
         self.painted: dict[str, PaintedFact] = {}
+        # By key, the stored paragraph of each fact and its lines as first shown.
+        self._fact_sources: dict[str, str] = {}
+        self._shown_lines: dict[str, tuple[MarkdownLine | MarkdownTable, ...]] = {}
 
     def render(self, body: str, entries: Sequence[MinutesEntry], titles: tuple[str, str], *, is_locked: bool) -> None:
         """Fill the document with a title, a subtitle and the Markdown ``body``, whose references name ``entries``."""
         document, look = self._document, theme.current()
-        self.entries, self.painted, self._sources = {entry.key: entry for entry in entries}, {}, {}
+        self.entries = {entry.key: entry for entry in apply_rewordings(body, entries)}
+        self.painted, self._sources, self._fact_sources = {}, {}, {}
         document.setUndoRedoEnabled(False)
         document.clear()
         document.setIndentWidth(look.px(22))
@@ -89,7 +95,7 @@ class MinutesDocument:
         hour = ""
         for rank, paragraph in enumerate(split_paragraphs(body)):
             if (entry := self.entries.get(parse_fact_reference(paragraph))) is not None:
-                fact = build_fact_layout(entry)
+                fact, self._fact_sources[entry.key] = build_fact_layout(entry), paragraph
                 self.painted[entry.key] = PaintedFact(fact, format_time(entry.at) if entry.at is not None else "")
                 lines = fact.lines
             elif is_locked and (match := MARGIN_TIME_PATTERN.fullmatch(paragraph)):
@@ -105,6 +111,7 @@ class MinutesDocument:
                 writer.write(part, style)
         cursor.endEditBlock()
         document.setUndoRedoEnabled(True)
+        self._shown_lines = {span.key: span.lines for span in iter_spans(document)}
 
     def read_paragraphs(self) -> list[tuple[str, RichTextSpan]]:
         """Return ``(Markdown, span)`` for each paragraph. The Markdown is empty for the title and blank lines."""
@@ -114,7 +121,7 @@ class MinutesDocument:
         while index < len(spans):
             span, count = spans[index], 1
             if span.part is None:
-                source = format_fact_reference(span.key) if span.key in self.entries else ""
+                source = self._read_fact(span) if span.key in self.entries else ""
             else:
                 parts, source = self._sources.get(span.part, ((), ""))
                 is_unedited = parts and parts == tuple(other.part for other in spans[index : index + len(parts)])
@@ -127,6 +134,22 @@ class MinutesDocument:
             index += count
         return result
 
+    def can_reword(self, key: str) -> bool:
+        """Return whether a key is that of a fact shown as printed, rather than the title or boxes to fill in."""
+        return key in self.entries and not is_result_missing(self.entries[key].fact)
+
+    def _read_fact(self, span: RichTextSpan) -> str:
+        """Return the stored paragraph of a fact: its reference, with the user's wording if the text differs."""
+        if span.lines == self._shown_lines[span.key] or not self.can_reword(span.key):
+            return self._fact_sources[span.key]
+        entry = self.entries[span.key]
+        typed = format_markdown(
+            part for part in span.lines if isinstance(part, MarkdownLine) or any(map(any, part.rows))
+        )
+        if typed == format_markdown(parse_markdown(join_paragraphs(entry.proposed or entry.blocks))):
+            return format_fact_reference(span.key)
+        return format_rewording(entry, split_paragraphs(typed))
+
     def to_markdown(self) -> str:
         """Return the text in the Markdown form in which it is stored."""
         return join_paragraphs(source for source, _span in self.read_paragraphs())
@@ -136,7 +159,7 @@ class MinutesDocument:
         parts, position = self.read_paragraphs(), cursor.position()
         index = max(rank for rank, (_source, span) in enumerate(parts) if span.start <= position)
         line = cursor.block().text()
-        ending = line[len(line.rstrip()) :] if not get_fact_key(cursor.block()) else ""
+        ending = line[len(line.rstrip()) :] if cursor.atBlockEnd() or not get_fact_key(cursor.block()) else ""
         return CursorPosition(tuple(source for source, _span in parts), index, position - parts[index][1].start, ending)
 
     def restore_cursor(self, position: CursorPosition) -> QTextCursor:
@@ -156,6 +179,11 @@ class MinutesDocument:
             following = cursor.block().next()
             has_empty_paragraph = following.isValid() and not get_fact_key(following) and not following.text()
             return QTextCursor(following) if has_empty_paragraph else self.insert_paragraph_after(cursor.block())
+        if span.key:  # a fact may have several lines
+            cursor.setPosition(min(span.start + position.offset - len(position.trailing_spaces), span.end))
+            if source == old[position.rank] and cursor.atBlockEnd() and position.trailing_spaces:
+                cursor.insertText(position.trailing_spaces)
+            return cursor
         if (
             position.trailing_spaces
             and source == old[position.rank]
@@ -183,30 +211,36 @@ class MinutesDocument:
         return cursor
 
     def find_editable_ranges(self, cursor: QTextCursor) -> list[QTextCursor] | None:
-        """Return the free-text ranges of a selection that overlaps a fact, last first.
+        """Return the range in each paragraph, last first, of a selection that crosses the edge of a fact.
 
-        Return None if the selection overlaps no fact.
+        Return None if the selection can be edited as a whole: it is all free text, or all in one fact's lines.
         """
         start, end = cursor.selectionStart(), cursor.selectionEnd()
-        block, ranges, has_fact = self._document.findBlock(start), [], False
+        block, ranges, keys, has_cells = self._document.findBlock(start), [], set(), False
         while block.isValid() and block.position() <= end:
-            if get_fact_key(block):
-                has_fact = True
-            else:
+            keys.add(key := get_fact_key(block))
+            if not key or self.can_reword(key):
                 part = QTextCursor(self._document)
                 part.setPosition(max(start, block.position()))
                 part.setPosition(min(end, block.position() + block.length() - 1), QTextCursor.MoveMode.KeepAnchor)
                 ranges.append(part)
+                has_cells = has_cells or part.currentTable() is not None
             block = block.next()
-        return ranges[::-1] if has_fact else None
+        is_one_fact = len(keys) == 1 and all(map(self.can_reword, keys)) and (len(ranges) == 1 or not has_cells)
+        return None if keys == {""} or is_one_fact else ranges[::-1]
 
     def remove_empty_paragraph(self, block: QTextBlock) -> None:
-        """Remove a paragraph if it is empty, preserving the format of its neighbours."""
+        """Remove a paragraph if it is empty and not the first of a fact, preserving the format of its neighbours."""
         before = block.previous()
         tables = {
             QTextCursor(neighbour).currentTable() is not None for neighbour in (before, block) if neighbour.isValid()
         }
-        if block.text() or get_fact_key(block) or not before.isValid() or True in tables:
+        if (
+            block.text()
+            or get_fact_key(block) not in ("", get_fact_key(before))
+            or not before.isValid()
+            or True in tables
+        ):
             return
         cursor, previous_format = QTextCursor(block), before.blockFormat()
         cursor.beginEditBlock()

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
-from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.date_parsing_and_holidays import DateTense, add_months
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
 from secretariat.core.routes import CommitteesRoute, Route, StatutesRoute
@@ -20,10 +20,10 @@ from secretariat.features.meetings.minute_book.rules import MIN_FINGERPRINT_DIGI
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep, MinuteBookRoute, SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES, LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.header import format_approving_meeting
 from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
-from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import (
@@ -38,6 +38,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 if TYPE_CHECKING:
@@ -235,8 +236,17 @@ class SignedMinutesPanel(Panel):
         return self._build_button(key, text, lambda: self._context.go_to(route), icon, kind)
 
     def _declare(self, meeting: MeetingDetail) -> None:
-        command = RecordDeclaration(changed_on=meeting.held_on, declared_on=meeting.today)
-        act(self._context, lambda _p: self._app.committees.record_declaration(command), owner=self)
+        dialog = FactDialog(self._context, self, _("Declared to the prefecture"), height=240)
+        dialog.form.add(
+            "declared_on", _("Declared on"), DateEdit(DateTense.PAST, today=self._context.today), 6, required=True
+        )
+        dialog.open_with(
+            f"fact:{meeting.id}:declaration:0",
+            {"declared_on": meeting.today},
+            lambda values: RecordDeclaration(changed_on=meeting.held_on, **values),
+            self._app.committees.record_declaration,
+            "declared_on",
+        )
 
 
 def _build_text_column(title: str, detail: str) -> QVBoxLayout:

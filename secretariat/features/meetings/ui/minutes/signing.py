@@ -9,7 +9,7 @@ from typing import Any
 
 from PySide6.QtCore import QObject, QSize, Qt, Signal
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
@@ -18,6 +18,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck
+from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, MeetingState, MinutesState
 from secretariat.ui.actions import act, submit_form_command
@@ -152,11 +153,11 @@ class ApproveDialog(_StepDialog):
         self.meeting.setFocus()
 
     def _fill_date(self, _index: int = 0) -> None:
-        self.on.set_value(self._meeting_dates.get(self.meeting.value(), self._detail.today))
+        self.on.set_value(self._meeting_dates.get(self.meeting.value()))
 
 
 class SignDialog(_StepDialog):
-    """Ask for the signing date of the minutes, showing the signatories and the missing items.
+    """Ask for the signing date and place of the minutes, showing the signatories and the missing items.
 
     A missing required item blocks signing. ``missing_requested`` fires when the user chooses to complete the items.
     """
@@ -171,6 +172,7 @@ class SignDialog(_StepDialog):
         names: Sequence[str],
         missing: Sequence[MinutesCheck],
         on_done: Callable[[Any], Any],
+        place: str = "",
     ) -> None:
         self._is_blocked, count = any(check.is_required for check in missing), len(missing)
         must_confirm_held = (
@@ -183,7 +185,9 @@ class SignDialog(_StepDialog):
             _("Have the minutes signed"),
             detail,
             _("Sign all the same") if missing else _("Sign"),
-            lambda app, values: app.minute_book.sign(detail.id, values["on"], is_held=values.get("is_held", False)),
+            lambda app, values: app.minute_book.sign(
+                detail.id, values["on"], place=values["place"], is_held=values.get("is_held", False)
+            ),
             on_done,
             QSize(560, _SIZE.height() + _ITEM_HEIGHT * lines),
         )
@@ -192,6 +196,8 @@ class SignDialog(_StepDialog):
             self.form.add("is_held", _("Did this meeting take place?"), self.held)
         self.on = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.form.add("on", _("Signed on"), self.on, 6, required=True)
+        self.place = QLineEdit(place)
+        self.form.add("place", _("Signed in"), self.place, 6)
         locked = _(
             "The text is locked and archived as a PDF, to print and sign by hand. From then on a mistake is corrected "
             "by an erratum."
@@ -289,7 +295,7 @@ class MinutesWorkflow(QObject):
         if state is MinutesState.SIGNED:
             act(
                 self._context,
-                lambda _p: (app.minutes.checks(detail.id), app.minutes.facts(detail.id)),
+                lambda _p: (app.minutes.checks(detail.id), app.minutes.facts(detail.id), app.association.detail().city),
                 on_done=partial(self._ask_signature, detail),
                 owner=view,
             )
@@ -338,6 +344,13 @@ class MinutesWorkflow(QObject):
             write = partial(self._app.minute_book.export_minutes_docx, detail.id)
             save_word_document(self._context, self._view, name, write)
 
+    def send_for_review(self) -> None:
+        """Open the e-mail that sends the draft minutes to be read over, once the typed text is saved."""
+        if (detail := self.detail) is not None:
+            self._save_now()
+            route = SendMinutesRoute(detail.id, is_draft=True)
+            act(self._context, lambda _p: None, on_done=lambda _none: self._context.go_to(route), owner=self._view)
+
     def open_document(self, document: SignedDocumentRow) -> None:
         """Show the archived PDF of minutes or of an erratum, to print and sign."""
         window, name = find_parent_window(self._view), f"{_(document.kind.label)} {document.reference}"
@@ -349,12 +362,16 @@ class MinutesWorkflow(QObject):
         )
 
     def _ask_signature(self, detail: MeetingDetail, loaded: Any) -> None:
-        checks, facts = loaded
+        checks, facts, city = loaded
         names = [
-            signatory.text for signatory in (facts.signing_chair, facts.signing_secretary) if signatory is not None
+            signatory.text_with_office
+            for signatory in (facts.signing_chair, facts.signing_secretary)
+            if signatory is not None
         ]
         missing = [check for check in checks if not check.is_met]
-        dialog = SignDialog(self._context, self._view, detail, names, missing, lambda _document: None)
+        dialog = SignDialog(
+            self._context, self._view, detail, names, missing, lambda _document: None, city or detail.city
+        )
         dialog.missing_requested.connect(self.missing_requested)
         dialog.open()
 

@@ -1,4 +1,4 @@
-"""Provide the text editor of minutes, in which facts are read-only and free text goes between them."""
+"""Provide the text editor of minutes, in which facts can be reworded and free text goes between them."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
-from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntry, format_fact_reference
 from secretariat.features.meetings.ui.minutes.background_painting import (
     PAGE_WIDTH,
     find_fact_bounds,
@@ -46,7 +46,7 @@ _DELETION_KEYS = (
 
 
 class MinutesTextEdit(RichTextEdit):
-    """Edit the text of minutes while protecting the generated facts.
+    """Edit the text of minutes while keeping each generated fact apart from the text around it.
 
     ``edited`` fires at each user change and ``laid_out`` after the document is rebuilt. ``key_filter`` sees each key
     first, so that suggestion lists can consume it.
@@ -54,6 +54,7 @@ class MinutesTextEdit(RichTextEdit):
 
     laid_out = Signal()
     fact_clicked = Signal()
+    restore_requested = Signal(str)  # the key of a reworded fact
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -164,6 +165,16 @@ class MinutesTextEdit(RichTextEdit):
         """Return the fact under the cursor, or None in free text."""
         return self.page.entries.get(get_fact_key(self.textCursor().block()))
 
+    def is_in_reworded_fact(self) -> bool:
+        """Return whether the cursor is in a fact whose proposed text the user changed or removed."""
+        entry = self.current_fact()
+        return entry is not None and f"{format_fact_reference(entry.key)}\n{{{{" in self.body()
+
+    def restore_current_fact(self) -> None:
+        """Ask to bring back the proposed text of the fact under the cursor."""
+        if (entry := self.current_fact()) is not None:
+            self.restore_requested.emit(entry.key)
+
     def find_preceding_facts(self) -> list[MinutesEntry]:
         """Return the facts from the cursor back to the last one that has a time, nearest first."""
         block, entries = self.textCursor().block(), []
@@ -178,12 +189,11 @@ class MinutesTextEdit(RichTextEdit):
     # Typing
 
     def prepare_insertion(self) -> None:
-        """Move the cursor out of any fact before text is inserted.
-
-        A selection that overlaps a fact loses only its free text; a cursor in a fact moves to an empty paragraph after
-        it.
-        """
-        self._remove_free_text(self.textCursor())
+        """Move the cursor out of any fact, to an empty paragraph after it, before a new paragraph is written."""
+        if not self.is_in_free_text():
+            cursor = self.textCursor()
+            cursor.clearSelection()
+            self.setTextCursor(cursor)
         block = self.textCursor().block()
         if get_fact_key(block):
             following = find_fact_bounds(block)[1].next()
@@ -192,8 +202,14 @@ class MinutesTextEdit(RichTextEdit):
                 QTextCursor(following) if has_empty_paragraph else self.page.insert_paragraph_after(block)
             )
 
-    def _remove_free_text(self, cursor: QTextCursor) -> bool:
-        """If the selection overlaps a fact, remove only its free text and return True."""
+    def _prepare_typing(self) -> None:
+        """Make sure that typed text replaces no paragraph break at the edge of a fact, and stays out of the title."""
+        self._remove_across_facts(self.textCursor())
+        if not self.page.can_reword(get_fact_key(self.textCursor().block())):
+            self.prepare_insertion()
+
+    def _remove_across_facts(self, cursor: QTextCursor) -> bool:
+        """If the selection crosses the edge of a fact, remove its text paragraph by paragraph and return True."""
         parts = self.page.find_editable_ranges(cursor)
         if parts is None:
             return False
@@ -209,12 +225,12 @@ class MinutesTextEdit(RichTextEdit):
         return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Pass the key to the key filter first, and keep it from altering a fact."""
+        """Pass the key to the key filter first, and keep it from merging or splitting facts."""
         if self.isReadOnly() or (not self.key_filter(event) and not self._protect_facts(event)):
             super().keyPressEvent(event)
 
     def _protect_facts(self, event: QKeyEvent) -> bool:
-        """Prevent a key from changing a fact. Return True if the key was fully handled."""
+        """Prevent a key from merging or splitting facts. Return True if the key was fully handled."""
         cursor = self.textCursor()
         move = next((move for key, move in _DELETION_KEYS if event.matches(key)), None)
         if move is None and event.key() == Qt.Key.Key_Backspace and not event.matches(_KEY.Undo):
@@ -226,23 +242,32 @@ class MinutesTextEdit(RichTextEdit):
                 cursor.movePosition(move, QTextCursor.MoveMode.KeepAnchor)
             if event.matches(_KEY.Cut):
                 self.copy()
-            return self._remove_free_text(cursor)
+            return self._remove_across_facts(cursor)
         if event.key() in ENTER or (event.text() >= " " and event.text() != "\x7f"):
             is_command = event.modifiers() == Qt.KeyboardModifier.ControlModifier
             was_fact = bool(get_fact_key(cursor.block()))
-            if not is_command or event.key() in ENTER:
+            if event.key() in ENTER:
                 self.prepare_insertion()
-            return was_fact and event.key() in ENTER
+                return was_fact
+            if not is_command:
+                self._prepare_typing()
+            if event.text() == " " and self.current_fact() is not None:  # « 1. » starts no list here
+                self.insertPlainText(" ")
+                return True
         return False
 
     def inputMethodEvent(self, event: QInputMethodEvent) -> None:
-        """Make sure that composed characters go into free text, not into a fact."""
+        """Make sure that composed characters are handled like typed ones."""
         if not self.isReadOnly() and (event.commitString() or event.preeditString()):
-            self.prepare_insertion()
+            self._prepare_typing()
         super().inputMethodEvent(event)
 
     def insertFromMimeData(self, source: QMimeData) -> None:
-        """Paste into free text, never into a fact."""
+        """Paste one line of text into a fact, and anything longer below it."""
+        self._prepare_typing()
+        if self.current_fact() is not None and len(lines := source.text().splitlines()) == 1:
+            self.insertPlainText(lines[0])
+            return
         self.prepare_insertion()
         super().insertFromMimeData(source)
 
@@ -256,7 +281,10 @@ class MinutesTextEdit(RichTextEdit):
 
     def is_in_free_text(self) -> bool:
         """Return whether the cursor and the whole selection are outside the facts, in a text that is not locked."""
-        return not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
+        cursor = self.textCursor()
+        return (
+            not (self.isReadOnly() or get_fact_key(cursor.block())) and self.page.find_editable_ranges(cursor) is None
+        )
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         """Start a paragraph when the user clicks between two facts, or report a click on a fact."""
@@ -280,18 +308,20 @@ class MinutesTextEdit(RichTextEdit):
         return last if y > get_block_rect(self, last).bottom() else None
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
-        """Show the clipboard and formatting menu; cutting and formatting need free text."""
+        """Show the clipboard and formatting menu; lists and tables need free text."""
         menu, is_typed, is_selected = PlainMenu(self), self.is_in_free_text(), self.textCursor().hasSelection()
+        is_editable = not self.isReadOnly() and self.page.find_editable_ranges(self.textCursor()) is None
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for text, call, is_enabled in (
-            (_("Cut"), self.cut, is_typed and is_selected),
+            (_("Cut"), self.cut, is_editable and is_selected),
             (_("Copy"), self.copy, is_selected),
             (_("Paste"), self.paste, not self.isReadOnly()),
-            (_("Bold"), self.toggle_bold, is_typed),
-            (_("Italic"), self.toggle_italic, is_typed),
+            (_("Bold"), self.toggle_bold, is_editable),
+            (_("Italic"), self.toggle_italic, is_editable),
             (_("Bullets"), self.toggle_list, is_typed),
             (_("Numbering"), lambda: self.toggle_list(1), is_typed),
             (_("Table"), self.insert_table, is_typed),
+            (_("Restore the proposed text"), self.restore_current_fact, is_editable and self.is_in_reworded_fact()),
         ):
             action = menu.addAction(text)
             action.triggered.connect(lambda _checked=False, call=call: call())
