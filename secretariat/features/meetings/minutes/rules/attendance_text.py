@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date, time
 
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
-from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_list, format_time
 from secretariat.core.text_normalization import capitalise_first, drop_repeated_association
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
