@@ -138,6 +138,6 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
         reached = position
     assert sum("Les dispositions numéro" in page for page in pages) >= 3
     assert all(signed.fingerprint in page.replace(" ", "") for page in pages)
-    assert "est adoptée" in whole[reached:]
+    assert "Résolution adoptée" in whole[reached:]
     # Nobody signs a page that holds the signatures alone.
-    assert all("signé par la présidente" in page for page in pages if "Secrétaire de séance" in page)
+    assert all("Fait le " in page for page in pages if "Secrétaire de séance" in page)

@@ -107,8 +107,7 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
     for phrase in (
         f"Documents remis : {typed}.",
         f"Scrutateurs : {typed}.",
-        f"4. {typed} Rapporteur : {typed}.",
-        f"Première résolution : {typed} Texte.",
+        f"4. {typed} Rapporteur : {typed}. Résolution. Texte.",
         f"n’est pas mise aux voix. {typed[0].upper()}{typed[1:]}.",  # the reason, a sentence of its own
         f"{typed} Bureau : un siège est à pourvoir.",
         f"Candidat : {typed}.",
@@ -118,7 +117,7 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
     closing, _heading, names = minutes.partition("Décisions N°")[2].partition("Présents (")
     assert (closing.count(typed), names.count(typed)) == (2, 1)
     assert minutes.index("quitte la séance") < minutes.rindex("n’étant plus atteint") < minutes.index("Décisions N°")
-    assert f"Première résolution : {typed} Texte." in printed(minutes_text["extract"])
+    assert f"{typed} Résolution. Texte." in printed(minutes_text["extract"])
 
 
 def test_an_emoji_leaves_neither_a_box_nor_a_gap(app: Application, clock: FixedClock) -> None:

@@ -268,7 +268,7 @@ def test_after_the_sitting_the_file_decides(app: Application, clock: FixedClock)
     assert rows[0].figures.votes_present == 3
     assert sum(candidate.mandate_id is not None for candidate in app.voting.election(election).candidates) == 2
     text = minutes(held)
-    assert "2 membres présents en salle et 6 absents" in text
+    assert "2 membres présents et 6 absents" in text
     assert "main levée" not in text
     assert "Vote en ligne du 21 mai au 26 mai : 3 votants, 3 voix. Ces votes ont été relevés après la séance" in text
 
@@ -326,7 +326,6 @@ def test_an_election_that_waits_for_its_file_is_missing_then_told_as_counted_lat
 
     assert has_result_check()
     assert "Il n’est pas procédé à cette élection." in minutes(held)
-    assert "Plus rien n’étant" not in minutes(held)
     clock.instant += timedelta(days=7)
     held.import_votes(build_vote_file("Numéro;Élection du conseil", "3;Lucie Vannier", "4;Hugo Pelletan"))
     assert not has_result_check()

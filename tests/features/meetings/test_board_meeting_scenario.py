@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -110,23 +111,20 @@ def test_the_minutes_say_all_this_in_sentences(app: Application, clock: FixedClo
     meeting, _people, _figures = play(app, clock)
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(meeting)
-    parts = plain(generate_minutes(app, meeting)).split("### ")
+    parts = re.split(r"\*\*\w+ résolution", plain(generate_minutes(app, meeting)))
     opening, first, second, third, fourth, fifth = parts
     assert "17 présents ou représentés sur 17, pour 9 requis" in opening
-    assert "17 voix peuvent s’exprimer, détenues par 17 membres présents." in first
     assert "**adoptée** à l’unanimité (17 voix)" in first
     assert "M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote." in first  # and before the second
-    assert "16 voix peuvent s’exprimer, détenues par 16 membres présents." in second
     assert "**adoptée** par 15 voix pour et une contre." in second
     assert "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin." in second
-    assert "16 voix peuvent s’exprimer, détenues par 15 membres présents." in third
     assert "**adoptée** par 14 voix pour et 2 contre." in third
     assert "Mme Léa Guérin quitte la séance à 16 h 10" in third
     assert "le pouvoir de M. Karim Khelifi devient caduc." in third
-    assert "14 voix peuvent s’exprimer, détenues par 14 membres présents." in fourth
+    assert "Le quorum demeure atteint : 14 présents ou représentés" in fourth
     assert "M. Karim Khelifi revient en séance à 16 h 20." in fourth
-    assert "15 voix peuvent s’exprimer, détenues par 15 membres présents." in fifth
-    assert "la séance est levée à 17 h." in fifth
+    assert "Le quorum demeure atteint : 15 présents ou représentés" in fifth
+    assert "La séance est levée à 17 h." in fifth
 
 
 @pytest.mark.usefixtures("in_french")

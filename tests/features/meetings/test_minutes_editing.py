@@ -124,9 +124,8 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
         "**Texte présenté** : Oui. **Texte modifié en séance**, proposé par M. Baron : Oui, demain.": lambda: (
             writing.write_resolution(amended)
         ),
-        "17 voix peuvent s’exprimer, détenues par 17 membres présents. Cette résolution, mise aux voix, est **adoptée**"
-        " par 15 voix pour et une contre. [15 h 35] M. Hugo Delmas quitte": lambda: writing.correct_movement(
-            moved(app, meeting, "Hugo", at(15, 35))
+        "Résolution **adoptée** par 15 voix pour et une contre. [15 h 35] M. Hugo Delmas quitte": lambda: (
+            writing.correct_movement(moved(app, meeting, "Hugo", at(15, 35)))
         ),
         "[16 h] La séance, suspendue à 16 h, reprend à 16 h 05. [16 h 10]": lambda: writing.correct_pause(
             CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))
@@ -137,7 +136,7 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
         "Le budget est lu.": lambda: writing.correct_note(
             TakeNote(meeting_id=meeting, note_id=note, text="Le budget est lu.")
         ),
-        "la séance est levée à 17 h 05.": lambda: writing.correct_opening(opening),
+        "La séance est levée à 17 h 05.": lambda: writing.correct_opening(opening),
         "## Annexes - Annexe 1 : Budget": lambda: writing.add_annex(annex),
     }
     for label, action in actions.items():

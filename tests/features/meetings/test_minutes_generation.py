@@ -31,35 +31,29 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
     meeting = held(app, clock)
     text = flat(generate_minutes(app, meeting))
     expected = (
-        "L’an deux mille vingt-sept, le dix-sept juin, à quinze heures, les membres du conseil d’administration de "
+        "Le 17 juin 2027 à 15 h, les membres du conseil d’administration de "
         "l’association Arvenne Numérique, dont le siège est 8, place des Ateliers, 63000 Clermont-Ferrand, se sont "
-        "réunis. La réunion se tient",
+        "réunis. Lieu",
         "La séance est présidée par Mme Alix Renard.",
         "**Présents** (17) :",
         "**Invité** (1) : Zoé Tanguy, expert-comptable",
-        "Le quorum est fixé à la moitié au moins des membres (art. 9)."
-        " On compte 17 présents ou représentés sur 17, pour 9 requis. "
-        "Le quorum étant atteint, le conseil d’administration peut valablement délibérer.",
-        "### Première résolution : ",
-        "17 voix peuvent s’exprimer, détenues par 17 membres présents.",
-        "est **adoptée** à l’unanimité (17 voix).",
+        "Le quorum est atteint : 17 présents ou représentés sur 17, pour 9 requis."
+        " Il est fixé à la moitié au moins des membres (art. 9).",
+        "**Première résolution",
+        "Résolution **adoptée** à l’unanimité (17 voix).",
         "[15 h 20] M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote.",
-        "### Deuxième résolution : Budget",
+        "**Deuxième résolution : Budget",
         "Le quorum demeure atteint : 16 présents ou représentés sur 17, pour 9 requis.",
-        "16 voix peuvent s’exprimer, détenues par 16 membres présents.",
-        "est **adoptée** par 15 voix pour et une contre.",
+        "Résolution **adoptée** par 15 voix pour et une contre.",
         "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin.",
-        "16 voix peuvent s’exprimer, détenues par 15 membres présents.",
-        "est **adoptée** par 14 voix pour et 2 contre.",
+        "Résolution **adoptée** par 14 voix pour et 2 contre.",
         "Mme Léa Guérin quitte la séance à 16 h 10 et n’a pas pris part au vote ; le pouvoir de M. Karim Khelifi "
         "devient caduc.",
-        "14 voix peuvent s’exprimer, détenues par 14 membres présents.",
         "M. Karim Khelifi revient en séance à 16 h 20.",
         "Le trésorier présente le budget.",
-        "[16 h 30] ### Cinquième résolution : Calendrier",
-        "15 voix peuvent s’exprimer, détenues par 15 membres présents.",
+        "[16 h 30] **Cinquième résolution : Calendrier",
         "| 2027-CA-06-01 | Envoyer le barème | Léa Guérin | |",
-        "la séance est levée à 17 h.",
+        "La séance est levée à 17 h.",
     )
     at_character = 0
     for phrase in expected:
@@ -105,13 +99,12 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
     )
     text = flat(generate_minutes(app, sample.meeting_id))
     for phrase in (
-        "se sont réunis en assemblée générale ordinaire. La réunion se tient",  # nobody noted a convocation
-        "La réunion se tient au lieu suivant : Amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand, et à distance",
+        "se sont réunis en assemblée générale ordinaire. Lieu",
+        "Lieu : Amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand, et en visioconférence",
         "La séance est présidée par Mme Claire Aubert. M. Karim Khelifi assure le secrétariat de séance.",
-        "un membre présent en salle, un représenté, un excusé et 2 absents.",
-        "- Mme Claire Aubert détient le pouvoir de Tramontane (M. Karim Khelifi)",
-        "1. Rapport moral 2. Comptes 2026 et quitus",
-        "## 2. Comptes 2026 et quitus",
+        "un membre présent, un représenté, un excusé et 2 absents.",
+        "Mme Claire Aubert détient le pouvoir de Tramontane (M. Karim Khelifi)",
+        "2. Comptes 2026 et quitus",
     ):
         assert phrase in text, f"{phrase}\n\n{text}"
 
@@ -138,7 +131,7 @@ def test_the_minutes_are_written_in_either_language(app: Application, clock: Fix
         text = generate_minutes(app, meeting)
     finally:
         set_language("fr")
-    assert ("est **adoptée**" in text) is (language == "fr")
+    assert ("Résolution **adoptée**" in text) is (language == "fr")
     assert "{" not in text
 
 
@@ -238,7 +231,7 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
     assert "l’Association des clubs d’Arvenne, dont le siège est à Levallois-Perret," in text
     assert "2 membres présents à distance" in text
     assert "en salle" not in text
-    assert "Vote exprimé à distance" in text
+    assert "Vote à distance" in text
     assert "main levée" not in text
     assert "Rapporteur : le secrétaire." in text
     assert "(2 voix). Le budget découle du bilan financier." in text
@@ -267,7 +260,7 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
         )
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert"))
     text = flat(generate_minutes(app, meeting))
-    assert text.index("- Abeille Data (Mme Claire Aubert) détient") < text.index("- Tramontane (M. Karim Khelifi) dét")
+    assert text.index("Abeille Data (Mme Claire Aubert) détient") < text.index("Tramontane (M. Karim Khelifi) dét")
     assert [line[0] for line in app.minutes.attendance_sheet(meeting).connections] == ["Abeille Data", "Tramontane"]
 
 

@@ -44,11 +44,9 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     text = written(app, sample.meeting_id)
-    assert ("2 membres présents en salle, un qui a seulement voté avant la séance et 2 absents") in text
-    assert (
-        "3 voix peuvent s’exprimer : 2 détenues par 2 membres présents et une exprimée en ligne."
-        " Cette résolution, mise aux voix, est **adoptée** à l’unanimité (3 voix)."
-    ) in text
+    assert ("2 membres présents, un qui a seulement voté avant la séance et 2 absents") in text
+    assert "Résolution **adoptée** à l’unanimité (3 voix)." in text
+    assert ("3 voix peuvent s’exprimer : 2 détenues par 2 membres présents et une exprimée en ligne.") in text
     assert "pris part au vote" not in text
 
 
@@ -165,7 +163,7 @@ def test_the_extraordinary_part_tells_the_quorum_of_its_own(app: Application, cl
     voted(app, ordinary)
     voted(app, extraordinary)
     first, second = written(app, meeting).split("# Partie extraordinaire")
-    assert "Le quorum est fixé au quart au moins des membres (art. 9). On compte 4 présents" in first
+    assert "requis. Il est fixé au quart au moins des membres (art. 9)." in first
     assert "Le quorum demeure" not in first
     assert "Le quorum est fixé aux trois quarts au moins des membres (art. 9). On compte 4 présents" in second
 
@@ -213,7 +211,9 @@ def test_a_vote_by_college_gives_the_score_that_decides(app: Application, clock:
     first, second = written(app, meeting, "### Première").split("### Deuxième")
     lost = "aucune voix pour et une abstention ; un blanc ; faute de suffrage exprimé, son poids est perdu"
     assert f"poids 1/3 : {lost}" in first
-    assert "est **adoptée** : pondérées par collège, les voix pour font 2/3 (3 voix pour et une contre)." in second
+    assert (
+        "Résolution **adoptée** : pondérées par collège, les voix pour font 2/3 (3 voix pour et une contre)." in second
+    )
 
 
 def test_the_vote_by_college_that_fails_says_with_which_score(app: Application, clock: FixedClock) -> None:
@@ -226,7 +226,7 @@ def test_the_vote_by_college_that_fails_says_with_which_score(app: Application, 
     )
     app.voting.proclaim(resolution)
     text = written(app, app.voting.vote_detail(resolution).resolution.meeting_id)
-    assert "est **rejetée** : pondérées par collège, les voix pour font 1/2 (2 voix pour et 2 contre)." in text
+    assert "Résolution **rejetée** : pondérées par collège, les voix pour font 1/2 (2 voix pour et 2 contre)." in text
 
 
 def test_what_a_lost_quorum_left_unvoted_is_told_after_the_votes_that_had_one(

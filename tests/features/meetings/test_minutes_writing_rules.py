@@ -28,6 +28,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
     RoundFact,
 )
+from secretariat.features.meetings.minutes.rules.minutes_generator import build_minutes_entries
 from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     FormattedName,
     build_formatted_name,
@@ -123,25 +124,25 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
     [
         (
             vote(VoteTally(for_count=57, against_count=40, abstention_count=12, blank_count=5, null_count=2)),
-            "est **adoptée** par 57 voix pour, 40 contre et 12 abstentions (5 blancs, 2 nuls).",
+            "Résolution **adoptée** par 57 voix pour, 40 contre et 12 abstentions (5 blancs, 2 nuls).",
         ),
-        (vote(VoteTally(for_count=57, against_count=1)), "est **adoptée** par 57 voix pour et une contre."),
+        (vote(VoteTally(for_count=57, against_count=1)), "Résolution **adoptée** par 57 voix pour et une contre."),
         (
             vote(VoteTally(for_count=2, against_count=1, abstention_count=1, blank_count=1, null_count=1)),
             "par 2 voix pour, une contre et une abstention (un blanc, un nul).",
         ),
-        (vote(VoteTally(for_count=15)), "est **adoptée** à l’unanimité (15 voix)."),
+        (vote(VoteTally(for_count=15)), "Résolution **adoptée** à l’unanimité (15 voix)."),
         (
             vote(VoteTally(for_count=15, abstention_count=1)),
-            "à l’unanimité des suffrages exprimés (15 voix), moins une abstention.",
+            "par 15 voix pour et une abstention.",
         ),
         (
             vote(VoteTally(for_count=15, abstention_count=3, blank_count=1, null_count=2)),
-            "moins 3 abstentions, un vote blanc et 2 votes nuls.",
+            "par 15 voix pour et 3 abstentions (un blanc, 2 nuls).",
         ),
         (
             vote(VoteTally(for_count=40, against_count=57), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
-            f"est **rejetée**{NBSP}: 40 voix pour et 57 contre.",
+            f"Résolution **rejetée**{NBSP}: 40 voix pour et 57 contre.",
         ),
         (
             vote(VoteTally(for_count=57, against_count=40), ResolutionState.REJECTED, needed=65),
@@ -214,7 +215,7 @@ def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> No
     blocks = build_resolution_blocks(
         ResolutionFact(**{name: getattr(fact, name) for name in fact.__slots__} | {"article": "art. 14"})
     )
-    assert any(f"majorité requise{NBSP}: {rule}{NBSP}(art. 14)." in block for block in blocks)
+    assert any(f"Majorité requise{NBSP}: {rule}{NBSP}(art. 14)." in block for block in blocks)
 
 
 @pytest.mark.parametrize(
@@ -328,7 +329,6 @@ def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
     text = "\n".join(build_election_blocks(election((WOMAN, MAN)))).replace(NBSP, " ").replace(NARROW, " ")
     for words in (
         "2 sièges sont à pourvoir. Le scrutin est secret.",
-        "Candidats : Mme Hélène Fournier et M. Karim Khelifi.",
         "**Premier tour** : 101 bulletins, 1 blanc, 2 nuls, 98 suffrages exprimés. Majorité absolue : 50 voix.",
         "Sièges pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
         "**Deuxième tour** : 99 bulletins, 0 blanc, 1 nul, 98 suffrages exprimés. Majorité relative : le plus"
@@ -337,7 +337,8 @@ def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
         "| Mme Hélène Fournier | 50 | élue |",
         "| M. Karim Khelifi | 49 | élu |",
         "À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
-        "Mme Hélène Fournier et M. Karim Khelifi sont **élus**. Les mandats prennent fin le 30 juin 2030.",
+        "Mme Hélène Fournier et M. Karim Khelifi sont **élus**. Ces personnes acceptent leur mandat.",
+        "Les mandats prennent fin le 30 juin 2030.",
     ):
         assert words in text, words
 
@@ -354,7 +355,8 @@ def test_an_election_names_its_body_and_lists_the_beaten_below_the_elected() -> 
 
 def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
     text = "\n".join(build_election_blocks(election((WOMAN,)))).replace(NBSP, " ")
-    assert "Mme Hélène Fournier est **élue**. Le mandat prend fin le 30 juin 2030. Un siège reste vacant." in text
+    assert "Mme Hélène Fournier est **élue**. Cette personne accepte son mandat." in text
+    assert "Le mandat prend fin le 30 juin 2030. Un siège reste vacant." in text
     assert "| M. Karim Khelifi | 49 | non élu |" in text
 
 
@@ -368,31 +370,44 @@ def test_a_round_without_a_vote_says_so_instead_of_an_empty_table(ballots: int, 
     assert "|" not in text
 
 
-def test_minutes_open_and_close_with_the_usual_words() -> None:
+def test_minutes_state_each_fact_once_in_plain_french() -> None:
     text = minutes_text(meeting()).replace(NBSP, " ")
-    for words in (
-        "L’an deux mille vingt-sept, le dix-sept juin, à dix-huit heures trente, les membres de l’association Arvenne "
-        "Numérique, dont le siège est 8, place des Ateliers, 63000 Clairvent, se sont réunis en assemblée générale "
-        "ordinaire, sur première convocation de la présidente adressée le 1er juin 2027 par courriel et par courrier.",
+    assert text.strip().split("\n\n") == [
+        "Le 17 juin 2027 à 18 h 30, les membres de l’association Arvenne Numérique, dont le siège est 8, place des"
+        " Ateliers, 63000 Clairvent, se sont réunis en assemblée générale ordinaire. Lieu : Amphi Cassin, Clairvent.",
         "La séance est présidée par Mme Hélène Fournier. M. Karim Khelifi assure le secrétariat de séance.",
-        "1. Comptes 2026",
-        "2 membres présents en salle et un représenté.",
-        "- Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi",
-        "On compte 52 présents ou représentés sur 178, pour 45 requis (31 en salle, 12 à distance, 9 représentés). "
-        "Le quorum étant atteint, l’assemblée peut valablement délibérer.",
-        "### Première résolution : Comptes 2026",
-        "Vote à main levée ; majorité requise : plus de la moitié des suffrages exprimés.".replace(" ;", f"{NARROW};"),
-        "Plus rien n’étant à l’ordre du jour, la séance est levée à 20 h 15.",
-        "De tout ce que dessus il a été dressé le présent procès-verbal, signé par la présidente de séance et le "
-        "secrétaire.",
-    ):
-        assert words in text, words
+        "Convocation de la présidente adressée le 1er juin 2027 par courriel et par courrier.",
+        "À l’ouverture, on compte 2 membres présents et un représenté.",
+        "Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi.",
+        "Le quorum est atteint : 52 présents ou représentés sur 178, pour 45 requis.",
+        "## 1. Comptes 2026",
+        "**Résolution.** L’assemblée approuve les comptes.",
+        "Résolution **adoptée** à l’unanimité (52 voix). Vote à main levée. Majorité requise : plus de la moitié des"
+        " suffrages exprimés.",
+        "[20 h 15]",
+        "La séance est levée à 20 h 15.",
+    ]
+
+
+def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> None:
+    votes = tuple(
+        replace(vote(VoteTally(for_count=52), id=rank, method=method), number=rank)
+        for rank, method in enumerate((VoteProcedure.SECRET, VoteProcedure.SECRET, None), start=1)
+    )
+    items = (
+        ItemFact(id=1, number=1, title="Comptes 2026", resolutions=votes),
+        ItemFact(id=2, number=2, title="Divers"),
+    )
+    text = minutes_text(meeting(items=items)).replace(NBSP, " ")
+    assert [text.count(words) for words in ("Majorité requise", "Vote à bulletin secret.", "Comptes 2026")] == [1, 2, 1]
+    assert "sont votées" not in text
+    assert ("## 2." in text, "Également à l’ordre du jour : 2. Divers." in text) == (False, True)
 
 
 def test_a_sitting_that_passes_midnight_is_closed_on_its_day() -> None:
     """MEETINGS-17"""
     text = minutes_text(meeting(closed_at=time(0, 40))).replace(NBSP, " ")
-    assert "la séance est levée le 18 juin 2027 à 0 h 40." in text
+    assert "La séance est levée le 18 juin 2027 à 0 h 40." in text
 
 
 def test_without_a_quorum_the_minutes_are_those_of_a_failed_meeting() -> None:
@@ -417,7 +432,7 @@ def test_a_board_names_its_people_in_the_right_gender_and_number() -> None:
     assert "- **Présentes** (2) : Mme Hélène Fournier, Mme Claire Aubert" in text
     assert "- **Excusé** (1) : M. Karim Khelifi" in text
     assert "- **Absente** (1) : Mme Hélène Fournier" in text
-    assert "le conseil d’administration peut valablement délibérer" in text
+    assert "Le quorum est atteint" in text
 
 
 def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
@@ -477,7 +492,7 @@ def test_the_text_of_a_resolution_may_be_written_into_the_minutes() -> None:
     asked = ("the text of resolution {number}", {"number": 1})
     text = minutes_text(facts)
     assert asked in find_missing_content(facts, text)
-    heading = next(line for line in text.splitlines() if "Première résolution" in line)
+    heading = next(line for line in text.splitlines() if "**Résolution.**" in line)
     assert asked not in find_missing_content(
         facts, text.replace(heading, f"{heading}\n\nL’assemblée approuve les comptes.")
     )
@@ -542,10 +557,10 @@ def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, expected:
         for at, point in enumerate(voted)
     }
     items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
-    text = minutes_text(meeting(items=tuple(items)))
-    assert "".join(sorted("12345", key=lambda n: text.index(f"## {n}. Point {n}"))) == expected
+    keys = [entry.key for entry in build_minutes_entries(meeting(items=tuple(items)))]
+    assert "".join(sorted("12345", key=lambda n: keys.index(f"item {n}"))) == expected
 
 
 def test_a_sitting_closed_in_its_opening_minute_ends_the_same_day() -> None:
     text = minutes_text(meeting(opened_at=time(9, 5), closed_at=time(9, 5))).replace(NBSP, " ")
-    assert "la séance est levée à 9 h 05." in text
+    assert "La séance est levée à 9 h 05." in text

@@ -193,7 +193,7 @@ def test_the_minutes_name_each_holder_in_turn(handed: Handed) -> None:
     handed.leaves("Jules", at(15, 20))
     handed.give("Noé", at(15, 22))
     text = handed.minutes()
-    first, second = text.split("16 voix peuvent s’exprimer")
+    first, second = text.split("Résolution **adoptée** à l’unanimité (16 voix)")
     assert "pouvoir de Mme Inès Carlier est remis à M. Jules Baron à 15 h 12." in first
     assert "M. Jules Baron quitte la séance à 15 h 20" in second
     assert "pouvoir de Mme Inès Carlier est remis à M. Noé Prigent à 15 h 22." in second

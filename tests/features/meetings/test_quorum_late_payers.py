@@ -97,7 +97,7 @@ def test_a_late_payer_makes_the_quorum_without_voting(
 
     minutes = read_minutes(app, sample)
     assert "4 présents ou représentés sur 5, pour 4 requis" in minutes
-    assert f"{3 if is_represented else 4} membres présents en salle" in minutes
+    assert f"{3 if is_represented else 4} membres présents" in minutes
     assert "Un des membres présents ou représentés n’a pas le droit de vote." in minutes
     sheet = app.minutes.attendance_sheet(meeting_id)
     assert [total for _label, total in sheet.totals] == (

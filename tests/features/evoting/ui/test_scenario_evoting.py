@@ -77,18 +77,17 @@ CONVOCATION = (
     " sur 20.",
 )
 MINUTES = (
-    "L’an deux mille vingt-sept, le dix juin, à dix-huit heures trente-cinq,",
+    "Le 10 juin 2027 à 18 h 35,",
     "La séance est présidée par Mme Claire Aubert. M. Simon Prat assure le secrétariat de séance. Scrutateurs : Mme"
     " Nora Gillet, M. Yves Tanguy.",
-    "9 membres présents en salle, 6 qui ont seulement voté avant la séance et 5 absents.",  # 20 - 9 - 6 = 5
-    "Le quorum est fixé à la moitié au moins des membres (art. 12)."
-    " On compte 15 participants sur 20, pour 10 requis (9 en salle,"
-    " 6 votants par anticipation).",
+    "9 membres présents, 6 qui ont seulement voté avant la séance et 5 absents.",  # 20 - 9 - 6 = 5
+    "Le quorum est atteint : 15 participants sur 20, pour 10 requis."
+    " Il est fixé à la moitié au moins des membres (art. 12).",
     "Vote en ligne du 3 juin au 9 juin : 13 votants, 13 voix. Une réponse n’a pas été comptée.",
+    "plus de la moitié des suffrages exprimés (art. 13).",
     "Texte présenté : Le salon reçoit 9 000 €.",
     "Texte modifié en séance, proposé par Mme Renard : Le salon reçoit 12 000 €.",
-    "plus de la moitié des suffrages exprimés (art. 13). 9 voix peuvent s’exprimer, détenues par 9 membres présents.",
-    "Cette résolution, mise aux voix, est adoptée par 6 voix pour, 2 contre et une abstention.",
+    "Résolution adoptée par 6 voix pour, 2 contre et une abstention.",
     "Version A : Méca Alpes Version B : Les Journées de la pièce Version C : Usinalp",
     "Aucune version n’obtient les 5 voix requises (4 pour A, 3 pour B et 2 pour C). Un autre tour a lieu entre A et B.",
     "La version B est retenue par 5 voix, contre 3 pour A ; 1 abstention.",
@@ -99,7 +98,7 @@ MINUTES = (
     " Morin (Brivatech) 6 non élu",
     "Mme Claire Aubert (Altimec), Mme Édith Lenoir (Capteo) et M. Karim Haddad (Dynaflux) sont élus.",
     "Les mandats prennent fin le 10 juin 2030.",  # three years
-    "Plus rien n’étant à l’ordre du jour, la séance est levée à 19 h 45.",
+    "La séance est levée à 19 h 45.",
 )
 
 

@@ -3,11 +3,14 @@
 # ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
+import io
+import re
 from datetime import date, time
 from pathlib import Path
 
 import docx
 import pytest
+from pypdf import PdfReader
 from PySide6.QtCore import QMimeData
 from PySide6.QtGui import QInputMethodEvent
 from PySide6.QtWidgets import QApplication
@@ -18,8 +21,10 @@ from secretariat.core.i18n import N_
 from secretariat.db.store import Store
 from secretariat.features.meetings.commands import SaveAgendaItem
 from secretariat.features.meetings.minutes.commands import CorrectMovement
+from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesFixTarget
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.features.meetings.minutes.rules.fact_placeholders import strip_fact_references
+from secretariat.features.meetings.routes import SendMinutesRoute
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (
     AgendaSubject,
@@ -88,7 +93,7 @@ def test_the_minutes_are_there_and_what_is_typed_between_two_facts_is_kept_at_th
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
     write_below(view, hands, HUGO, "Il s’excuse.")
-    assert "au vote. Il s’excuse. [15 h 30] ### Deuxième" in flat(app.minutes.rendered_minutes(meeting))
+    assert "au vote. Il s’excuse. [15 h 30] **Deuxième" in flat(app.minutes.rendered_minutes(meeting))
     assert view.outline.saved.whole_text().startswith("Enregistré à ")
     hands.press("Return")
     hands.type("- un")
@@ -114,7 +119,7 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
         '<p>Une <i>nouvelle </i>aide : <a href="https://ville.example/a">voir</a></p>'
         "<ul><li>Formation<ul><li>payée</li></ul></li></ul>"
     )
-    scroll_to_text(view, HUGO)
+    click_below(view, hands, HUGO)
     view.text.insertFromMimeData(pasted)
     hands.wait(600)
     assert "Une *nouvelle* aide : [voir](https://ville.example/a)\n\n- Formation\n  - payée\n\n" in (
@@ -131,31 +136,71 @@ def test_pasted_text_is_saved_reopened_and_exported_as_written(
     assert {"Brouillon", "Une nouvelle aide : voir (https://ville.example/a)", "en mai"} <= set(texts)
 
 
-def test_no_key_paste_or_selection_changes_a_fact(
+def test_a_generated_sentence_is_reworded_by_typing_and_restored(
     view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
 ) -> None:
-    before, text = editor_text(view), view.text
+    """SEC-14."""
     scroll_to_text(view, HUGO)
-    hands.press("Backspace", "Delete", "Ctrl+Backspace", "Ctrl+G", "Home", "Backspace", "Shift+End", "Ctrl+X", "Delete")
-    assert editor_text(view) == before
-    accent, pasted = QInputMethodEvent(), QMimeData()
+    accent = QInputMethodEvent()
     accent.setCommitString("ê")
-    pasted.setHtml("<b>collé</b>")
-    QApplication.sendEvent(text, accent)
-    hands.press("Delete", "Home", "Backspace")
-    scroll_to_text(view, "Envoyer le barème")  # in a table
-    text.insertFromMimeData(pasted)
-    scroll_to_text(view, "Résolution 1")
-    hands.type("{{vote 1}} *a*")
+    hands.press("End", "Delete", "Backspace")
+    hands.type(", g")
+    QApplication.sendEvent(view.text, accent)
+    hands.type("né le 1/2.")
     hands.wait(600)
-    assert typed(app, meeting) == [r"\{{vote 1}} \*a\*", "ê", "**collé**"]
-    hands.press("Ctrl+A", "Delete")
+    assert "pris part au vote, gêné le 1/2. [15 h 30]" in flat(app.minutes.rendered_minutes(meeting))
+    hands.click(view.actions_.suggestions.restore)
     hands.wait(600)
-    assert (editor_text(view), typed(app, meeting)) == (before, [])
     assert app.minutes.rendered_minutes(meeting) == generate_minutes(app, meeting)
-    hands.press("Ctrl+Z")
+    scroll_to_text(view, HUGO)
+    hands.press("Home", "Backspace", "Shift+End", "Delete", "Delete", "Backspace")
     hands.wait(600)
-    assert len(typed(app, meeting)) == 3
+    assert "Delmas quitte" not in flat(app.minutes.rendered_minutes(meeting))
+    hands.press("Ctrl+Z", "Ctrl+A", "Delete", "Ctrl+Z")
+    hands.wait(600)
+    assert app.minutes.rendered_minutes(meeting) == generate_minutes(app, meeting)
+
+
+def test_a_rewording_is_flagged_when_its_facts_change_and_is_signed_once_kept(
+    view: MinutesView, page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
+) -> None:
+    name_officers(view, settle, "Alix Renard", "Inès Carlier")
+    write_below(view, hands, HUGO, CONVENED)
+    scroll_to_text(view, "par 15 voix pour")
+    hands.press("End")
+    hands.type(" Bravo.")
+    scroll_to_text(view, HUGO)
+    hands.press("End")
+    hands.type(" Merci.")
+    hands.wait(600)
+    view.actions_.correct_current_fact()
+    submit_fact_dialog(settle, at=time(15, 25))
+    (flagged,) = [check for check in app.minutes.checks(meeting) if check.goal is MinutesFixTarget.REWORDING]
+    assert "15 h 25" in flat(flagged.hint)
+    view.guide.go_to_item(view.guide.missing.index(flagged))
+    hands.press("Space")
+    settle()
+    assert flagged not in app.minutes.checks(meeting)
+    sign_minutes(page, settle)
+    assert "pris part au vote. Merci." in app.meetings.minutes(meeting).body
+    extract = io.BytesIO()
+    app.minute_book.print_extract(meeting, [2], extract)
+    text = flat(" ".join(page.extract_text() for page in PdfReader(extract).pages))
+    assert ("Bravo." in text, "Le quorum est atteint : 17" in text) == (True, True)
+
+
+def test_a_draft_is_sent_for_review_with_its_pdf(
+    view: MinutesView, app: Application, meeting: int, hands: SimulatedUser
+) -> None:
+    """AGM-08."""
+    routes: list[object] = []
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(view.workflow._context, "go_to", routes.append)
+        hands.click(view.top.review)
+    assert routes == [SendMinutesRoute(meeting, is_draft=True)]
+    letters = app.minute_book.build_review_letters(meeting)
+    assert [file.content[:4] for file in letters.documents.values()] == [b"%PDF"]
+    assert letters.build_letter(letters.addressees[0], by_email=True).subject.startswith("Procès-verbal à relire")
 
 
 def test_three_letters_name_who_spoke_those_present_first(
@@ -242,19 +287,18 @@ def test_a_fact_is_corrected_in_the_sitting_and_the_votes_after_it_follow(
     hands.click(bar.correct)
     submit_fact_dialog(settle, at=time(15, 35))
     text = editor_text(view)
-    assert text.index("On discute.") < text.index("Résolution 2") < text.index("quitte la séance à 15 h 35")
+    assert text.index("On discute.") < text.index("Deuxième résolution") < text.index("quitte la séance à 15 h 35")
     second = app.voting.resolutions(meeting)[1]
-    assert flat(view.text.page.painted[f"vote {second.id}"].layout.foot or "").startswith("17 présents")
-    scroll_to_text(view, "Résolution 2")
+    assert "17 voix peuvent s’exprimer" in flat(" ".join(view.text.page.entries[f"vote {second.id}"].blocks))
+    scroll_to_text(view, "Deuxième résolution")
     view.actions_.correct_current_fact()
     hands.press("Down", "Return")
     submit_fact_dialog(settle, text="Budget : adopté sous réserve.", amended_by="guérin")
-    assert "Présenté Budget : adopté. Voté Budget : adopté sous réserve." in editor_text(view)
-    assert flat(view.text.page.painted[f"vote {second.id}"].layout.head).endswith("proposition de Mme Guérin")
-    click_below(view, hands, "Résolution 2")
+    assert "Texte présenté : Budget : adopté. Texte modifié en séance, proposé par Mme Guérin :" in editor_text(view)
+    click_below(view, hands, "Deuxième résolution")
     hands.type("/v")
     submit_fact_dialog(settle, title="Motion", text="Le conseil remercie.", for_0=15, against_0=2)
-    assert "Le conseil remercie. 15 pour · 2 contre · 0 abstention M. Hugo" in editor_text(view)
+    assert "Le conseil remercie. Résolution adoptée par 15 voix pour et 2 contre." in editor_text(view)
 
 
 def test_the_second_person_to_correct_a_fact_is_told(
@@ -285,7 +329,7 @@ def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
     hands.press("F4", "Space")
     assert "Choisissez" in submit_fact_dialog(settle, sent_on=date(2027, 6, 1)).form.fields["way"].message
     submit_fact_dialog(settle, way="email")
-    assert "convoquée le 1er juin 2027, par courriel." in editor_text(view)
+    assert "Convocation adressée le 1er juin 2027 par courriel." in editor_text(view)
     hands.press("F4")
     hands.type("Ordre du jour : le budget.")
     hands.wait(600)
@@ -323,7 +367,6 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     assert [section.title for section in view.outline.sections] == [
         "Ouverture, présences",
         "Budget",
-        "Clôture et signatures",
     ]
     guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.suggestion))
     assert view.missing.first_button is not None
@@ -394,7 +437,7 @@ def test_an_older_draft_keeps_its_text_to_the_letter_and_may_follow_the_sitting(
     page: MeetingsPage, app: Application, meeting: int, hands: SimulatedUser, settle: Settle
 ) -> None:
     save_complete_minutes(app, meeting)
-    old = generate_minutes(app, meeting).replace("## Clôture", "Un  *mot*\nde plus.\n\n* a\n* b\n\n## Clôture")
+    old = generate_minutes(app, meeting).replace("## Décisions", "Un  *mot*\nde plus.\n\n* a\n* b\n\n## Décisions")
     app.minutes.save_text(meeting, app.meetings.minutes(meeting).body, old)
     page.go_to_step("minutes")
     settle()
@@ -417,7 +460,8 @@ def test_signed_minutes_are_plain_text_look_the_same_and_are_written_again_once_
     before = editor_text(view)
     sign_minutes(page, settle)
     assert "{{" not in app.meetings.minutes(meeting).body
-    assert (editor_text(view), view.text.isReadOnly(), view.missing.isVisible()) == (before, True, False)
+    assert (view.text.isReadOnly(), view.missing.isVisible()) == (True, False)
+    assert re.fullmatch(rf"{re.escape(before)} Fait à Clermont-Ferrand, le \d+ juin 2027\.", editor_text(view))
     app.undo()
     settle()
     scroll_to_text(view, "au vote.")
@@ -440,7 +484,7 @@ def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
     hands.click(view.outline_button)
     hands.press("End", "Return")
     assert (view.text.hasFocus(), view.outline.isVisible()) == (True, False)
-    assert view.text.textCursor().block().text() == "Clôture"
+    assert view.text.textCursor().block().text().startswith("La séance est levée")
     hands.press("F4")
     assert view.missing.isVisible()
     assert_no_cut_text(view, allow_elided=True)
@@ -449,7 +493,7 @@ def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
 
 
 def test_a_stroke_typed_on_a_fact_offers_what_can_be_added(view: MinutesView, hands: SimulatedUser) -> None:
-    scroll_to_text(view, "Résolution 2")
+    scroll_to_text(view, "Deuxième résolution")
     hands.type("/")
     assert view.text.findChild(MinutesSuggestionList).isVisible()
     hands.press("Esc")

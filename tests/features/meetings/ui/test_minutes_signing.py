@@ -44,6 +44,7 @@ from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
     settle,
 )
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.minutes_editor_steps import submit_fact_dialog
 from tests.helpers.ui.page_setup import meetings_page
 from tests.helpers.ui.signing_steps import dialog, header_of, panel_of, visible_text
 
@@ -212,6 +213,7 @@ def test_signed_minutes_lead_to_all_that_follows_them(
     settle()
     assert len(list(tmp_path.glob("Préfecture et banque 2027-CA-01/*.pdf"))) == 3
     panel.buttons["declared"].click()
+    submit_fact_dialog(settle)
     settle()
     assert "Déclaré à la préfecture le 17 juin 2027" in visible_text(panel)
     panel.buttons["send"].click()

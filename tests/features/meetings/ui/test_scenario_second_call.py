@@ -56,10 +56,10 @@ POUVOIRS = (
     "Chorale Brens (M. Marc Bastide) détient le pouvoir de Chorale Murat (M. Marc Fabre)",
 )
 FAILURE = (
-    "le vingt-cinq mars, à dix-neuf heures,",
-    "en assemblée générale extraordinaire, sur première convocation du conseil d’administration adressée le 1er mars"
-    " 2027 par courriel.",
-    "13 membres présents en salle, 3 représentés et 9 absents.",  # 25 - 13 - 3 = 9
+    "Le 25 mars 2027 à 19 h,",
+    "en assemblée générale extraordinaire.",
+    "Convocation du conseil d’administration adressée le 1er mars 2027 par courriel.",
+    "13 membres présents, 3 représentés et 9 absents.",  # 25 - 13 - 3 = 9
     *POUVOIRS,
     "Le quorum est fixé aux deux tiers au moins des membres (art. 18)."
     " Le quorum n’étant pas atteint (16 présents ou représentés"
@@ -68,23 +68,22 @@ FAILURE = (
     "La séance est levée à 19 h.",
 )
 MINUTES = (
-    "le quinze avril, à dix-huit heures trente-cinq,",
-    "sur seconde convocation du conseil d’administration adressée le 26 mars 2027 par courriel.",
+    "Le 15 avril 2027 à 18 h 35,",
+    "Seconde convocation du conseil d’administration adressée le 26 mars 2027 par courriel.",
     "Le quorum n’a pas été atteint à la première réunion, le 25 mars 2027.",
     "La séance est présidée par Mme Odile Bastide. M. Marc Bastide assure le secrétariat de séance.",
-    "10 membres présents en salle, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
+    "10 membres présents, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
     *POUVOIRS,
-    "Le quorum est fixé au tiers au moins des membres (art. 19)."
-    " On compte 13 présents ou représentés sur 25, pour 9 requis",
-    "À l’article 3, le siège est fixé à Castres. Vote à main levée ; majorité requise : deux tiers au moins des"
-    " suffrages exprimés (art. 20). 13 voix peuvent s’exprimer, détenues par 10 membres présents.",
-    "Cette résolution, mise aux voix, est adoptée par 8 voix pour, 4 contre et une abstention.",
+    "Le quorum est atteint : 13 présents ou représentés sur 25, pour 9 requis."
+    " Il est fixé au tiers au moins des membres (art. 19).",
+    "Les résolutions sont votées à main levée. Majorité requise : deux tiers au moins des suffrages exprimés (art. 20).",
+    "À l’article 3, le siège est fixé à Castres.",
+    "Résolution adoptée par 8 voix pour, 4 contre et une abstention.",
     "Chorale Jonquières (Mme Agnès Carrel) quitte la séance à 19 h 05 et n’a pas pris part au vote.",
     "Le mandat est porté à six ans. Le quorum demeure atteint : 12 présents ou représentés sur 25, pour 9 requis.",
-    "12 voix peuvent s’exprimer, détenues par 9 membres présents.",
-    "Cette résolution, mise aux voix, est rejetée : 7 voix pour, 4 contre et une abstention. La majorité requise n’est"
+    "Résolution rejetée : 7 voix pour, 4 contre et une abstention. La majorité requise n’est"
     " pas atteinte : 8 voix pour étaient nécessaires.",
-    "Plus rien n’étant à l’ordre du jour, la séance est levée à 19 h 30.",
+    "La séance est levée à 19 h 30.",
 )
 
 

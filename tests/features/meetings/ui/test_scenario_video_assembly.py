@@ -52,31 +52,29 @@ CONVOCATION = (
     "https://visio.example.org/ag",
 )
 MINUTES = (
-    "L’an deux mille vingt-sept, le vingt mars, à dix heures cinq, les membres de l’association Les Cahiers ouverts,"
-    " dont le siège est 4, rue des Lices, 49100 Angers, se sont réunis en assemblée générale ordinaire, sur première"
-    " convocation du bureau adressée le 1er mars 2027 par courriel.",
+    "Le 20 mars 2027 à 10 h 05, les membres de l’association Les Cahiers ouverts,"
+    " dont le siège est 4, rue des Lices, 49100 Angers, se sont réunis en assemblée générale ordinaire.",
+    "Convocation du bureau adressée le 1er mars 2027 par courriel.",
     "La réunion se tient à distance, par visioconférence.",
     "La séance est présidée par Mme Léa Roux. M. Hugo Perrin assure le secrétariat de séance.",
     "11 membres présents à distance, 2 représentés et 4 absents.",  # 17 - 11 - 2 = 4
     "M. Hugo Perrin détient le pouvoir de M. Sami Khelif",
     "Mme Léa Roux détient le pouvoir de Mme Eva Lacombe",
-    "Le quorum est fixé à la moitié au moins des membres (art. 10)."
-    " On compte 13 présents ou représentés sur 17, pour 9 requis"
-    " (11 à distance, 2 représentés).",
+    "Le quorum est atteint : 13 présents ou représentés sur 17, pour 9 requis."
+    " Il est fixé à la moitié au moins des membres (art. 10).",
     "Trois cours sont en ligne.",
-    "Première résolution : Rapport moral Le rapport moral est approuvé. Vote exprimé à distance ; majorité requise :"
-    " plus de voix pour que de voix contre (art. 12). 13 voix peuvent s’exprimer, détenues par 11 membres présents.",
-    "Cette résolution, mise aux voix, est adoptée par 10 voix pour, une contre et 2 abstentions.",
+    "Les résolutions sont votées à distance. Majorité requise : plus de voix pour que de voix contre (art. 12).",
+    "Première résolution. Le rapport moral est approuvé.",
+    "Résolution adoptée par 10 voix pour, une contre et 2 abstentions.",
     "M. Tom Delorme rejoint la séance à distance à 10 h 31.",
     "Conseil d’administration : les candidats sont soumis ensemble à un seul vote.",
     "Candidats : Mme Léa Roux, M. Hugo Perrin, Mme Inès Garnier, M. Noé Blanchard, Mme Zoé Marchal, M. Élie Tessier,"
     " Mme Maud Colin, M. Yanis Ferrand et Mme Alice Vidal.",
     "Le quorum demeure atteint : 14 présents ou représentés sur 17, pour 9 requis.",
-    "14 voix peuvent s’exprimer, détenues par 12 membres présents.",
     "Les neuf candidats sont élus ensemble par 12 voix pour, une contre et une abstention.",
     "Les mandats prennent fin le 20 mars 2029.",  # two years
-    "Plus rien n’étant à l’ordre du jour, la séance est levée à 11 h 10.",
-    "signé par la présidente de séance et le secrétaire.",
+    "La séance est levée à 11 h 10.",
+    "Présidente de séance",
 )
 
 

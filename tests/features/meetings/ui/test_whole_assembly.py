@@ -68,58 +68,52 @@ def strike(widget: QWidget, text: str) -> None:
 COUNTS = ((0, 0), (0, 2), (0, 0), (3, 4), (1, 1), (0, 1), (40, 8), (90, 2), (5, 0), (0, 0))
 FACTS = (
     # who, when, where, and how they were convened
-    "L’an deux mille vingt-sept, le dix-sept juin, à dix-huit heures trente-cinq, les membres de l’association Arvenne"
+    "Le 17 juin 2027 à 18 h 35, les membres de l’association Arvenne"
     " Numérique, dont le siège est 8, place des Ateliers, 63000 Clermont-Ferrand, se sont réunis en assemblée générale"
     " ordinaire",
-    "sur première convocation de la présidente adressée le 20 mai 2027 par courriel, par courrier et en main propre.",
-    "La réunion se tient au lieu suivant : Amphi Cassin, Clermont-Ferrand.",
+    "Convocation de la présidente adressée le 20 mai 2027 par courriel, par courrier et en main propre.",
+    "Lieu : Amphi Cassin, Clermont-Ferrand.",
     "La séance est présidée par Mme Claire Aubert-Aubert. M. Basile Bonneau-Aubert assure le secrétariat de séance.",
-    "10. Adhésion à la fédération 11. Pouvoirs pour les formalités 12. Questions diverses",
+    "Également à l’ordre du jour : 12. Questions diverses.",
     # attendance, pouvoirs and quorum
     "110 membres présents en salle, 10 à distance, 8 représentés et 52 absents",
     "Abeille Data (M. Basile Bonneau-Aubert) détient les pouvoirs de Nacre Études (Mme Édith Aubert-Évrard) et de Nacre"
     " Formation (M. Karim Bonneau-Évrard)",
-    "Le quorum est fixé au quart au moins des membres (art. 12)."
-    " On compte 128 présents ou représentés sur 180, pour 45 requis",
-    "Le quorum étant atteint, l’assemblée peut valablement délibérer.",
+    "Le quorum est atteint : 128 présents ou représentés sur 180, pour 45 requis."
+    " Il est fixé au quart au moins des membres (art. 12).",
+    "Les résolutions sont votées à main levée. Majorité requise : plus de la moitié des suffrages exprimés.",
     # the ten resolutions, the three departures and what they changed
     "Trois clubs sont nés dans l",
-    "Première résolution : Approbation du procès-verbal de la précédente assemblée L’assemblée générale approuve le"
-    " procès-verbal qui lui est soumis. Vote à main levée ; majorité requise"
-    " : plus de la moitié des suffrages exprimés. 128 voix peuvent s’exprimer, détenues par 120 membres présents."
-    " Cette résolution, mise aux voix, est adoptée à l’unanimité (128 voix).",
-    "Deuxième résolution : Rapport moral Le rapport moral est approuvé.",
-    "est adoptée à l’unanimité des suffrages exprimés (126 voix), moins 2 abstentions.",
-    "Troisième résolution : Rapport d’activité 2026",
+    "Première résolution. L’assemblée générale approuve le procès-verbal qui lui est soumis."
+    " Résolution adoptée à l’unanimité (128 voix).",
+    "Deuxième résolution. Le rapport moral est approuvé.",
+    "Résolution adoptée par 126 voix pour et 2 abstentions.",
+    "Troisième résolution.",
     "18 h 56 Kiosque Conseil (Mme Claire Évrard-Delmas) quitte la séance à 18 h 56 et n’a pas pris part au vote.",
-    "Quatrième résolution : Comptes 2026 L’assemblée générale approuve les comptes de l’exercice écoulé tels qu’ils lui"
+    "Quatrième résolution. L’assemblée générale approuve les comptes de l’exercice écoulé tels qu’ils lui"
     " ont été présentés. Le quorum demeure atteint : 127 présents ou représentés sur 180, pour 45 requis.",
-    "127 voix peuvent s’exprimer, détenues par 119 membres présents. Cette résolution, mise aux voix, est adoptée par"
-    " 120 voix pour, 3 contre et 4 abstentions.",
-    "Cinquième résolution : Quitus aux administrateurs",
+    "Résolution adoptée par 120 voix pour, 3 contre et 4 abstentions.",
+    "Cinquième résolution.",
     "par 125 voix pour, une contre et une abstention.",
-    "Sixième résolution : Affectation du résultat",
+    "Sixième résolution.",
     "la proposition qui lui est faite.",
     "Kiosque Data (M. Basile Fournier-Delmas) quitte la séance à 19 h 04"
     " et donne pouvoir à Cobalt Conseil (Mme Claire Cordier-Aubert).",
-    "127 voix peuvent s’exprimer, détenues par 118 membres présents.",
-    "à l’unanimité des suffrages exprimés (126 voix), moins une abstention.",
-    "Septième résolution : Budget 2027 L’assemblée générale adopte le budget prévisionnel tel qu’il lui a été"
+    "par 126 voix pour et une abstention.",
+    "Septième résolution. L’assemblée générale adopte le budget prévisionnel tel qu’il lui a été"
     " présenté. Le quorum demeure atteint : 124 présents ou représentés sur 180,",
     "Abeille Formation (M. Karim Delmas-Aubert) quitte la séance à 19 h 08 et n’a pas"
     " pris part au vote ; les pouvoirs de Nacre Média (M. Basile Évrard-Évrard) et de Nacre Réseaux (Mme Édith"
     " Fournier-Évrard) deviennent caducs.",
-    "124 voix peuvent s’exprimer, détenues par 117 membres présents. Cette résolution, mise aux voix, est adoptée par"
-    " 76 voix pour, 40 contre et 8 abstentions.",
-    "Huitième résolution : Cotisations 2028",
-    "est rejetée : 32 voix pour, 90 contre et 2 abstentions.",
-    "Neuvième résolution : Adhésion à la fédération L’association adhère à la fédération.",
-    "est adoptée par 119 voix pour et 5 contre.",
-    "Dixième résolution : Pouvoirs pour les formalités",
-    "est adoptée à l’unanimité (124 voix).",
+    "Résolution adoptée par 76 voix pour, 40 contre et 8 abstentions.",
+    "Huitième résolution.",
+    "Résolution rejetée : 32 voix pour, 90 contre et 2 abstentions.",
+    "Neuvième résolution. L’association adhère à la fédération.",
+    "Résolution adoptée par 119 voix pour et 5 contre.",
+    "Dixième résolution.",
+    "Résolution adoptée à l’unanimité (124 voix).",
     # the election and its two rounds
-    "2 sièges sont à pourvoir. Le scrutin est secret. Candidats : Mme Claire Cordier-Aubert (Cobalt Conseil), M. Basile"
-    " Delmas-Aubert (Cobalt Data) et Mme Édith Évrard-Aubert (Cobalt Études).",
+    "2 sièges sont à pourvoir. Le scrutin est secret.",
     "Premier tour : 118 bulletins, 3 blancs, 1 nul, 114 suffrages exprimés. Majorité absolue : 58 voix.",
     "M. Basile Delmas-Aubert (Cobalt Data) 90 élu Mme Claire Cordier-Aubert (Cobalt Conseil) 50 non élue",
     "Sièges pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
@@ -128,8 +122,8 @@ FACTS = (
     "Mme Claire Cordier-Aubert (Cobalt Conseil) 70 élue Mme Édith Évrard-Aubert (Cobalt Études) 44 non élue",
     "M. Basile Delmas-Aubert (Cobalt Data) et Mme Claire Cordier-Aubert (Cobalt Conseil) sont élus.",
     # the end, and who signs
-    "la séance est levée à 19 h 41.",
-    "signé par la présidente de séance et le secrétaire.",
+    "La séance est levée à 19 h 41.",
+    "Présidente de séance",
 )
 
 
