@@ -85,10 +85,10 @@ class _ElectionForm:
         self._bodies = _list_bodies(committees, is_assembly=location.page.facts.kind in ASSEMBLIES)
         form.add("body_id", _("Elected to"), ComboField(self._bodies), 8)
         form.add("seats", _("Seats to fill"), CountEdit(minimum=1, max_digits=3), 4)
-        self._fields = [self._add_line(index) for index in range(len(self._candidates) + _SPARE_ROWS)]
         form.add("is_unanimous", _("Without figures"), QCheckBox(_("Unanimously")), 4)
         add_procedure_field(self._dialog, 4)
         form.add("has_second_round", _("Second round"), QCheckBox(_("Yes")), 4)
+        self._fields = [self._add_line(index) for index in range(len(self._candidates) + _SPARE_ROWS)]
         for round_ in _ROUNDS:
             for key, label in _BALLOT_LABELS.items():
                 text = _("{label}, second round", label=_(label)) if round_ else _(label)

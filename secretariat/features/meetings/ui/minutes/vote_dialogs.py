@@ -258,7 +258,7 @@ def _create_vote_dialog(
     subtitle = format_resolution_label(fact) if fact is not None else _suggest_resolution(location).get("title", "")
     if fact is not None and fact.advance_count:
         subtitle = _("{resolution} · without the votes cast in advance, which stay", resolution=subtitle)
-    height = min(290 + 70 * college_count, _MAX_HEIGHT) if is_live else _MAX_HEIGHT
+    height = min((290 if is_live else 510) + 70 * college_count, _MAX_HEIGHT)
     return location.build_dialog(_("Count of the vote") if is_live else _("Vote"), subtitle, height)
 
 

@@ -1,0 +1,180 @@
+"""Type up the votes, elections and topics of a meeting that was not run live."""
+
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, time, timedelta
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMeeting
+from secretariat.features.meetings.minutes.commands import (
+    CorrectOpening,
+    CorrectVote,
+    StatedBallots,
+    StatedCandidate,
+    TypeUpElection,
+    WriteTopic,
+)
+from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.voting.commands import SaveResolution
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
+from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion
+from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.meetings.voting.rules.stated_result import StatedResult
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+
+
+@dataclass
+class Assembly:
+    """Hold a past assembly with ten members present, a vote on the budget and an election."""
+
+    app: Application
+    id: int
+    people: list[int]
+    budget: int
+    election: int
+
+    def vote(self, counts: dict[str, int], *, unanimous: bool = False, **fields: Any) -> ResolutionFact:
+        empty = tuple(choice for choice in BallotChoice if f"{choice.value}_count" not in counts)
+        command = CorrectVote(
+            meeting_id=self.id,
+            agenda_item_id=self.budget,
+            title="Budget",
+            at=datetime.combine(self.app.meetings.detail(self.id).held_on, time(12), UTC),
+            counts=(GroupTally(tally=VoteTally.from_json(counts)),),
+            stated=StatedResult(is_unanimous=unanimous, empty_boxes=empty),
+            **fields,
+        )
+        self.app.minutes.correct_vote(command)
+        return self.app.minutes.facts(self.id).items[0].resolutions[0]
+
+    def elect(self, *candidates: StatedCandidate, **fields: Any) -> int:
+        return self.app.minutes.type_up_election(
+            TypeUpElection(
+                meeting_id=self.id,
+                agenda_item_id=self.election,
+                body_id=CommitteeKind.BOARD,
+                candidates=candidates,
+                **fields,
+            )
+        )
+
+    def list_required(self) -> list[str]:
+        return [check.text for check in self.app.minutes.checks(self.id) if check.is_required and not check.is_met]
+
+    def text(self) -> str:
+        return " ".join(self.app.minutes.rendered_minutes(self.id).split())
+
+
+@pytest.fixture
+def assembly(empty_app: Application) -> Assembly:
+    app = empty_app
+    create_club(app)
+    people = [add_person(app, f"Anne {letter}ubert") for letter in "ABCDFGHJLM"]
+    command = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today - timedelta(days=11), starts=None)
+    meeting = app.meetings.save_meeting(command)
+    budget, election = (
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title))
+        for title in ("Budget", "Élection du conseil")
+    )
+    present = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, party_id=people[0])
+    app.meetings.record_presences(people, present)
+    app.meetings.admit_voters(meeting, people)
+    app.minutes.begin_minutes(meeting)
+    app.minutes.correct_opening(CorrectOpening(meeting_id=meeting, chaired_by="Anne Aubert", secretary=""))
+    return Assembly(app, meeting, people, budget, election)
+
+
+def test_signing_needs_every_result_but_no_convocation_or_secretary(assembly: Assembly) -> None:
+    assert len(assembly.list_required()) == 2
+    with pytest.raises(UserError, match="Budget"):
+        assembly.app.minute_book.sign(assembly.id, is_held=True)
+    assembly.vote({}, outcome=ResolutionState.REJECTED)
+    assembly.app.minutes.skip_topic(assembly.election)
+    assembly.app.minute_book.sign(assembly.id, is_held=True)
+    assert "Ce point n’a pas été traité." in assembly.app.meetings.minutes(assembly.id).body
+
+
+def test_empty_boxes_are_unknown_and_give_no_unanimity(assembly: Assembly) -> None:
+    fact = assembly.vote({"for_count": 8})
+    assert (fact.state, fact.is_partial, fact.method, fact.instant) == (ResolutionState.ADOPTED, True, None, None)
+    assert "unanimité" not in assembly.text()
+
+
+def test_a_stated_result_decides_where_the_votes_for_are_unknown(assembly: Assembly) -> None:
+    assert assembly.vote({"against_count": 2}, outcome=ResolutionState.ADOPTED).state is ResolutionState.ADOPTED
+    assert "aucune voix" not in assembly.text()
+
+
+@pytest.mark.parametrize(
+    ("counts", "fields", "message"),
+    [
+        ({}, {}, "Saisissez les voix"),
+        ({"for_count": 3}, {}, "ne suffisent pas"),
+        ({"for_count": 11}, {}, "11 voix"),
+        ({"for_count": 8, "against_count": 1}, {"unanimous": True}, "pas unanimes"),
+        ({"for_count": 2, "against_count": 7}, {"outcome": ResolutionState.ADOPTED}, "contraire"),
+        ({"for_count": 8}, {"outcome": ResolutionState.WITHDRAWN}, "pas eu lieu"),
+    ],
+)
+def test_an_unclear_result_is_refused(
+    assembly: Assembly, counts: dict[str, int], fields: dict[str, Any], message: str
+) -> None:
+    with pytest.raises(UserError, match=message):
+        assembly.vote(counts, **fields)
+    assert not assembly.app.voting.resolutions(assembly.id)
+
+
+def test_a_vote_between_versions_is_typed_up_round_by_round(assembly: Assembly) -> None:
+    question = VoteQuestion(way=VotingMethod.VERSIONS, proposals=("30 €", "35 €", "40 €"))
+    resolution = assembly.app.voting.save_resolution(
+        SaveResolution(meeting_id=assembly.id, agenda_item_id=assembly.budget, title="Budget", question=question)
+    )
+    assert assembly.vote({"A": 4, "B": 4, "C": 2}, resolution_id=resolution).is_missing
+    assert assembly.vote({"A": 3, "B": 7}, resolution_id=resolution).state is ResolutionState.ADOPTED
+    assert "retenue" in assembly.text()
+
+
+def test_correcting_an_election_corrects_the_mandates(assembly: Assembly) -> None:
+    first, second = (StatedCandidate(person=person) for person in assembly.people[:2])
+    election = assembly.elect(first, second, stated=StatedResult(is_unanimous=True))
+    assert "unanimité" in assembly.text()
+    assembly.elect(first, replace(second, is_elected=False), StatedCandidate(person="Zoé Neuve"), election_id=election)
+    assert {row.person for row in assembly.app.committees.mandates()} == {"Anne Aubert", "Zoé Neuve"}
+    assembly.app.minutes.remove_topic(assembly.election)
+    assert not assembly.app.committees.mandates()
+
+
+def test_an_election_keeps_its_two_rounds_and_refuses_too_many_votes(assembly: Assembly) -> None:
+    first, second = assembly.people[:2]
+    with pytest.raises(UserError, match="11 voix"):
+        assembly.elect(StatedCandidate(person=first, votes=(11,)))
+    assembly.elect(
+        StatedCandidate(person=first, votes=(5, 6)),
+        StatedCandidate(person=second, votes=(5, 4), is_elected=False),
+        rounds=(StatedBallots(ballot_count=10), StatedBallots()),
+    )
+    (election,) = assembly.app.minutes.facts(assembly.id).items[1].elections
+    assert [[candidate.is_elected for candidate in round_.candidates] for round_ in election.rounds] == [
+        [False, False],
+        [True, False],
+    ]
+
+
+def test_topics_are_added_and_renamed_from_the_minutes(assembly: Assembly) -> None:
+    minutes = assembly.app.minutes
+    minutes.write_topic(WriteTopic(meeting_id=assembly.id, title="Concert", after_id=assembly.budget))
+    minutes.write_topic(WriteTopic(meeting_id=assembly.id, title="Budget 2027", item_id=assembly.budget))
+    minutes.drop_result(assembly.id, assembly.budget)
+    assert [(item.title, item.awaited is not None) for item in minutes.facts(assembly.id).items] == [
+        ("Budget 2027", False),
+        ("Concert", False),
+        ("Élection du conseil", True),
+    ]
