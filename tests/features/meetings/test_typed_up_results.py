@@ -74,8 +74,7 @@ class Assembly:
 
 
 @pytest.fixture
-def assembly(empty_app: Application) -> Assembly:
-    app = empty_app
+def assembly(app: Application) -> Assembly:
     create_club(app)
     people = [add_person(app, f"Anne {letter}ubert") for letter in "ABCDFGHJLM"]
     command = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today - timedelta(days=11), starts=None)
