@@ -94,12 +94,14 @@ def test_minutes_are_signed_in_the_week_and_approved_months_later(app: Applicati
     assert sealed_pdf(app, meeting) == file.getvalue(), "what is sealed is the very PDF that was signed"
 
 
-def test_minutes_are_signed_by_two_names_and_approved_by_a_later_meeting(app: Application, clock: FixedClock) -> None:
+def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
+    app: Application, clock: FixedClock
+) -> None:
     meeting = held(app, clock)
-    version = app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
+    version = app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=""))
     with pytest.raises(MinutesIncompleteError, match="il manque"):
         app.minute_book.sign(meeting)
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", secretary="B", version=version))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", version=version))
     with pytest.raises(MinutesStateError, match="après sa réunion"):
         app.minute_book.sign(meeting, date(2027, 6, 1))
     app.minute_book.sign(meeting)

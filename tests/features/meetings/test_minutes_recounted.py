@@ -15,7 +15,6 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveAgendaItem
-from secretariat.features.meetings.minute_book.service import MinutesIncompleteError
 from secretariat.features.meetings.minutes.commands import (
     AddAnnex,
     CorrectEarlierRound,
@@ -158,15 +157,15 @@ def test_an_answer_to_a_roll_call_is_corrected_and_decides_again(held: EvotingSa
         held.app.minutes.correct_roll_call(replace(call, party_id=members[5]))
 
 
-def test_minutes_are_signed_once_they_tell_the_convocation_and_then_hold_their_annexes(held: EvotingSample) -> None:
+def test_minutes_ask_for_the_convocation_and_once_signed_hold_their_annexes(held: EvotingSample) -> None:
     app = held.app
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Questions diverses"))
     held.open_meeting(1, 2)
     app.live_meeting.close_meeting(held.meeting)
     app.minutes.correct_opening(CorrectOpening(meeting_id=held.meeting, chaired_by=NAMES[0], secretary=NAMES[1]))
     app.minutes.add_annex(AddAnnex(meeting_id=held.meeting, title="Budget (été)", file_name="b.csv", content=b"1;2"))
-    with pytest.raises(MinutesIncompleteError, match="convocation"):
-        app.minute_book.sign(held.meeting, EVENING.date())
+    unmet = [check for check in app.minutes.checks(held.meeting) if not check.is_met and "convocation" in check.text]
+    assert [check.is_required for check in unmet] == [False, False]
     command = RecordExternalConvocation(meeting_id=held.meeting, sent_on=date(2026, 5, 4), channel=None)
     with pytest.raises(ValidationError):
         app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 21)))

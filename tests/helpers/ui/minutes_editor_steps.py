@@ -63,7 +63,7 @@ def submit_fact_dialog(settle: Callable[[], object], **values: object) -> FactDi
 
 
 def name_officers(view: MinutesView, settle: Callable[[], object], chair: str, secretary: str) -> None:
-    """Set the chair and the secretary through « Corriger dans la séance » on the opening."""
+    """Set the chair and the secretary through « Modifier » on the opening."""
     settle()
     view.text.go_to_fact("opening")
     view.actions_.correct_current_fact()

@@ -283,7 +283,7 @@ def test_a_fact_is_corrected_in_the_sitting_and_the_votes_after_it_follow(
     write_below(view, hands, HUGO, "On discute.")
     scroll_to_text(view, HUGO)
     bar = view.actions_.suggestions
-    assert bar.correct.text() == "Corriger dans la séance"
+    assert bar.correct.text() == "Modifier"
     hands.click(bar.correct)
     submit_fact_dialog(settle, at=time(15, 35))
     text = editor_text(view)

@@ -136,7 +136,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     pages = pypdfium2.PdfDocument(pdf.getvalue())
     text = " ".join(" ".join(sheet.get_textpage().get_text_range() for sheet in pages).split())
     assert len(pages) <= 2
-    for fact in ("Salle des fêtes", "22 membres", "38", "19 voix pour", "Concert de printemps", "devis du piano"):
+    for fact in ("Salle des fêtes", "22", "38", "19 voix pour", "Concert de printemps", "devis du piano"):
         assert fact in text
     for name, votes in ELECTED.items():
         assert re.search(rf"{name}\W+{votes}", text)
