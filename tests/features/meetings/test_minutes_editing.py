@@ -130,7 +130,7 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
         "[16 h] La séance, suspendue à 16 h, reprend à 16 h 05. [16 h 10]": lambda: writing.correct_pause(
             CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))
         ),
-        "[15 h 40] ### Sixième résolution : Motion Merci.": lambda: writing.correct_vote(
+        "[15 h 40] **Sixième résolution : Motion.** Merci.": lambda: writing.correct_vote(
             voted(meeting, at(15, 40), 6, 10)
         ),
         "Le budget est lu.": lambda: writing.correct_note(
@@ -262,5 +262,5 @@ def test_a_vote_is_added_to_a_meeting_whose_attendance_was_typed(app: Applicatio
     app.minutes.begin_minutes(meeting)
     app.minutes.correct_vote(voted(meeting, at(15, 30), 8, 2))
     text = flat(app.minutes.rendered_minutes(meeting))
-    assert "10 voix peuvent s’exprimer" in text
+    assert "(10 voix)" in text
     assert "**adoptée** par 8 voix pour et 2 contre." in text

@@ -41,6 +41,7 @@ from secretariat.features.meetings.voting.service.resolution_vote_lifecycle impo
     TooManyVotesError,
     VoteCountMismatchError,
 )
+from secretariat.features.members.rules import Channel
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, prepare_evoting
 from tests.helpers.services.voting_sample import set_rule
@@ -169,8 +170,14 @@ def test_minutes_ask_for_the_convocation_and_once_signed_hold_their_annexes(held
     command = RecordExternalConvocation(meeting_id=held.meeting, sent_on=date(2026, 5, 4), channel=None)
     with pytest.raises(ValidationError):
         app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 21)))
-    app.minutes.record_external_convocation(command)
-    assert "convoquée le 4 mai 2026, de vive voix." in " ".join(app.minutes.rendered_minutes(held.meeting).split())
+    app.minutes.record_external_convocation(replace(command, sent_on=date(2026, 5, 19), channel=Channel.EMAIL))
+    app.minutes.record_external_convocation(command)  # AGM-03: a correction replaces the day and the way
+    text = " ".join(app.minutes.rendered_minutes(held.meeting).split())
+    assert ("adressée le 4 mai 2026 de vive voix." in text, "19 mai" in text, "courriel" in text) == (
+        True,
+        False,
+        False,
+    )
     signed = app.minute_book.sign(held.meeting, EVENING.date())
     pdf = pypdfium2.PdfDocument(app.minute_book.signed_document_pdf(signed))
     inside = map(pdf.get_attachment, range(pdf.count_attachments()))

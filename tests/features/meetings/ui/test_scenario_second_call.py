@@ -76,7 +76,8 @@ MINUTES = (
     *POUVOIRS,
     "Le quorum est atteint : 13 présents ou représentés sur 25, pour 9 requis."
     " Il est fixé au tiers au moins des membres (art. 19).",
-    "Les résolutions sont votées à main levée. Majorité requise : deux tiers au moins des suffrages exprimés (art. 20).",
+    "Les résolutions sont votées à main levée."
+    " Majorité requise : deux tiers au moins des suffrages exprimés (art. 20).",
     "À l’article 3, le siège est fixé à Castres.",
     "Résolution adoptée par 8 voix pour, 4 contre et une abstention.",
     "Chorale Jonquières (Mme Agnès Carrel) quitte la séance à 19 h 05 et n’a pas pris part au vote.",

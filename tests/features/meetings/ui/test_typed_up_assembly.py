@@ -120,9 +120,9 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     for index, (name, votes) in enumerate(ELECTED.items()):
         lines |= {f"person_{index}": name, f"votes_{index}_0": votes}
     submit_fact_dialog(wait, **lines)
-    add_here(view, "closing", "Nouveau point")
+    add_here(view, list(view.text.page.entries)[-1], "Nouveau point")
     submit_fact_dialog(wait, title="Concert de printemps")
-    add_here(view, "closing", "Décision")
+    add_here(view, list(view.text.page.entries)[-1], "Décision")
     submit_fact_dialog(wait, text="Demander le devis du piano", responsible="Bruno Denis")
     view.workflow.advance_to(view.minutes_state.SIGNED)
     wait()
