@@ -220,7 +220,7 @@ def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:
         is_required=False,
         goal=MinutesFixTarget.REWORDING,
         key=entry.key,
-        hint=_("Proposed text: “{text}”", text=shorten(proposed, 400, placeholder="…")),
+        hint=_("Proposed text: “{text}”", text=proposed if len(proposed) <= 400 else f"{proposed[:400]}…"),
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import mimetypes
+import re
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
@@ -31,6 +32,13 @@ from secretariat.features.meetings.models import Annex, Meeting, MeetingMinutes
 from secretariat.features.meetings.rules import VERBAL_CONVOCATION, MeetingState, MinutesState
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_minutes_not_signed
 from secretariat.features.meetings.service.convocations import mark_convened
+
+# Earlier versions recorded a convocation by adding this sentence to the draft, where it would state a second day.
+_FORMER_CONVOCATION_SENTENCE = re.compile(
+    r"^(La réunion a été convoquée le|La convocation a été faite|The meeting was convened on|The convocation was made)"
+    r" [^.\n]*\.\n+",
+    re.MULTILINE,
+)
 
 
 class DuplicateAnnexError(UserError):
@@ -85,6 +93,8 @@ class MinutesTextActions(MeetingsServiceBase):
                 mark_convened(unit, meeting, command.sent_on, issued_at=unit.now)
             meeting.convened_on = command.sent_on
             meeting.convened_way = command.channel.value if command.channel else VERBAL_CONVOCATION
+            if (minutes := meeting_queries.load_minutes_record(unit.session, meeting.id)) is not None:
+                minutes.body = _FORMER_CONVOCATION_SENTENCE.sub("", minutes.body)
 
     def add_annex(self, command: AddAnnex) -> int:
         """Attach a file to the minutes as their last annex and return its id."""

@@ -74,7 +74,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
-_OUTLINE_WIDTH, _SIDE_WIDTH, _WIDE = 220, 304, 1200
+_OUTLINE_WIDTH, _SIDE_WIDTH, _WIDE = 220, 304, 1270
 _MAX_QUOTE_LENGTH = 90  # characters
 
 
