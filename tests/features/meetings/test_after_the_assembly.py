@@ -215,7 +215,7 @@ def test_minutes_go_once_to_the_members_with_their_annexes_and_are_not_unsigned_
             app.minute_book.signed_document_pdf(signed),
             b"Poste;Montant",
         ]
-        assert flat(signed.citation) in flat(message.text)
+        assert ("en pièce jointe" in message.text, signed.fingerprint[:16] in message.text) == (True, False)
     again = {
         addressee.party_id: addressee.exclusion_reason
         for addressee in app.minute_book.build_minutes_letters(meeting).addressees
