@@ -43,6 +43,7 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.live_meeting.service.proxies import ProxiesService
     from secretariat.features.meetings.minute_book.service import MinuteBookService
     from secretariat.features.meetings.minutes.service import MinutesService
+    from secretariat.features.meetings.offices.service import OfficeElectionsService
     from secretariat.features.meetings.planning.service import MeetingPlanningService
     from secretariat.features.meetings.service import MeetingsService
     from secretariat.features.meetings.statutes.service import StatutesService
@@ -208,6 +209,12 @@ class Application:
         from secretariat.features.meetings.planning.service import MeetingPlanningService
 
         return self.service(MeetingPlanningService)
+
+    @cached_property
+    def office_elections(self) -> OfficeElectionsService:
+        from secretariat.features.meetings.offices.service import OfficeElectionsService
+
+        return self.service(OfficeElectionsService)
 
     @cached_property
     def voting(self) -> VotingService:

@@ -89,6 +89,7 @@ class NameOfficers:
     """
 
     officers: tuple[tuple[MandateFunction, int | str], ...]
+    body_id: int | None = None  # another committee than the bureau
 
     def __post_init__(self) -> None:
         if not self.officers:

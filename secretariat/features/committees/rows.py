@@ -63,6 +63,7 @@ class MandateRow:
     body_kind: CommitteeKind = CommitteeKind.BOARD
     replaces_id: int | None = None
     replaces: str = ""
+    is_continuation: bool = False  # of the same person’s seat, after a change of office
     ratified_on: date | None = None
     end_reason: str = ""
     signature: SignaturePower | None = None

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, TypeVar
 
 from secretariat.core.date_parsing_and_holidays import add_months, next_working_day
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import normalize
 from secretariat.features.association.rules import Territory
 from secretariat.features.members.rules import Gender, infer_gender
@@ -55,6 +56,7 @@ class SignaturePower(TextChoices):
 GOVERNING_KINDS = frozenset({CommitteeKind.BOARD, CommitteeKind.BUREAU})
 # Committees that members join, freely or by admission (2.4), rather than being elected.
 JOINABLE_KINDS = frozenset({CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE})
+PRESIDENCY = frozenset({MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT})
 JOINING_LABELS = {False: N_("Open to every member"), True: N_("By admission")}
 FUNCTION_LABELS = get_choice_labels(MandateFunction)
 ORIGIN_LABELS = get_choice_labels(MandateOrigin)
@@ -99,6 +101,17 @@ def guess_office(text: str) -> MandateFunction | None:
     if re.search(r"\b(ancien\w*|ex|honneur|honoraire)\b", folded):
         return None
     return next((office for office, pattern in _OFFICE_PATTERNS if re.search(rf"\b({pattern})\b", folded)), None)
+
+
+def list_held_offices(function: MandateFunction, title: str) -> tuple[MandateFunction, ...]:
+    """Return a mandate's function, then the other offices of a title such as « Trésorier et secrétaire ».
+
+    A plain member has none.
+    """
+    if function is MandateFunction.MEMBER:
+        return ()
+    others = map(guess_office, re.split(r", | et | and ", title)[1:])
+    return (function, *(office for office in others if office not in (None, MandateFunction.MEMBER) and office))
 
 
 def get_mandate_end(planned_end_on: date | None, ended_on: date | None) -> date | None:
@@ -148,7 +161,7 @@ def do_periods_overlap(first: tuple[date, date | None], second: tuple[date, date
 
 DECLARATION_MONTHS = 3
 # Assemblies are not held on the same day each year: a shorter gap does not interrupt a series of mandates.
-_MAX_GAP = timedelta(days=183)
+MAX_GAP = timedelta(days=183)
 
 
 def compute_renewal_lots(seats: int, count: int = 3) -> tuple[int, ...]:
@@ -178,7 +191,7 @@ def count_successive_terms(terms: Iterable[MandateTerm], on: date) -> int:
     for term in started:
         if next_start is None and term.ends_on is not None and term.ends_on < on:
             return 0
-        if next_start is not None and (term.ends_on is None or term.ends_on + _MAX_GAP < next_start):
+        if next_start is not None and (term.ends_on is None or term.ends_on + MAX_GAP < next_start):
             break
         count += term.counts
         next_start = term.starts_on
@@ -211,6 +224,12 @@ def format_mandate_title(
     if function is MandateFunction.MEMBER and kind is not CommitteeKind.BOARD:
         return pgettext("function", "Member")
     return _get_feminine_title(function) if infer_gender(civility) is Gender.WOMAN else _(function.label)
+
+
+def format_offices_title(offices: Sequence[MandateFunction], civility: str) -> str:
+    """Return the title of a person with one or several offices: « Trésorière et secrétaire »."""
+    first, *others = (format_mandate_title(office, "", civility, CommitteeKind.BUREAU) for office in offices)
+    return format_list([first, *map(str.lower, others)])
 
 
 def _get_feminine_title(function: MandateFunction) -> str:

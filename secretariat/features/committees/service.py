@@ -7,19 +7,17 @@ from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
-from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
-from secretariat.core.text_normalization import collapse_spaces, name_key
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.errors import UndoDependencyError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.models import AssociationSignatory
 from secretariat.features.committees import documents, queries
 from secretariat.features.committees.commands import (
     EndMandate,
@@ -31,6 +29,13 @@ from secretariat.features.committees.commands import (
 from secretariat.features.committees.documents import write_officers
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
 from secretariat.features.committees.models import Committee, Declaration, Mandate
+from secretariat.features.committees.officer_changes import (
+    CommitteeNameTakenError,
+    add_president_as_signatory,
+    find_successor_start,
+    get_or_create_bureau,
+    resolve_officers,
+)
 from secretariat.features.committees.queries import composition_and_vacancies, officers_and_declarations
 from secretariat.features.committees.queries.composition_and_vacancies import (
     find_company_group,
@@ -40,20 +45,15 @@ from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, 
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     JOINABLE_KINDS,
-    PROTOCOL_ORDER,
     SINCE_ALWAYS,
     CommitteeKind,
-    MandateFunction,
     MandateOrigin,
     compute_planned_end,
     do_periods_overlap,
-    format_mandate_title,
+    format_offices_title,
     get_mandate_end,
 )
-from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Party
-from secretariat.features.members.mutations.find_or_create_persons import build_person_values
-from secretariat.features.members.rules.name_parsing import split_full_name
 
 
 class OverlappingMandateError(UserError):
@@ -182,39 +182,6 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
         )
 
 
-def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:
-    """Add a person who is not a member and is known only by name."""
-    name = split_full_name(full_name)
-    contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
-    values = build_person_values(0, contact)
-    del values["id"]
-    return unit.add(Party(**values))
-
-
-def _add_unknown_officers(unit: WriteUnit, command: NameOfficers) -> set[tuple[MandateFunction, int]]:
-    """Add each person given by name once, and return the ``(office, person id)`` pairs of all the officers."""
-    new_ids: dict[str, int] = {}
-    for _office, person in command.officers:
-        if isinstance(person, str) and name_key(person) not in new_ids:
-            new_ids[name_key(person)] = add_person_by_name(unit, person).id
-    return {
-        (office, new_ids[name_key(person)] if isinstance(person, str) else person)
-        for office, person in command.officers
-    }
-
-
-def _get_or_create_bureau(unit: WriteUnit) -> Committee:
-    name = _(CommitteeKind.BUREAU.label)
-    bureau = unit.session.scalar(select(Committee).where(Committee.kind == CommitteeKind.BUREAU).order_by(Committee.id))
-    if bureau is None and queries.find_committee_by_name(unit.session, name) is not None:
-        raise CommitteeNameTakenError(N_("There is already a body named “{name}”: choose another name."), name=name)
-    return bureau or unit.add(Committee(kind=CommitteeKind.BUREAU, name=name))
-
-
-class CommitteeNameTakenError(UserError):
-    """Raised when another committee has the same name."""
-
-
 class CommitteeInUseError(UserError):
     """Raised when deleting a committee or mandate that other records refer to."""
 
@@ -296,36 +263,30 @@ class CommitteesService(BaseService):
             return unit.save(Mandate, command.mandate_id, command, planned_end_on=end_on).id
 
     def name_officers(self, command: NameOfficers) -> None:
-        """Record the bureau already in office, which is no change to declare to the prefecture.
+        """Record the people already in office in a committee, which is no change to declare to the prefecture.
 
-        The president becomes the signatory of letters if there is none. Raises ``UserError`` if the bureau already has
-        mandates.
+        An office that somebody took on a known date is held until then. The president becomes the signatory of letters
+        if there is none. Raises ``UserError`` if the committee's first members are already recorded.
         """
         with self._store.write(N_("Officers recorded")) as unit:
-            bureau = _get_or_create_bureau(unit)
-            if queries.has_mandates(unit.session, bureau.id):
+            body = unit.get(Committee, command.body_id) if command.body_id else get_or_create_bureau(unit)
+            if any(row.starts_on == SINCE_ALWAYS for row in queries.load_committee_mandates(unit.session, body.id)):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
-            officers = _add_unknown_officers(unit, command)
-            offices_by_person: dict[int, list[MandateFunction]] = defaultdict(list)
-            for office, person_id in sorted(officers, key=lambda pair: (PROTOCOL_ORDER[pair[0]], pair[1])):
-                if office is not MandateFunction.MEMBER or person_id not in offices_by_person:
-                    offices_by_person[person_id].append(office)
-            needs_signatory = not association_queries.load_signatories(unit.session)
-            for person_id, offices in offices_by_person.items():
+            needs_signatory = body.kind in GOVERNING_KINDS and not association_queries.load_signatories(unit.session)
+            for person_id, offices in resolve_officers(unit, command.officers).items():
                 person = unit.get(Party, person_id)
-                first, *others = (format_mandate_title(office, "", person.civility, bureau.kind) for office in offices)
-                title = format_list([first, *map(str.lower, others)])
-                unit.add(
-                    Mandate(
-                        body_id=bureau.id,
-                        person_id=person_id,
-                        function=offices[0],
-                        title=title if others else "",
-                        starts_on=SINCE_ALWAYS,
-                    )
+                title = format_offices_title(offices, person.civility)
+                mandate = Mandate(
+                    body_id=body.id,
+                    person_id=person_id,
+                    function=offices[0],
+                    title=title if offices[1:] else "",
+                    starts_on=SINCE_ALWAYS,
                 )
-                if needs_signatory and offices[0] in (MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT):
-                    unit.add(AssociationSignatory(name=person.name, title=title))
+                mandate.ended_on = find_successor_start(unit, mandate, SINCE_ALWAYS)
+                unit.add(mandate)
+                if needs_signatory:
+                    add_president_as_signatory(unit, mandate)
 
     def end_mandate(self, command: EndMandate) -> None:
         """Record a mandate's actual end date and the reason."""

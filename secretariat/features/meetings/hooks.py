@@ -86,10 +86,19 @@ def _import_models() -> list[ModuleType]:
     from secretariat.features.meetings.decisions import models as decisions_models
     from secretariat.features.meetings.live_meeting import models as live_meeting_models
     from secretariat.features.meetings.minute_book import models as minute_book_models
+    from secretariat.features.meetings.offices import models as offices_models
     from secretariat.features.meetings.proxies import models as proxies_models
     from secretariat.features.meetings.voting import models as voting_models
 
-    return [decisions_models, live_meeting_models, minute_book_models, models, proxies_models, voting_models]
+    return [
+        decisions_models,
+        live_meeting_models,
+        minute_book_models,
+        models,
+        offices_models,
+        proxies_models,
+        voting_models,
+    ]
 
 
 @PERSONAL_DATA.implement(FEATURE, order=80)
@@ -102,8 +111,10 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 @BEFORE_COMMIT.implement(FEATURE)
 def _before_commit(unit: WriteUnit) -> None:
     from secretariat.features.meetings.minute_book.approval_sync import sync_minutes_approvals
+    from secretariat.features.meetings.offices.mandate_sync import follow_moved_meetings
 
     sync_minutes_approvals(unit)
+    follow_moved_meetings(unit)
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)
@@ -178,7 +189,7 @@ CLI_COMMANDS.add(
 CLI_COMMANDS.add(
     FEATURE, CliCommands(("roll", "proxies", "extract", "register", "decisions"), _add_assembly_commands), order=40
 )
-CLI_COMMANDS.add(FEATURE, CliCommands(("resolutions", "elections"), _add_vote_commands), order=40)
+CLI_COMMANDS.add(FEATURE, CliCommands(("resolutions", "elections", "offices"), _add_vote_commands), order=40)
 
 
 @DEMO_STEPS.implement(FEATURE, order=11)

@@ -32,6 +32,7 @@ from secretariat.features.meetings.models import (
     Roll,
     RollLine,
 )
+from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.voting.models import (
     BallotMark,
@@ -167,6 +168,13 @@ PERSONAL_DATA_SPECS = (
         beside=(Candidate.organisation_id,),
     ),
     _meeting_spec(CandidateVotes, ""),
+    *ownerless_tables(N_("Meetings"), OfficeElection, law=LegalRetention.MEETING),
+    _meeting_spec(
+        ElectedOfficer,
+        N_("Election of officers"),
+        (*_MEETING, kept_column(ElectedOfficer.function, N_("Function")), pseudonym_column(ElectedOfficer.name)),
+        whose=(ElectedOfficer.person_id,),
+    ),
     PersonalDataSpec(
         MeetingDecision,
         N_("Decisions"),

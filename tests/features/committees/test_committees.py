@@ -10,10 +10,10 @@ from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.text_normalization import normalize, sort_name
 from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.committees.officer_changes import CommitteeNameTakenError
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.committees.service import (
     CommitteeInUseError,
-    CommitteeNameTakenError,
     MandateDateOrderError,
     OverlappingMandateError,
 )

@@ -1,5 +1,7 @@
 """Add what minutes typed after a meeting need, and the chapters of the activity report."""
 
+from typing import Any
+
 import sqlalchemy as sa
 from alembic import op
 
@@ -15,6 +17,7 @@ def upgrade() -> None:
     _add_convocation_way_and_rewordings()
     _clear_default_presenters()
     _add_stated_results()
+    _add_office_elections()
     _add_chair_decisions()
 
 
@@ -30,6 +33,39 @@ def _add_chair_decisions() -> None:
         " WHERE state IN ('open', 'closed', 'quorum_failed')"
         " OR minutes_state IN ('signed', 'approved', 'sealed')"
     )
+
+
+def _add_office_elections() -> None:
+    id_type = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+    tables: dict[str, tuple[Any, ...]] = {
+        "office_election": (
+            (("meeting_id", "meeting", False), ("agenda_item_id", "agenda_item", True)),
+            *(sa.Column(name, sa.Boolean(), nullable=False) for name in ("is_by_board", "is_unanimous", "is_accepted")),
+            *(sa.Column(name, sa.Integer()) for name in ("for_count", "against_count", "abstention_count")),
+            sa.Column("mandate_changes", sa.Text()),
+        ),
+        "elected_officer": (
+            (("office_election_id", "office_election", False), ("person_id", "party", False)),
+            sa.Column("name", sa.String(), nullable=False),
+            sa.Column("function", sa.String(32), nullable=False),
+            sa.Column("is_newcomer", sa.Boolean(), nullable=False),
+        ),
+    }
+    for table, (keys, *columns) in tables.items():
+        op.create_table(
+            table,
+            sa.Column("id", id_type, nullable=False),
+            sa.Column("version", sa.Integer(), nullable=False),
+            *(
+                sa.Column(name, id_type, sa.ForeignKey(f"{target}.id", name=f"fk_{table}_{name}"), nullable=is_optional)
+                for name, target, is_optional in keys
+            ),
+            *columns,
+            sa.PrimaryKeyConstraint("id", name=f"pk_{table}"),
+            sqlite_autoincrement=True,
+        )
+        for name, _target, _is_optional in keys:
+            op.create_index(f"ix_{table}_{name}", table, [name])
 
 
 def _add_stated_results() -> None:

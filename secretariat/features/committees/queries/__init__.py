@@ -59,9 +59,12 @@ def load_mandate_rows(session: Session, on: date, body_id: int | None = None) ->
             given_title=mandate.title,
             is_sitting=is_mandate_active(on, mandate.starts_on, mandate.planned_end_on, mandate.ended_on),
             body_kind=kind,
-            replaces=former_name or "",
+            replaces="" if former_id == mandate.person_id else former_name or "",
+            is_continuation=former_id == mandate.person_id,
         )
-        for mandate, body, kind, name, sort_key, civility, organisation_name, former_name in session.execute(query)
+        for mandate, body, kind, name, sort_key, civility, organisation_name, former_id, former_name in session.execute(
+            query
+        )
     ]
     rows.sort(key=lambda row: (not row.is_sitting, PROTOCOL_ORDER[row.function], row.sort_key, row.id))
     return tuple(rows)
@@ -162,6 +165,7 @@ def _build_mandates_query(body_id: int | None) -> Query:
             person.sort_key,
             person.civility,
             organisation.name,
+            former.id,
             former.name,
         )
         .join(Committee, Committee.id == Mandate.body_id)

@@ -198,7 +198,8 @@ def count_successive_mandates(mandates: Iterable[MandateRow], person_id: int, on
             MandateTerm(
                 starts_on=mandate.starts_on,
                 ends_on=mandate.last_on,
-                counts=mandate.origin is not MandateOrigin.CO_OPTED,
+                # A seat that goes on under another office is not a further term.
+                counts=mandate.origin is not MandateOrigin.CO_OPTED and not mandate.is_continuation,
             )
             for mandate in mandates
             if mandate.person_id == person_id

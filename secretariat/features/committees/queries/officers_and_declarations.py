@@ -149,12 +149,11 @@ def _is_active_at_day_end(mandate: MandateRow, on: date) -> bool:
     return mandate.starts_on <= on and (mandate.last_on is None or mandate.last_on > on)
 
 
-def _get_held_offices(mandates: Iterable[MandateRow], on: date) -> set[tuple[int, CommitteeKind, MandateFunction, str]]:
-    return {
-        (mandate.person_id, mandate.body_kind, mandate.function, mandate.title)
-        for mandate in mandates
-        if _is_active_at_day_end(mandate, on)
-    }
+def _get_held_offices(mandates: Iterable[MandateRow], on: date) -> set[tuple[int, MandateFunction, str]]:
+    """Return who holds which office, on whichever committee. An officer's plain seat adds nothing."""
+    held = {(row.person_id, row.function, row.title) for row in mandates if _is_active_at_day_end(row, on)}
+    officer_ids = {person_id for person_id, function, _title in held if function is not MandateFunction.MEMBER}
+    return {seat for seat in held if seat[1] is not MandateFunction.MEMBER or seat[0] not in officer_ids}
 
 
 def _build_officer_rows(session: Session, mandates: Iterable[MandateRow], on: date) -> tuple[OfficerRow, ...]:

@@ -1,24 +1,30 @@
-"""Define the ``resolutions`` and ``elections`` commands: voting methods, results and paper ballots."""
+"""Define the ``resolutions``, ``elections`` and ``offices`` commands: voting methods, results and paper ballots."""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Any
 
 from secretariat.cli.command_context import CommandContext, add_command, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.text_normalization import is_same_name
+from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.cli.assembly_proxies_and_decisions import parse_resolution_numbers
+from secretariat.features.meetings.offices.commands import SaveOfficeElection
+from secretariat.features.meetings.offices.text import format_office_election
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, VotingMethod
 from secretariat.features.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS
 from secretariat.features.meetings.voting.text import format_short_outcome, format_voting_method
 
+_OFFICES = tuple(office for office in MandateFunction if office is not MandateFunction.LEADER)
+
 
 def add_commands(commands: Any) -> None:
-    """Register the ``resolutions`` and ``elections`` subcommands."""
+    """Register the ``resolutions``, ``elections`` and ``offices`` subcommands."""
     again_help = _("drop the votes that were counted")
     actions = _add_meeting_group(commands, "resolutions", _("the resolutions of a meeting"))
     add_command(actions, "list", list_resolutions, _("how each is voted, and its result"), has_json=True)
@@ -47,6 +53,62 @@ def add_commands(commands: Any) -> None:
     ballots_parser = add_command(actions, "ballots", print_election_ballots, _("print the ballots"))
     ballots_parser.add_argument("number", type=int, metavar="N")
     ballots_parser.add_argument("target", metavar="TARGET.pdf")
+
+    actions = _add_meeting_group(commands, "offices", _("the officers elected at a meeting"))
+    add_command(actions, "list", list_offices, _("who was elected to which office"), has_json=True)
+    elect_parser = add_command(actions, "elect", elect_officers, _("record or correct the election"))
+    for office in _OFFICES:
+        elect_parser.add_argument(f"--{office.value.replace('_', '-')}", action="append", default=[], metavar="NAME")
+    elect_parser.add_argument("--unanimous", action="store_true", help=_("the vote was unanimous"))
+    for option in ("for", "against", "abstention"):
+        elect_parser.add_argument(f"--{option}", dest=f"{option}_count", type=int, metavar="N")
+    elect_parser.add_argument("--by-board", action="store_true", help=_("the board voted, during an assembly"))
+    elect_parser.add_argument("--accepted", action="store_true", help=_("the people elected accept their offices"))
+    add_command(actions, "remove", remove_offices, _("remove the election and restore the mandates"))
+
+
+def list_offices(context: CommandContext, arguments: Any) -> None:
+    elections = context.app.office_elections.elections(context.app.meetings.find(arguments.reference))
+    if arguments.json:
+        echo_json([asdict(election) for election in elections])
+        return
+    for election in elections:
+        echo(format_office_election(election))
+
+
+def elect_officers(context: CommandContext, arguments: Any) -> None:
+    """Record a meeting's election to offices, in place of its first one if there is any."""
+    meeting_id, service = context.app.meetings.find(arguments.reference), context.app.office_elections
+    choices = service.choices(meeting_id)
+
+    def find_person(name: str) -> int:
+        person_ids = {person.person_id for person in choices.people if is_same_name(person.name, name)}
+        if len(person_ids) != 1:
+            raise UserError(N_("“{name}” is not the full name of exactly one person of the file."), name=name)
+        return person_ids.pop()
+
+    command = SaveOfficeElection(
+        meeting_id=meeting_id,
+        id=choices.elections[0].id if choices.elections else None,
+        officers=tuple((office, find_person(name)) for office in _OFFICES for name in getattr(arguments, office.value)),
+        is_by_board=arguments.by_board,
+        is_unanimous=arguments.unanimous,
+        for_count=arguments.for_count,
+        against_count=arguments.against_count,
+        abstention_count=arguments.abstention_count,
+        is_accepted=arguments.accepted,
+    )
+    service.save(command)
+    echo(format_office_election(service.elections(meeting_id)[0]))
+
+
+def remove_offices(context: CommandContext, arguments: Any) -> None:
+    """Remove a meeting's latest election to offices."""
+    elections = context.app.office_elections.elections(context.app.meetings.find(arguments.reference))
+    if not elections:
+        raise UserError(N_("No officer was elected at this meeting."))
+    context.app.office_elections.remove(elections[-1].id)
+    echo(_("Election of officers removed"))
 
 
 def _add_meeting_group(commands: Any, name: str, help_text: str) -> Any:

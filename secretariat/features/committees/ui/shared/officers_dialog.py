@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, pgettext
@@ -20,23 +21,28 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAIN_OFFICES = (MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY)
-_SPARE_ROWS = 8
+_SPARE_ROWS = 16
 
 
 class OfficersForm(FormWidget):
     """Name the three usual officers, then other people: each filled row reveals an empty one."""
 
     def __init__(
-        self, people: Sequence[CommitteePersonChoice], proposed: Sequence[tuple[MandateFunction, int]]
+        self,
+        people: Sequence[CommitteePersonChoice],
+        proposed: Sequence[tuple[MandateFunction, int]],
+        *,
+        main_span: int = 12,
+        other_title: str = "",
     ) -> None:
         super().__init__()
-        self._people: dict[str, OfficerField] = {}
+        self.person_fields: dict[str, OfficerField] = {}
         self.initial_values: dict[str, Any] = {}
         by_id = {person.person_id: person for person in people}
         others = [(office, by_id[person_id]) for office, person_id in proposed if person_id in by_id]
         for office in _MAIN_OFFICES:
             holder = next((pair for pair in others if pair[0] is office), None)
-            self._add_person(office.value, _(office.label), people, 12)
+            self._add_person(office.value, _(office.label), people, main_span)
             self.initial_values[office.value] = others.pop(others.index(holder))[1] if holder else None
         offices = [
             (office, format_mandate_title(office, kind=CommitteeKind.BUREAU))
@@ -45,46 +51,62 @@ class OfficersForm(FormWidget):
         ]
         self._row_count = len(others) + _SPARE_ROWS
         for index, (office, person) in enumerate((*others, *((MandateFunction.MEMBER, None),) * _SPARE_ROWS)):
-            self._add_person(f"other_{index}", _("Other officer"), people, 7)
+            self._add_person(f"other_{index}", other_title or _("Other officer"), people, 7)
             self.add(f"office_{index}", pgettext("mandate", "Function"), ComboField(offices), 5)
             self.initial_values |= {f"other_{index}": person, f"office_{index}": office}
-            self._people[f"other_{index}"].textChanged.connect(self._show_rows)
+            self.person_fields[f"other_{index}"].textChanged.connect(self._show_rows)
         self._show_rows()
 
     def _add_person(self, key: str, title: str, people: Sequence[CommitteePersonChoice], span: int) -> None:
-        field = self._people[key] = OfficerField()
+        field = self.person_fields[key] = OfficerField()
         field.set_choices(people)
         self.add(key, title, field, span, check=field.check)
         field.textChanged.connect(lambda: self._announce_new_person(key))
 
     def _announce_new_person(self, key: str) -> None:
         """Say while typing that the name is new, so that no message moves the form under a click."""
-        if self._people[key].new_name():
+        if self.person_fields[key].new_name():
             self.validate(key)
         else:
             self.fields[key].set_state("")
 
     def _show_rows(self) -> None:
-        last = max((index for index in range(self._row_count) if self._people[f"other_{index}"].text()), default=-1)
+        last = max(
+            (index for index in range(self._row_count) if self.person_fields[f"other_{index}"].text()), default=-1
+        )
         for index in range(1, self._row_count):
             for key in (f"other_{index}", f"office_{index}"):
                 self.fields[key].setVisible(index <= last + 1)
 
-    def build_command(self, values: dict[str, Any]) -> NameOfficers:
+    def list_rows(self, values: dict[str, Any]) -> list[tuple[MandateFunction, Any]]:
+        """Return the ``(office, person or new name)`` pairs that are filled in."""
+        rows = [(office, values[office.value]) for office in _MAIN_OFFICES]
+        rows += [(values[f"office_{index}"], values[f"other_{index}"]) for index in range(self._row_count)]
+        return [(office, person) for office, person in rows if person]
+
+    def build_command(self, values: dict[str, Any], body_id: int | None = None) -> NameOfficers:
         """Build the command. Raises ``ValidationError`` for an unknown single word, or an ambiguous name."""
         errors = {
             key: UserError("{problem}", problem=problem[1])
-            for key, field in self._people.items()
+            for key, field in self.person_fields.items()
             if (problem := field.check(values[key])) and problem[0] == "error"
         }
         if errors:
             raise ValidationError(errors)
-        rows = [(office, values[office.value]) for office in _MAIN_OFFICES]
-        rows += [(values[f"office_{index}"], values[f"other_{index}"]) for index in range(self._row_count)]
-        officers = (
-            (office, person if isinstance(person, str) else person.person_id) for office, person in rows if person
+        officers = tuple(
+            (office, person if isinstance(person, str) else person.person_id)
+            for office, person in self.list_rows(values)
         )
-        return NameOfficers(officers=tuple(officers))
+        return NameOfficers(officers=officers, body_id=body_id)
+
+
+def find_page(widget: QWidget) -> Page:
+    """Return the page that holds a widget."""
+    parent: QWidget | None = widget
+    while parent is not None and not isinstance(parent, Page):
+        parent = parent.parentWidget()
+    assert parent is not None
+    return parent
 
 
 def ask_officers(page: Page, then: Callable[[], object] | None = None) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from PySide6.QtGui import QKeyEvent
+from PySide6.QtGui import QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.i18n import _
@@ -75,6 +75,13 @@ class OfficerField(CommitteePersonField):
     def __init__(self) -> None:
         super().__init__()
         accept_suggestion_for_one_word(self)
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """List the people at a click in the empty field."""
+        super().mousePressEvent(event)
+        if not self.text() and (completer := self.completer()) is not None:
+            completer.setCompletionPrefix("")
+            completer.complete()
 
     def new_name(self) -> str:
         """Return the typed text if it is a full name that nobody has, else an empty string."""

@@ -34,6 +34,7 @@ from secretariat.features.meetings.models import (
     Roll,
     RollLine,
 )
+from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.features.meetings.queries.convocation_send_log import select_all_convocations
 from secretariat.features.meetings.voting.models import (
@@ -74,9 +75,11 @@ MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
     (Election, "meeting_id", None),
     (Candidate, "election_id", Election),
     (ElectionRound, "election_id", Election),
+    (OfficeElection, "meeting_id", None),
+    (ElectedOfficer, "office_election_id", OfficeElection),
 )
 # Columns that still change after the meeting.
-_MUTABLE_COLUMNS = frozenset({"version", "mandate_id"})
+_MUTABLE_COLUMNS = frozenset({"version", "mandate_id", "mandate_changes"})
 APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
 """Columns of the minutes that are set after signing, and so are covered by the seal."""
 

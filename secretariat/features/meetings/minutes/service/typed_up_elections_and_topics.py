@@ -9,7 +9,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.committees import queries as committee_queries
 from secretariat.features.committees.models import Mandate
-from secretariat.features.committees.service import add_person_by_name
+from secretariat.features.committees.officer_changes import add_person_by_name
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote

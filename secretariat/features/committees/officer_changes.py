@@ -1,0 +1,332 @@
+"""Give elected people their offices on a date, in the mandates and the signatories, and take them back."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date, timedelta
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import is_same_name, name_key
+from secretariat.db.attachments import load_attachment_content
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.models import AssociationSignatory
+from secretariat.features.committees import queries
+from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    MAX_GAP,
+    PRESIDENCY,
+    PROTOCOL_ORDER,
+    SINCE_ALWAYS,
+    CommitteeKind,
+    MandateFunction,
+    SignaturePower,
+    compute_planned_end,
+    format_offices_title,
+    get_mandate_end,
+    guess_office,
+    list_held_offices,
+)
+from secretariat.features.members.commands import NewContact
+from secretariat.features.members.models import Party
+from secretariat.features.members.mutations.find_or_create_persons import build_person_values
+from secretariat.features.members.rules.name_parsing import split_full_name
+
+OfficesByPerson = Mapping[int, Sequence[MandateFunction]]
+
+# Nobody is their own deputy: winning one office of a group gives up the others.
+_EXCLUSIVE_OFFICES = (
+    PRESIDENCY | {MandateFunction.VICE_PRESIDENT},
+    {MandateFunction.TREASURER, MandateFunction.DEPUTY_TREASURER},
+    {MandateFunction.SECRETARY, MandateFunction.DEPUTY_SECRETARY},
+)
+_SINGLE_OFFICES = {MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY}
+_SIGNATORY_FIELDS = ("name", "title", "position", "is_default", "signature_digest")
+
+
+class CommitteeNameTakenError(UserError):
+    """Raised when another committee has the same name."""
+
+
+def get_or_create_bureau(unit: WriteUnit) -> Committee:
+    """Return the bureau, created if needed. Raises ``CommitteeNameTakenError``."""
+    name = _(CommitteeKind.BUREAU.label)
+    bureau = unit.session.scalar(select(Committee).where(Committee.kind == CommitteeKind.BUREAU).order_by(Committee.id))
+    if bureau is None and queries.find_committee_by_name(unit.session, name) is not None:
+        raise CommitteeNameTakenError(N_("There is already a body named “{name}”: choose another name."), name=name)
+    return bureau or unit.add(Committee(kind=CommitteeKind.BUREAU, name=name))
+
+
+def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:
+    """Add a person who is not a member and is known only by name."""
+    name = split_full_name(full_name)
+    contact = NewContact(civility=name.civility, first_name=name.first_name, last_name=name.last_name)
+    values = build_person_values(0, contact)
+    del values["id"]
+    return unit.add(Party(**values))
+
+
+def resolve_officers(
+    unit: WriteUnit, officers: Iterable[tuple[MandateFunction, int | str]]
+) -> dict[int, list[MandateFunction]]:
+    """Return the offices of each person id, both in order of rank. A person given by name is added once."""
+    new_ids: dict[str, int] = {}
+    offices_by_person: dict[int, list[MandateFunction]] = {}
+    for office, person in sorted(officers, key=lambda pair: PROTOCOL_ORDER[pair[0]]):
+        if isinstance(person, str) and name_key(person) not in new_ids:
+            new_ids[name_key(person)] = add_person_by_name(unit, person).id
+        offices = offices_by_person.setdefault(new_ids[name_key(person)] if isinstance(person, str) else person, [])
+        if office not in offices and not (offices and office is MandateFunction.MEMBER):
+            offices.append(office)
+    return offices_by_person
+
+
+def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date | None:
+    """Return the first date after ``after`` on which the person's next mandate starts, or another takes the office."""
+    offices = _expand_presidency(_get_offices(mandate) & _SINGLE_OFFICES)
+    return min(
+        (
+            other.starts_on
+            for other in queries.load_committee_mandates(unit.session, mandate.body_id)
+            if other.starts_on > after
+            and other.id != mandate.id
+            and (other.person_id == mandate.person_id or offices & _get_offices(other))
+        ),
+        default=None,
+    )
+
+
+def seat_officers(
+    unit: WriteUnit, day: date, elected: OfficesByPerson, *, newcomer_ids: Collection[int] = ()
+) -> dict[str, Any]:
+    """Give the elected their offices from ``day``, end those of the former holders, and replace the signatories.
+
+    ``newcomer_ids`` are people entered as holding their office since always, who in fact took it on ``day``. Returns
+    the JSON record of the changes, for :func:`unseat_officers`.
+    """
+    seating = _Seating(unit, day, elected)
+    seating.change_mandates(newcomer_ids)
+    seating.replace_signatories()
+    unit.session.flush()
+    return seating.changes
+
+
+def unseat_officers(unit: WriteUnit, changes: Mapping[str, Any]) -> None:
+    """Reverse :func:`seat_officers`. Values that the user changed since are kept."""
+    session, day = unit.session, date.fromisoformat(changes["day"])
+    for mandate in filter(None, (session.get(Mandate, mandate_id) for mandate_id in changes["added"])):
+        for successor in session.scalars(select(Mandate).where(Mandate.replaces_id == mandate.id)):
+            successor.replaces_id = mandate.replaces_id
+        session.flush()
+        unit.delete(mandate)
+    reopened = []
+    for mandate_id, field, before, after in reversed(changes["updated"]):
+        if (changed := session.get(Mandate, mandate_id)) and _to_json(getattr(changed, field)) == after:
+            setattr(changed, field, _from_json(field, before))
+            reopened += [changed] if field == "ended_on" else []
+    # The former officers may have been entered after the election, and so ended by it from the start.
+    entered_since = (Mandate.id > changes["last_id"], Mandate.starts_on == SINCE_ALWAYS, Mandate.ended_on == day)
+    for mandate in session.scalars(select(Mandate).where(*entered_since, Mandate.end_reason == "")).all():
+        mandate.ended_on = None
+        reopened.append(mandate)
+    for mandate in reopened:
+        _end_at_successor(unit, mandate, day - timedelta(days=1))
+    added = [session.get(AssociationSignatory, signatory_id) for signatory_id in changes["added_signatories"]]
+    for signatory in filter(None, added):
+        unit.delete(signatory)
+    for values in changes["removed_signatories"] if all(added) else ():
+        unit.add(AssociationSignatory(**values | {"signature_digest": _find_signature(unit, values)}))
+    if added and session.scalar(select(AssociationSignatory.id).limit(1)) is None:
+        for mandate in reopened:
+            add_president_as_signatory(unit, mandate)
+    session.flush()
+
+
+def add_president_as_signatory(unit: WriteUnit, mandate: Mandate) -> None:
+    """Make the holder of a mandate a signatory of letters, if it is a presidency without an end."""
+    if mandate.function in PRESIDENCY and mandate.ended_on is None:
+        person = unit.get(Party, mandate.person_id)
+        title = mandate.title or format_offices_title([mandate.function], person.civility)
+        unit.add(AssociationSignatory(name=person.name, title=title))
+
+
+def _find_signature(unit: WriteUnit, signatory: Mapping[str, Any]) -> str | None:
+    """Return the digest of a former signatory's signature, unless the image was erased since."""
+    digest: str | None = signatory["signature_digest"]
+    try:
+        return digest if digest and load_attachment_content(unit.session, digest) else None
+    except UserError:
+        return None
+
+
+class _Seating:
+    """Apply one election to offices, and collect its ``changes``."""
+
+    def __init__(self, unit: WriteUnit, day: date, elected: OfficesByPerson) -> None:
+        self._unit, self._day, self._elected = unit, day, elected
+        self._bureau = get_or_create_bureau(unit)
+        query = select(Mandate).join(Committee).where(Committee.kind.in_(GOVERNING_KINDS)).order_by(Mandate.id)
+        self._mandates = list(unit.session.scalars(query))
+        self._filled = _expand_presidency({office for offices in elected.values() for office in offices})
+        self._filled.discard(MandateFunction.MEMBER)
+        self._former_mandates = {
+            (mandate.person_id, frozenset(_get_offices(mandate))): mandate
+            for mandate in self._mandates
+            if mandate.starts_on <= day <= (mandate.ended_on or day)
+        }
+        self.changes: dict[str, Any] = {
+            "day": day.isoformat(),
+            "last_id": max((mandate.id for mandate in self._mandates), default=0),
+            "added": [],
+            "updated": [],
+            "added_signatories": [],
+            "removed_signatories": [],
+        }
+
+    def change_mandates(self, newcomer_ids: Collection[int]) -> None:
+        running = [mandate for mandate in self._mandates if self._is_running(mandate)]
+        bodies_with_offices = {self._bureau.id, *(mandate.body_id for mandate in running if _get_offices(mandate))}
+        for person_id in dict.fromkeys((*self._elected, *(mandate.person_id for mandate in running))):
+            mandates = [mandate for mandate in running if mandate.person_id == person_id]
+            held = {office for mandate in mandates for office in _get_offices(mandate)}
+            if person_id not in self._elected and not held & self._filled:
+                continue
+            offices = self._compute_offices(person_id, held)
+            for mandate in mandates:
+                if person_id in newcomer_ids and mandate.starts_on == SINCE_ALWAYS and _get_offices(mandate):
+                    self._redate(mandate)
+                if mandate.body_id in bodies_with_offices or mandate.starts_on == self._day:
+                    self._change_offices(mandate, offices)
+            if person_id in self._elected and all(mandate.body_id != self._bureau.id for mandate in mandates):
+                organisation_id = next((mandate.organisation_id for mandate in mandates), None)
+                self._add(self._build_bureau_mandate(person_id, organisation_id), offices)
+
+    def _is_running(self, mandate: Mandate) -> bool:
+        """Return whether a mandate runs past the election. An officer elected again has served until then."""
+        end = get_mandate_end(mandate.planned_end_on, mandate.ended_on)
+        if mandate.body_id == self._bureau.id and mandate.person_id in self._elected and mandate.ended_on is None:
+            is_last = (find_successor_start(self._unit, mandate, mandate.starts_on) or date.max) > self._day
+            end = end and end + MAX_GAP if is_last else end
+        return mandate.starts_on <= self._day and (end is None or end > self._day)
+
+    def _compute_offices(self, person_id: int, held: set[MandateFunction]) -> set[MandateFunction]:
+        won = set(self._elected.get(person_id, ())) - {MandateFunction.MEMBER}
+        if person_id in self._elected and not won:
+            return set()
+        given_up = {office for group in _EXCLUSIVE_OFFICES if group & won for office in group}
+        return (held - self._filled - given_up) | won
+
+    def _redate(self, mandate: Mandate) -> None:
+        """Make an office start at the election. A board seat is older than the office, and keeps its start."""
+        if mandate.body_id == self._bureau.id:
+            self._update(mandate, starts_on=self._day)
+        else:
+            self._update(mandate, function=MandateFunction.MEMBER, title="")
+
+    def _change_offices(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
+        """Change a mandate that starts at the election; end an older one, and continue it under the new offices."""
+        is_bureau, is_elected = mandate.body_id == self._bureau.id, mandate.person_id in self._elected
+        is_same = _get_offices(mandate) == offices
+        if mandate.starts_on == self._day:
+            if not is_same:
+                self._update(mandate, **self._build_office_values(mandate, offices))
+            return
+        if is_same and not (is_bureau and is_elected and mandate.planned_end_on):
+            return
+        if is_bureau and is_elected:
+            following = self._build_bureau_mandate(mandate.person_id, mandate.organisation_id)
+        else:
+            kept = ("body_id", "person_id", "organisation_id", "planned_end_on", "origin", "lot", "ratified_on")
+            following = Mandate(**{name: getattr(mandate, name) for name in kept}, replaces_id=mandate.id)
+        following.ended_on, following.end_reason = mandate.ended_on, mandate.end_reason
+        self._update(mandate, ended_on=self._day)
+        if offices or is_elected or not is_bureau:
+            self._add(following, offices)
+
+    def _build_bureau_mandate(self, person_id: int, organisation_id: int | None) -> Mandate:
+        end = compute_planned_end(self._day, self._bureau.term_months)
+        return Mandate(
+            body_id=self._bureau.id, person_id=person_id, organisation_id=organisation_id, planned_end_on=end
+        )
+
+    def _build_office_values(self, mandate: Mandate, offices: set[MandateFunction]) -> dict[str, Any]:
+        """Return the function, title and power of signature for some offices. A person elected again keeps hers."""
+        if offices and (former := self._former_mandates.get((mandate.person_id, frozenset(offices)))):
+            return {"function": former.function, "title": former.title, "signature": former.signature}
+        ranked = sorted(offices, key=PROTOCOL_ORDER.__getitem__) or [MandateFunction.MEMBER]
+        civility = self._unit.get(Party, mandate.person_id).civility
+        return {"function": ranked[0], "title": format_offices_title(ranked, civility) if ranked[1:] else ""}
+
+    def _add(self, mandate: Mandate, offices: set[MandateFunction]) -> None:
+        mandate.starts_on = self._day
+        for field, value in self._build_office_values(mandate, offices).items():
+            setattr(mandate, field, value)
+        _end_at_successor(self._unit, mandate, self._day)
+        self.changes["added"].append(self._unit.add(mandate).id)
+
+    def _update(self, mandate: Mandate, **values: Any) -> None:
+        for field, value in values.items():
+            if value != getattr(mandate, field):
+                self.changes["updated"].append([mandate.id, field, _to_json(getattr(mandate, field)), _to_json(value)])
+                setattr(mandate, field, value)
+
+    def replace_signatories(self) -> None:
+        """Replace each signatory whose title is an office that was filled, unless it changed hands again since."""
+        unit = self._unit
+        signatories = list(unit.session.scalars(select(AssociationSignatory).order_by(AssociationSignatory.id)))
+        later = {
+            office for mandate in self._mandates if mandate.starts_on > self._day for office in _get_offices(mandate)
+        }
+        for office in sorted(self._filled - {MandateFunction.CO_PRESIDENT}, key=PROTOCOL_ORDER.__getitem__):
+            group = _expand_presidency({office})
+            former = [signatory for signatory in signatories if guess_office(signatory.title) in group]
+            if group & later or not (former or (group == PRESIDENCY and not signatories)):
+                continue
+            people = {
+                unit.get(Party, person_id): offices
+                for person_id, offices in self._elected.items()
+                if group & {*offices}
+            }
+            place = {"position": former[0].position, "is_default": former[0].is_default} if former else {}
+            for signatory in former:
+                person = next((person for person in people if is_same_name(person.name, signatory.name)), None)
+                if person is not None and guess_office(signatory.title) in people[person]:
+                    del people[person]
+                else:
+                    self.changes["removed_signatories"].append(
+                        {name: getattr(signatory, name) for name in _SIGNATORY_FIELDS}
+                    )
+                    unit.delete(signatory)
+            for person, offices in people.items():
+                title = format_offices_title([held for held in offices if held in group], person.civility)
+                added = unit.add(AssociationSignatory(name=person.name, title=title, **place))
+                self.changes["added_signatories"].append(added.id)
+
+
+def _end_at_successor(unit: WriteUnit, mandate: Mandate, after: date) -> None:
+    start = find_successor_start(unit, mandate, after)
+    if start is not None and start < (get_mandate_end(mandate.planned_end_on, mandate.ended_on) or date.max):
+        mandate.ended_on = start
+
+
+def _get_offices(mandate: Mandate) -> set[MandateFunction]:
+    return set(list_held_offices(mandate.function, mandate.title))
+
+
+def _expand_presidency(offices: set[MandateFunction]) -> set[MandateFunction]:
+    """Count president and co-president as one office."""
+    return offices | PRESIDENCY if offices & PRESIDENCY else offices
+
+
+def _to_json(value: Any) -> Any:
+    return value.isoformat() if isinstance(value, date) else getattr(value, "value", value)
+
+
+def _from_json(field: str, value: Any) -> Any:
+    if value is None or field == "title":
+        return value
+    return {"function": MandateFunction, "signature": SignaturePower}.get(field, date.fromisoformat)(value)

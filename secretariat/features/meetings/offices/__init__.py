@@ -1,0 +1,1 @@
+"""Record elections to offices: president, treasurer, secretary and the other officers."""

@@ -1,0 +1,56 @@
+"""Keep the mandates in step with the elections to offices."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+
+from sqlalchemy import select
+
+from secretariat.db.statement_cache import find_record_by, load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.committees.officer_changes import seat_officers, unseat_officers
+from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
+from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
+
+
+@contextmanager
+def reapply_office_elections(unit: WriteUnit, since: date) -> Iterator[None]:
+    """Reverse the elections to offices held from ``since`` on, run the block, then apply them again in date order.
+
+    The mandates then do not depend on the order in which facts were typed. Signed meetings are left as they are.
+    """
+    query = (
+        select(OfficeElection, Meeting)
+        .join(Meeting, Meeting.id == OfficeElection.meeting_id)
+        .where(Meeting.held_on >= since, Meeting.minutes_state.not_in(LOCKED_MINUTES))
+        .order_by(Meeting.held_on, OfficeElection.id)
+    )
+    applied = [(changes["day"], row.id, row) for row in unit.session.scalars(query) if (changes := row.mandate_changes)]
+    for _day, _id, election in sorted(applied, reverse=True):
+        unseat_officers(unit, election.mandate_changes or {})
+        election.mandate_changes = None
+    yield
+    for election, meeting in unit.session.execute(query.where(Meeting.state != MeetingState.CANCELLED)).all():
+        officers = load_records_by(unit.session, ElectedOfficer.office_election_id, election.id)
+        elected: dict[int, list[MandateFunction]] = {}
+        for officer in officers:
+            elected.setdefault(officer.person_id, []).append(officer.function)
+        newcomer_ids = {officer.person_id for officer in officers if officer.is_newcomer}
+        election.mandate_changes = seat_officers(unit, meeting.held_on, elected, newcomer_ids=newcomer_ids)
+    unit.session.flush()
+
+
+def follow_moved_meetings(unit: WriteUnit) -> None:
+    """Move the offices given by a meeting whose date was corrected, and take them back if it was cancelled."""
+    for meeting_id in unit.find_changed_rows(Meeting, "held_on", "state") if unit.kind == "do" else ():
+        if (election := find_record_by(unit.session, OfficeElection.meeting_id, meeting_id)) is None:
+            continue
+        meeting, changes = unit.get(Meeting, meeting_id), election.mandate_changes
+        applied_on = date.fromisoformat(changes["day"]) if changes else None
+        if applied_on != (None if meeting.state is MeetingState.CANCELLED else meeting.held_on):
+            with reapply_office_elections(unit, min(meeting.held_on, applied_on or date.max)):
+                pass
