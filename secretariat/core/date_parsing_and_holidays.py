@@ -35,6 +35,8 @@ class DateTense(enum.Enum):
     """For births, company foundations and admissions: like ``PAST``, but centuries back are allowed."""
     COMING = (365 - 14, 20 * 365, 90)
     """For events, deadlines and meetings; a past date is accepted if complete."""
+    MEETING = (365 - 92, 20 * 365, 90)
+    """For a meeting that is planned or typed up afterwards: like ``COMING``, but three months back need no year."""
     EITHER = (182, 5 * 365, 90)
     """For effective dates: the nearest matching date is used."""
     ENTRY = (182, 5 * 365, 400)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sqlite3
 from collections.abc import Iterator
 from dataclasses import MISSING, fields, replace
+from datetime import date
 from fractions import Fraction
 from pathlib import Path
 from typing import Any
@@ -136,22 +137,23 @@ def test_a_dated_rule_is_added_explained_and_taken_back(
     section: StatutesSection = _section(settings, opened, "statutes")
     app = opened.context.app
     assert app is not None
-    section.kind.set_value(MeetingKind.BUREAU)
+    section.kind.set_value(MeetingKind.COMMISSION)
     section._show_rules()
     section.view.select_id("quorum")
     until(opened, lambda: section.card.heading.text() == "Quorum", qtbot)
     form = section.card.form
     assert form is not None
-    today = form.value("effective_on")
+    assert form.value("effective_on") is None, "a first rule holds since always"
+    long_ago = date(1990, 1, 1)
     form.fields["value"].control.set_value("1/3")  # type: ignore[attr-defined]
     form.restore_draft({"article": "art. 99"})
     section.card.save()
     settle(opened)
-    assert str(app.association.statutes(MeetingKind.BUREAU, today).quorum) == "1/3"
+    assert str(app.association.statutes(MeetingKind.COMMISSION, long_ago).quorum) == "1/3"
     assert "art. 99" in section.card.meaning.accessibleName() or "art. 99" in _texts(section.card.meaning)
     assert "Un tiers au moins, soit" in _texts(section.card.meaning)
     app.undo()
-    assert str(app.association.statutes(MeetingKind.BUREAU, today).quorum) != "1/3"
+    assert str(app.association.statutes(MeetingKind.COMMISSION, long_ago).quorum) != "1/3"
     settle(opened)
 
 
@@ -192,6 +194,8 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
     form = section.card.form
     assert form is not None
     assert _article(section).endswith(" bis")
+    assert form.value("effective_on") is None, "the date of a change is asked for"
+    form.restore_draft({"effective_on": "14/03/2026"})
     days, since = form.value("value"), form.value("effective_on")
     assert days == 150
     section.card.save()

@@ -31,6 +31,7 @@ from secretariat.features.association.rules import (
     StatuteParameterSpec,
     Territory,
 )
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -132,7 +133,7 @@ class SetStatute:
     meeting_kind: MeetingKind
     name: str
     value: Any
-    effective_on: date
+    effective_on: date = SINCE_ALWAYS
     article: str = ""
     is_silent: bool = False
 

@@ -13,6 +13,9 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 
+VENUE_FIELDS = ("starts", "room", "street", "postcode", "city")
+"""The fields that the next meeting of a committee takes from the last."""
+
 _MAX_DURATION = timedelta(hours=14)
 
 

@@ -67,7 +67,8 @@ def list_meetings_to_convene(meetings: tuple[MeetingRow, ...], today: date) -> l
     waiting = [
         meeting
         for meeting in meetings
-        if meeting.unconvened_count or (meeting.state is MeetingState.DRAFT and meeting.held_on >= today)
+        if meeting.shows_deadline
+        and (meeting.unconvened_count or (meeting.state is MeetingState.DRAFT and meeting.held_on >= today))
     ]
     return sorted(waiting, key=lambda meeting: meeting.held_on)[:_MAX_MEETINGS_TO_CONVENE]
 
@@ -89,14 +90,16 @@ def iter_live_meeting_todos(meetings: Iterable[MeetingRow], today: date) -> Iter
             detail=meeting.place or (_("by video") if meeting.has_video else ""),
             when=locale_formatting.format_time(meeting.starts),
             verb=_("Open"),
-            route=LiveMeetingRoute(meeting.id),
+            route=MeetingRoute(meeting.id, MeetingStep.MINUTES)
+            if meeting.is_informal and not is_open
+            else LiveMeetingRoute(meeting.id),
         )
 
 
 def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> TodoItem | None:
-    """Return the to-do item for convening ``count`` members, or None if the meeting is past or far ahead."""
+    """Return the to-do item for convening ``count`` members, or None if the meeting is past, far ahead or informal."""
     days_left = meeting.sending.days_left
-    if days_left > _CONVOCATION_AHEAD_DAYS or meeting.held_on < today:
+    if days_left > _CONVOCATION_AHEAD_DAYS or meeting.held_on < today or not meeting.shows_deadline:
         return None
     if days_left < 0 and meeting.sending.is_advised:
         when, urgency = _("without waiting"), Urgency.URGENT
@@ -228,7 +231,7 @@ def iter_statutes_todos(interview: StatutesInterview) -> Iterator[TodoItem]:
             icon="vote",
             tone="info",
             title=_("Say what your statutes provide"),
-            detail=format_unanswered_count(open_count) + " " + _("Until then, the law applies."),
+            detail=format_unanswered_count(open_count) + " " + _("Until then, the default rules apply."),
             verb=_("Resume") if is_begun else _("Answer"),
             route=StatutesRoute(),
         )

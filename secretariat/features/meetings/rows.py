@@ -60,6 +60,8 @@ class MeetingRow:
     to_send_count: int = 0
     is_sending: bool = False
     unconvened_count: int = 0
+    shows_deadline: bool = True
+    is_informal: bool = False
 
     @property
     def sort_key(self) -> tuple[date, time]:
@@ -262,7 +264,7 @@ class MeetingDetail:
     @property
     def is_informal(self) -> bool:
         """Return whether this is a bureau, board or commission for which the statutes set none of these rules."""
-        return not (self.shows_quorum or self.shows_proxies or self.shows_deadline)
+        return self.statutes.leaves_informal(self.kind)
 
     @property
     def sending_id(self) -> int | None:

@@ -93,7 +93,9 @@ def _draft(days_left: int) -> MeetingDetail:
         is_clear=True,
         article="art. 11",
     )
-    detail = SimpleNamespace(id=1, title="AG du 17 juin", held_on=TODAY + timedelta(days=70), sending=limit)
+    detail = SimpleNamespace(
+        id=1, title="AG du 17 juin", held_on=TODAY + timedelta(days=70), sending=limit, shows_deadline=True
+    )
     return cast(MeetingDetail, detail)
 
 

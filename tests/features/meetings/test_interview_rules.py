@@ -305,6 +305,24 @@ YES, NO = "est admis", "n’est pas admis"
             {"who": "du quart des présents"},
         ),
         ("secret", "On vote à main levée, excepté pour exclure un membre.", {}),
+        ("convener", "Les membres sont convoqués par le(la) Secrétaire.", {"organ": "le ou la secrétaire"}),
+        ("convener", "Le/la président(e) convoque l’assemblée.", {"organ": "la présidence"}),
+        ("convener", "L’assemblée convoquée sans succès est close par le Président.", {}),
+        ("convener", "L’assemblée est convoquée par le président ou le secrétaire.", {}),
+        ("convener", "L’assemblée est convoquée à la demande du président.", {}),
+        ("convener", "Elle est convoquée par le président ou à la demande du secrétaire.", {"organ": "la présidence"}),
+        (
+            "quorum",
+            "Le quorum est de 50 % des membres présents ou représentés + 1.",
+            {"share": "la moitié plus un", "base": "membres", "who": "présents ou représentés"},
+        ),
+        ("quorum", "Le quorum est du tiers des membres plus un.", {"base": "membres"}),
+        ("quorum", "Le quorum est de plus du quart des membres.", {"base": "membres"}),
+        ("quorum", "Le quorum est du quart des membres, avec un minimum de dix.", {"base": "membres"}),
+        ("notice", "La convocation part dix-sept jours avant.", {}),
+        ("notice", "La convocation part dix jours ouvrés avant.", {}),
+        ("majority", "Les décisions sont prises à la majorité des 4/5.", {}),
+        ("majority", "Les décisions sont prises à la majorité qualifiée.", {}),
     ],
 )
 def test_usual_turns_of_statutes_are_read_and_nothing_more(key: str, text: str, expected: dict[str, str]) -> None:
@@ -351,3 +369,32 @@ def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_else
     passage = find_statutes_passage(QUESTIONS_BY_KEY["board"], split_statutes_sentences([text]))
     assert passage is not None
     assert passage.blanks == {"board": (True,), "least": (3,), "most": (25,), "term": (12,)}
+
+
+@pytest.mark.parametrize(
+    "demand",
+    [
+        "Elle se réunit à la demande des deux tiers des membres.",
+        "Les deux tiers des membres peuvent demander sa réunion.",
+        "Elle se réunit si la majorité des membres le demande.",
+    ],
+)
+def test_who_may_demand_an_assembly_is_not_read_as_its_majority(demand: str) -> None:
+    """AGM-14"""
+    text, question = f"Article 12 - Assemblée extraordinaire\n{demand}", QUESTIONS_BY_KEY["change"]
+    assert find_statutes_passage(question, split_statutes_sentences([text])) is None
+    text += " Les statuts sont modifiés sur proposition du conseil à la majorité des trois quarts."
+    passage = find_statutes_passage(question, split_statutes_sentences([text]))
+    assert passage is not None
+    assert passage.blanks == {"share": ("3/4", False)}
+
+
+def test_the_board_and_the_bureau_have_their_own_quorum_proxies_and_casting_vote() -> None:
+    text = (
+        "board_meeting.board_proxies | 9 | 2 pouvoirs\nboard_meeting.board_tie | 9 | {}\n"
+        "board_meeting.bureau_quorum | 10 | la moitié au moins"
+    ).format(QUESTIONS_BY_KEY["tie"].main.blanks["decides"].format_value((True,)))
+    board, bureau = rules_of(text, MeetingKind.BOARD), rules_of(text, MeetingKind.BUREAU)
+    assert (board.sets_quorum, board.sets_proxies, board.max_proxies, board.casting_vote) == (False, True, 2, True)
+    assert (bureau.sets_quorum, bureau.sets_proxies, bureau.casting_vote) == (True, False, False)
+    assert rules_of(text, MeetingKind.COMMISSION).leaves_informal(MeetingKind.COMMISSION)

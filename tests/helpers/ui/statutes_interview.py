@@ -6,7 +6,7 @@ from secretariat.core.routes import StatutesRoute
 from secretariat.features.meetings.ui.statutes.question_card import BlankField
 from secretariat.features.meetings.ui.statutes.questionnaire_dialog import StatutesDialog
 from secretariat.ui.shell.main_window import MainWindow
-from tests.helpers.real_statutes import SINCE, parse_answers
+from tests.helpers.real_statutes import parse_answers
 from tests.helpers.ui.windows import settle
 
 
@@ -25,8 +25,6 @@ def answer_interview(window: MainWindow, text: str) -> list[str]:
         {command.question: command for command in parse_answers(text)},
         [],
     )
-    dialog.since.set_value(SINCE)
-    dialog.since.editingFinished.emit()
     while dialog.card is not None:
         card = dialog.card
         answer = by_question[card.question.key]

@@ -29,6 +29,9 @@ from secretariat.features.association.rules.settings_and_statute_enums import (
 )
 from secretariat.features.association.rules.statute_parameters import PARAMETERS, PARAMETERS_BY_NAME
 
+SINCE_ALWAYS = date(1901, 7, 1)
+"""The effective date of the first statutes: only a change has a real date. It is never shown."""
+
 _ARTICLE_NUMBER = re.compile(r"\d|[IVXL]+\b")
 
 
@@ -157,6 +160,10 @@ class Statutes:
     def sets_notice(self) -> bool:
         """Return whether the statutes set a notice for the convocation; the advised one is not a rule."""
         return self.specifies("notice_days", "notice_months")
+
+    def leaves_informal(self, kind: MeetingKind) -> bool:
+        """Return whether these are the rules of a bureau, board or commission with no quorum, proxies or notice."""
+        return kind not in ASSEMBLIES and not (self.sets_quorum or self.sets_proxies or self.sets_notice)
 
     @property
     def specifies_clear_days(self) -> bool:

@@ -15,6 +15,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import is_same_name, normalize
 from secretariat.features.association.queries import load_association, load_statute_text
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.queries.officers_and_declarations import load_officers
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.models import Funder, GrantFile
@@ -210,6 +211,8 @@ class _DossierDocumentFinder:
                 GrantDocumentKind.STATUTES, _("give their PDF in the settings"), DocumentReadiness.MISSING
             )
         detail = _("Settings, in force since {day}", day=locale_formatting.format_date(text.effective_on))
+        if text.effective_on == SINCE_ALWAYS:
+            detail = _("Settings")
         return self._build_row(
             GrantDocumentKind.STATUTES, detail, DocumentReadiness.READY, files=((text.file_name, text.digest),)
         )

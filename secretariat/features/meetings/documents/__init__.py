@@ -22,7 +22,7 @@ from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.signed_qr_codes import build_proxy_code
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.letterhead_data import build_letterhead
-from secretariat.features.association.rules import ASSEMBLIES, BlankProxyPolicy, QuorumBase, Statutes
+from secretariat.features.association.rules import ASSEMBLIES, BlankProxyPolicy, MeetingKind, QuorumBase, Statutes
 from secretariat.features.mail.family_letters import format_children_note
 from secretariat.features.mail.text.merge_fields import (
     MEMBER_FACT_FIELDS,
@@ -181,6 +181,18 @@ class ConvocationBuilder:
             participation=self._build_participation(neutral),
             mark=_("Fingerprint that vouches for our minutes: {mark}", mark=draft.mark) if draft.mark else "",
         )
+        if meeting.is_informal:
+            dated = content.place_and_date if draft.association.city else format_date(draft.issued_on)
+            subtitle = subtitle if self._is_erratum or meeting.kind is MeetingKind.COMMISSION else ""
+            return replace(
+                content,
+                subtitle=subtitle,
+                place_and_date=dated,
+                case_line="",
+                notices=(),
+                mark="",
+                has_reply_page=False,
+            )
         if not self._allows_proxies or meeting.statutes.guardian_votes:
             return content
         neutral |= {"allows_proxies": False, "max_proxies": "", "blank_rule": ""}
@@ -223,7 +235,11 @@ class ConvocationBuilder:
             closing=closing,
             has_proxy_form=not is_too_young_to_vote(row.reasons),
             reference_lines=(
-                *((_("Member no. {number} · {votes}", number=row.number, votes=votes),) if row.number else ()),
+                *(
+                    (_("Member no. {number} · {votes}", number=row.number, votes=votes),)
+                    if row.number and not self.draft.meeting.is_informal
+                    else ()
+                ),
                 *filter(None, notes),
             ),
             giver="\n".join(giver),
@@ -337,6 +353,7 @@ def build_common_values(
         "has_video": bool(meeting.video_link),
         "video_link": meeting.video_link,
         "video_opens": format_time(meeting.video_opens) if meeting.video_opens else "",
+        "is_informal": meeting.is_informal,
         "is_first": meeting.rank == 1,
         "has_quorum": quorum.threshold is not None,
         "quorum": capitalise_first(_format_share(quorum.fraction, quorum.is_strict, quorum.is_plus_one)),

@@ -113,6 +113,8 @@ class ConvocationLetters(Correspondence):
 
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
         """Return a label and a tone saying whether the convocation meets the notice period."""
+        if not self.draft.meeting.shows_deadline:
+            return super().format_status(addressees)
         days = (self.draft.issued_on - self.draft.meeting.sending.last_on).days
         if days <= 0:
             return _("In time"), "ok"
@@ -270,6 +272,7 @@ def build_convocation_letters(
     titles = {document.id: document.title for document in meeting.documents}
     files = {f"document-{id_}": file for id_, file in documents.items()}
     allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
+    letter_label = _("Convocation and proxy form") if allows_proxies else _("Convocation")
     return ConvocationLetters(
         template=CONVOCATION,
         subject=subject,
@@ -286,7 +289,9 @@ def build_convocation_letters(
             else N_("{when} · last day of sending: {last}"),
             when=format_meeting_time(meeting.held_on, meeting.starts),
             last=format_long_date(meeting.sending.last_on),
-        ),
+        )
+        if meeting.shows_deadline
+        else format_meeting_time(meeting.held_on, meeting.starts),
         about_table=Meeting.__tablename__,
         about_id=meeting.id,
         is_erratum=is_erratum,
@@ -298,9 +303,7 @@ def build_convocation_letters(
             )
         ),
         enclosures=(
-            Enclosure(
-                key=_CONVOCATION_KEY, label=_("Convocation and proxy form") if allows_proxies else _("Convocation")
-            ),
+            *(() if meeting.is_informal else (Enclosure(key=_CONVOCATION_KEY, label=letter_label),)),
             *(Enclosure(key=f"document-{id_}", label=titles[id_], is_personal=False) for id_ in documents),
             Enclosure(key=_CALENDAR_KEY, label=_("Date for the calendar"), is_personal=False),
         ),
@@ -318,6 +321,8 @@ def build_convocation_letters(
 def _find_remedy(draft: ConvocationDraft) -> ObstacleSource:
     if not draft.meeting.gaps:
         return ObstacleSource.TEXT
+    if draft.meeting.is_informal:
+        return ObstacleSource.SUBJECT
     if not draft.association.city.strip():
         return ObstacleSource.IDENTITY
     return ObstacleSource.SUBJECT if draft.signatories else ObstacleSource.SIGNATORIES

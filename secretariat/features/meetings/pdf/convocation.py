@@ -92,6 +92,8 @@ class _ConvocationWriter:
 
     def write(self, recipient: ConvocationRecipient) -> int:
         """Write one recipient's letter and reply page, and return the page count."""
+        if not self._convocation.has_reply_page:
+            return self._letters.write(build_convocation_letter(self._convocation, recipient))
         reply = self._proxy if recipient.has_proxy_form else self._reply_only
         letter_pages = self._letters.write(
             build_convocation_letter(self._convocation, recipient), following=reply.page_count

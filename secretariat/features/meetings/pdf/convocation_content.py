@@ -30,6 +30,7 @@ class Convocation:
     notices: tuple[str, ...] = ()
     mark: str = ""  # a line at the foot of each page, such as a fingerprint
     without_proxy: Convocation | None = None
+    has_reply_page: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -109,7 +109,7 @@ class MeetingDeadline:
 def compute_deadlines(meeting: PlanningContext) -> tuple[MeetingDeadline, ...]:
     """Compute the deadlines of a meeting in date order, ending with the meeting itself."""
     statutes = meeting.statutes
-    deadlines = [_build_sending_deadline(meeting)]
+    deadlines = [_build_sending_deadline(meeting)] if meeting.kind in ASSEMBLIES or statutes.sets_notice else []
     if meeting.has_accounts:
         deadlines.append(
             _build_deadline(
@@ -325,3 +325,29 @@ DEFAULT_AGENDAS: dict[MeetingKind, tuple[DefaultAgendaItem, ...]] = {
         AssemblyPart.ORDINARY, (N_("Progress of the work"), Ballot.NONE, AgendaSubject.OTHER), _OTHER_BUSINESS
     ),
 }
+_CLUB_ORDINARY: tuple[_ItemSpec, ...] = (
+    (N_("President’s and activity report {past_year}"), Ballot.OPEN, AgendaSubject.ACTIVITY),
+    (N_("Financial report {past_year}"), Ballot.OPEN, AgendaSubject.ACCOUNTS),
+    (N_("Budget {year}"), Ballot.OPEN, AgendaSubject.BUDGET),
+    (N_("Membership fees {next_year}"), Ballot.OPEN, AgendaSubject.DUES),
+    (N_("Election of the association’s leaders"), Ballot.OPEN, AgendaSubject.ELECTION),
+)
+_CLUB_STATUTES: _ItemSpec = (N_("Changes of the statutes"), Ballot.OPEN, AgendaSubject.STATUTES)
+_CLUB_COMMITTEE = _build_items(
+    AssemblyPart.ORDINARY,
+    (N_("Projects and events"), Ballot.NONE, AgendaSubject.OTHER),
+    (N_("State of the accounts and of the dues"), Ballot.NONE, AgendaSubject.OTHER),
+    _OTHER_BUSINESS,
+)
+CLUB_AGENDAS: dict[MeetingKind, tuple[DefaultAgendaItem, ...]] = {
+    **DEFAULT_AGENDAS,
+    MeetingKind.ORDINARY: _build_items(AssemblyPart.ORDINARY, *_CLUB_ORDINARY, _OTHER_BUSINESS),
+    MeetingKind.EXTRAORDINARY: _build_items(AssemblyPart.ORDINARY, _CLUB_STATUTES),
+    MeetingKind.MIXED: (
+        *_build_items(AssemblyPart.ORDINARY, *_CLUB_ORDINARY),
+        *_build_items(AssemblyPart.EXTRAORDINARY, _CLUB_STATUTES),
+    ),
+    MeetingKind.BOARD: _CLUB_COMMITTEE,
+    MeetingKind.BUREAU: _CLUB_COMMITTEE,
+}
+"""The shorter agendas of an association of persons."""

@@ -75,6 +75,12 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
         titles.setdefault(meeting_id, []).append(title)
     rules = association_queries.load_statute_rows(session)
     territory = association_queries.load_association_detail(session).territory
+
+    def get_statutes(meeting: Meeting) -> Statutes:
+        if meeting.statutes is not None:
+            return Statutes.from_json(meeting.statutes)
+        return resolve_statutes(rules, meeting.kind, meeting.held_on)
+
     rows = [
         copy_fields(
             MeetingRow,
@@ -87,6 +93,8 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             is_past=meeting.held_on < today or meeting.state in _HELD_STATES,
             to_send_count=to_send,
             is_sending=bool(sending),
+            shows_deadline=meeting.kind in ASSEMBLIES or get_statutes(meeting).sets_notice,
+            is_informal=meeting.kind not in ASSEMBLIES and get_statutes(meeting).leaves_informal(meeting.kind),
             unconvened_count=len(load_unconvened_names(session, meeting, today)),
             search_key=search_key(
                 meeting.reference, meeting.title, body, meeting.room, meeting.city, *titles.get(meeting.id, ())
@@ -214,7 +222,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         sending=sending,
         roll_frozen_at=frozen_at,
         presences=presences,
-        gaps=load_convocation_gaps(session, meeting, len(agenda)),
+        gaps=load_convocation_gaps(session, meeting, len(agenda), is_informal=statutes.leaves_informal(meeting.kind)),
         latest_on=_compute_latest_date(meeting, statutes, association),
     )
 
@@ -249,12 +257,15 @@ def _compute_sending_progress(messages: Sequence[Any]) -> ConvocationProgress:
     )
 
 
-def load_convocation_gaps(session: Session, meeting: Meeting, agenda_count: int) -> tuple[Reason, ...]:
+def load_convocation_gaps(
+    session: Session, meeting: Meeting, agenda_count: int, *, is_informal: bool = False
+) -> tuple[Reason, ...]:
     """List the required information missing from the convocation of a meeting (AG-6)."""
     association = association_queries.load_association_detail(session)
     return find_convocation_gaps(
         association=association.name,
         seat_city=association.city,
+        is_informal=is_informal,
         has_hour=meeting.starts is not None,
         place=meeting.room or meeting.street or meeting.city,
         video_link=meeting.video_link,

@@ -461,20 +461,24 @@ def find_convocation_gaps(
     agenda_count: int,
     signatory_count: int,
     has_hour: bool = True,
+    is_informal: bool = False,
 ) -> tuple[Reason, ...]:
-    """List the mandatory information missing from a convocation (AG-6); empty if it may be issued."""
+    """List the mandatory information missing from a convocation (AG-6); empty if it may be issued.
+
+    An informal meeting needs only an hour and a place.
+    """
     gaps: list[Reason] = []
     if not association.strip():
         gaps.append((N_("the name of the association (Association settings)"), {}))
-    if not seat_city.strip():
+    if not seat_city.strip() and not is_informal:
         gaps.append((NO_ADDRESS, {}))
     if not has_hour:
         gaps.append((N_("the hour of the meeting"), {}))
     if not place.strip() and not video_link.strip():
         gaps.append((N_("the place of the meeting, or a video link"), {}))
-    if not agenda_count:
+    if not agenda_count and not is_informal:
         gaps.append((N_("the agenda: add at least one item"), {}))
-    if not signatory_count:
+    if not signatory_count and not is_informal:
         gaps.append((NO_SIGNATORY, {}))
     return tuple(gaps)
 

@@ -7,6 +7,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import date
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import select
 
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -20,7 +24,7 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.rules import QUEUED_STATES, UNSENT_STATES
 from secretariat.features.meetings import queries
-from secretariat.features.meetings.commands import SaveMeeting, SaveMinutes
+from secretariat.features.meetings.commands import VENUE_FIELDS, SaveMeeting, SaveMinutes
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.queries.attendance import load_absence_rows, load_absence_warnings
@@ -110,6 +114,15 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
         """Return all meetings: upcoming ones first, then past ones from the latest."""
         with self._store.read() as unit:
             return queries.load_meeting_rows(unit.session, self._today(unit))
+
+    def last_venues(self) -> dict[int, dict[str, Any]]:
+        """Return the hour and place of each committee's latest meeting, by committee id and field name."""
+        query = select(Meeting).where(Meeting.kind.not_in(ASSEMBLIES), Meeting.state != MeetingState.CANCELLED)
+        with self._store.read() as unit:
+            return {
+                meeting.body_id: {name: getattr(meeting, name) for name in VENUE_FIELDS}
+                for meeting in unit.session.scalars(query.order_by(Meeting.held_on, Meeting.id))
+            }
 
     def detail(self, meeting_id: int) -> MeetingDetail:
         """Return the full detail of a meeting, except its electoral roll."""
@@ -261,6 +274,10 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
     rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
     year = command.held_on.year
     number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
+    zone = association_queries.load_time_zone(unit.session)
+    # Who convened a past meeting is a fact, which no default may stand for.
+    has_convener = rules.specifies("convening_organ") or command.held_on >= unit.now.astimezone(ZoneInfo(zone)).date()
+    convener = load_convener_label(unit.session, rules, command.held_on) if has_convener else ""
     return unit.save(
         Meeting,
         None,
@@ -268,8 +285,8 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
         title=title,
         body_id=body_id,
         reference=format_meeting_reference(command.kind, year, number),
-        time_zone=association_queries.load_time_zone(unit.session),
-        convened_by=collapse_spaces(command.convened_by) or load_convener_label(unit.session, rules, command.held_on),
+        time_zone=zone,
+        convened_by=collapse_spaces(command.convened_by) or convener,
     )
 
 

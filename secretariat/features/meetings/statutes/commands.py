@@ -11,20 +11,21 @@ from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import PARAMETERS_BY_NAME
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.statutes.rules import FilledBlanks
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AnswerQuestion:
-    """Record the sentences of a question that the statutes contain, effective from a date.
+    """Record the sentences of a question that the statutes contain, effective from a date or since always.
 
     The statutes are recorded as silent on the other sentences. ``lines`` and ``articles`` are keyed by sentence; a
     sentence without an article takes that of the first.
     """
 
     question: str
-    effective_on: date
+    effective_on: date = SINCE_ALWAYS
     lines: Mapping[str, FilledBlanks] = field(default_factory=dict)
     articles: Mapping[str, str] = field(default_factory=dict)
 

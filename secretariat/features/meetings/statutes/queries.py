@@ -19,14 +19,14 @@ from secretariat.features.association.rules import (
     Statutes,
     resolve_statutes,
 )
-from secretariat.features.association.rules.statutes_in_force import DatedParameter
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, DatedParameter
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, Roll
 from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.features.meetings.rules import AssemblyPart, MeetingState, RollEntry
+from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, MeetingState, RollEntry
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import (
@@ -71,13 +71,12 @@ def load_interview(session: Session, today: date) -> StatutesInterview:
             replace(build_answer(question, question_rules, day, board), since=day) for day in days
         )
     answer_dates = [rule.effective_on for rule in recorded if (rule.meeting_kind, rule.name) in INTERVIEW_RULE_KEYS]
-    first_on = session.scalar(select(func.min(Meeting.held_on))) or today
     questions = list_questions(association_queries.load_member_kind(session))
     answers = {key: build_answer(question, recorded, date.max, board) for key, question in questions.items()}
     ordinary, extra, board_rules = (resolve_statutes(recorded, kind, date.max) for kind in _KINDS)
     return StatutesInterview(
         today=today,
-        since=max(answer_dates, default=min(first_on, today)),
+        since=max(answer_dates, default=SINCE_ALWAYS),
         answers=answers,
         histories=histories,
         useless=find_inapplicable_questions(
@@ -105,6 +104,41 @@ def load_unfrozen_meetings(session: Session) -> list[Meeting]:
     """Load the draft meetings that have no snapshot of the statutes yet, in date order."""
     query = select(Meeting).where(Meeting.state == MeetingState.DRAFT).order_by(Meeting.held_on, Meeting.id)
     return [meeting for meeting in session.scalars(query) if meeting.statutes is None]
+
+
+def find_first_statutes_date(session: Session) -> date | None:
+    """Return the date from which the first recorded statutes hold, or None if there are none."""
+    recorded = association_queries.load_statute_rows(session)
+    answers = [rule for rule in recorded if (rule.meeting_kind, rule.name) in INTERVIEW_RULE_KEYS]
+    return min((rule.effective_on for rule in answers or recorded), default=None)
+
+
+def load_meetings_before_statutes(session: Session, first_on: date) -> list[Meeting]:
+    """Load the meetings held before the first statutes that would have rules under them, and whose figures may change.
+
+    A meeting that was opened, or whose minutes are signed, keeps its figures.
+    """
+    recorded = association_queries.load_statute_rows(session)
+    has_roll = select(Roll.id).where(Roll.meeting_id == Meeting.id).exists()
+    query = select(Meeting).where(
+        Meeting.held_on < first_on,
+        Meeting.minutes_state.not_in(LOCKED_MINUTES),
+        Meeting.state.in_((MeetingState.DRAFT, MeetingState.CONVENED))
+        | ((Meeting.state == MeetingState.CLOSED) & ~has_roll),
+    )
+    return [
+        meeting
+        for meeting in session.scalars(query)
+        if resolve_statutes(recorded, meeting.kind, first_on)
+        != resolve_statutes(recorded, meeting.kind, meeting.held_on)
+    ]
+
+
+def find_later_statutes_date(session: Session, meeting_id: int) -> date | None:
+    """Return the date of the first statutes if a meeting ignores them because it is earlier, else None."""
+    first_on = find_first_statutes_date(session)
+    earlier = load_meetings_before_statutes(session, first_on) if first_on else ()
+    return first_on if any(meeting.id == meeting_id for meeting in earlier) else None
 
 
 def _load_adoptions(session: Session) -> tuple[StatutesAdoption, ...]:

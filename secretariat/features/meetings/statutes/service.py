@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import date
 
@@ -16,13 +16,14 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import StatuteParameter, StatuteText
-from secretariat.features.association.rules.statutes_in_force import select_rules_in_force
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, select_rules_in_force
 from secretariat.features.association.save_statute_rules import save_statute_rules
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries import find_committee_by_name
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.queries.applicable_statutes import build_statutes_snapshot, load_statutes_for_part
 from secretariat.features.meetings.statutes import queries
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
@@ -45,6 +46,7 @@ class StatutesService(BaseService):
     text = query_method(queries.load_statutes_passages)
     is_interview_begun = query_method(queries.is_interview_begun)
     is_interview_due = query_method(queries.is_interview_due)
+    later_statutes_date = query_method(queries.find_later_statutes_date)
 
     def load_sanitized_pdf(self) -> bytes:
         """Return the latest PDF of the statutes, rewritten to be safe to display; empty if there is none."""
@@ -126,8 +128,28 @@ class StatutesService(BaseService):
             if text is not None and _find_statute_text(unit, to_on) is None:
                 text.effective_on = to_on
 
-    def attach_pdf(self, content: bytes, file_name: str, effective_on: date) -> None:
-        """Store the PDF of the statutes in force from a date, with its extracted text.
+    def apply_since_always(self) -> None:
+        """Make the first statutes and their PDF hold since always, for the earlier meetings not yet opened too."""
+        with self._store.write(N_("Statutes applied to earlier meetings")) as unit:
+            if (first_on := queries.find_first_statutes_date(unit.session)) is None:
+                return
+            earlier = queries.load_meetings_before_statutes(unit.session, first_on)
+            frozen = [meeting for meeting in earlier if meeting.statutes is not None]
+            with sync_resolution_rules(unit, frozen):
+                query = select(StatuteParameter).where(StatuteParameter.effective_on <= first_on)
+                latest_first = unit.session.scalars(query.order_by(StatuteParameter.effective_on.desc()))
+                for row in {(row.meeting_kind, row.name): row for row in latest_first}.values():
+                    row.effective_on = SINCE_ALWAYS
+                text = unit.session.scalar(select(StatuteText).order_by(StatuteText.effective_on).limit(1))
+                if text is not None and text.effective_on <= first_on:
+                    text.effective_on = SINCE_ALWAYS
+                unit.session.flush()
+                for meeting in frozen:
+                    meeting.statutes = None
+                    meeting.statutes = build_statutes_snapshot(unit.session, meeting)
+
+    def attach_pdf(self, content: bytes, file_name: str, effective_on: date = SINCE_ALWAYS) -> None:
+        """Store the PDF of the statutes in force from a date or since always, with its extracted text.
 
         Raises ``UserError`` if the file is empty or unreadable.
         """
@@ -136,10 +158,13 @@ class StatutesService(BaseService):
         with self._store.write(N_("Statutes attached: {name}"), name=file_name) as unit:
             digest = store_attachment(unit.session, content, file_name=file_name, media_type="application/pdf")
             text = _find_statute_text(unit, effective_on)
+            if text is None and effective_on == SINCE_ALWAYS:  # Earlier versions dated the first PDF too.
+                text = unit.session.scalar(select(StatuteText).order_by(StatuteText.effective_on).limit(1))
             if text is None:
                 unit.add(StatuteText(effective_on=effective_on, file_name=file_name, digest=digest, pages=pages))
             else:
                 text.file_name, text.digest, text.pages = file_name, digest, pages
+                text.effective_on = effective_on
 
 
 def _load_parameters(unit: WriteUnit, effective_on: date) -> list[StatuteParameter]:
@@ -159,10 +184,10 @@ def _get_or_create_board(unit: WriteUnit) -> Committee:
 
 
 @contextmanager
-def sync_resolution_rules(unit: WriteUnit) -> Iterator[None]:
+def sync_resolution_rules(unit: WriteUnit, convened: Sequence[Meeting] = ()) -> Iterator[None]:
     """Apply the block's changes of the statutes to the majority rules of pending resolutions.
 
-    Convened meetings and resolutions with a custom rule are left alone.
+    Convened meetings, except those given, and resolutions with a custom rule are left alone.
     """
 
     def load_default_rules() -> dict[Resolution, MajorityRule]:
@@ -171,7 +196,7 @@ def sync_resolution_rules(unit: WriteUnit) -> Iterator[None]:
             resolution: voting_queries.build_majority_rule(
                 load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
             )
-            for meeting in queries.load_unfrozen_meetings(session)
+            for meeting in (*queries.load_unfrozen_meetings(session), *convened)
             for resolution in voting_queries.load_resolutions(session, meeting.id)
             if resolution.state is ResolutionState.PENDING
         }

@@ -204,13 +204,16 @@ def _format_date(day: date) -> str:
 
 def iter_answer_pieces(question: StatuteQuestion, answer: StatuteAnswer) -> Iterator[tuple[str, bool]]:
     """Yield the text of an interview answer as ``(text, fills a blank)`` pieces."""
-    if question.main.key not in answer.lines:
+    separator = ""
+    if not question.is_covered_by(answer):
+        separator = " "
         silence_text = _("{title}: our statutes do not speak of it.", title=_(question.title))
         yield f"{silence_text} {_(question.silence)}", False
     for line in question.lines:
         if line.key in answer.lines:
-            if line is not question.main:
-                yield " ", False
+            if separator:
+                yield separator, False
+            separator = " "
             yield from ((text, bool(name)) for text, name in line.iter_pieces(answer.lines[line.key]))
 
 

@@ -136,6 +136,7 @@ MERGE_FIELDS = add_common_fields(
             if_so=N_("the member counts for the quorum without voting"),
             if_not=N_("the member votes or is outside the quorum"),
         ),
+        "is_informal": MergeField(if_so=N_("it is a simple meeting"), if_not=N_("the statutes govern the meeting")),
         "has_video": MergeField(if_so=N_("the meeting has a video link"), if_not=N_("the meeting has no video link")),
         "is_first": MergeField(if_so=N_("it is the first convocation"), if_not=N_("it is the second convocation")),
         "keeps_proxies": MergeField(

@@ -181,7 +181,9 @@ class StatuteChecksCard(CardPanel):
             if not meeting.statutes.specifies("voting_age"):
                 rule += " " + _("This is the default rule.")
             self._lines.addWidget(_build_check_row("checkcircle", "ok", _("Vote of minors"), rule))
-        steps = explain_sending_deadline(meeting.sending, meeting.held_on)
+        if self.heading.link is not None:
+            self.heading.link.setVisible(meeting.shows_deadline)
+        steps = explain_sending_deadline(meeting.sending, meeting.held_on) if meeting.shows_deadline else ()
         self.steps.setText("\n".join(f"{number}. {step}" for number, step in enumerate(steps, start=1)))
 
 
@@ -202,11 +204,12 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
             _("The meeting is convened once all of them have left.") if detail.state is MeetingState.DRAFT else ""
         )
         checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
-    if (detail.state is MeetingState.DRAFT or detail.to_send_count) and detail.held_on >= detail.today:
+    is_coming = detail.held_on >= detail.today
+    if detail.shows_deadline and is_coming and (detail.state is MeetingState.DRAFT or detail.to_send_count):
         tone = "bad" if sending.days_left <= 0 else "warn" if sending.days_left <= 3 else "ok"
         picture = "checkcircle" if tone == "ok" else "alert"
         checks.append((picture, tone, format_sending_title(sending), format_sending_deadline(sending, detail.held_on)))
-    elif detail.convened_on is not None:
+    elif detail.shows_deadline and detail.convened_on is not None:
         is_late = (detail.last_sent_on or detail.convened_on) > sending.last_on and not sending.is_advised
         title = _("Convened after the last day") if is_late else _("Convened in time")
         checks.append(
@@ -216,15 +219,6 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
                 title,
                 format_sending_deadline(replace(sending, days_left=0), detail.held_on) if not is_late else "",
             )  # the convocations were sent in time
-        )
-    elif detail.state is not MeetingState.CANCELLED:
-        checks.append(
-            (
-                "alert",
-                "bad",
-                _("No convocation was sent"),
-                format_sending_deadline(replace(sending, days_left=0), detail.held_on),
-            )
         )
     if detail.unconvened:
         checks.append(
@@ -246,7 +240,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
     if detail.agenda and not agenda_warnings:
         count = ngettext("{count} item.", "{count} items.", len(detail.agenda))
         checks.append(("checkcircle", "ok", _("Agenda complete"), count))
-    if detail.convened_by:
+    if detail.convened_by and (is_coming or detail.convened_on is not None):
         article = detail.statutes.articles.get("convening_organ", "")
         checks.append(("checkcircle", "ok", _("Convened by {who}", who=detail.convened_by), article))
     if detail.video_link and not detail.statutes.remote_allowed:
@@ -260,7 +254,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         checks.append(
             ("alert", "warn", _("The statutes want it held by {date}", date=format_date(detail.latest_on)), "")
         )
-    if detail.gaps:
+    if detail.gaps and is_coming:
         checks.append(
             ("alert", "warn", _("Convocation to complete"), _("Missing: {what}.", what=format_reasons(detail.gaps)))
         )

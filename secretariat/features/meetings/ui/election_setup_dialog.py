@@ -116,6 +116,11 @@ class ElectionSetupDialog(ModalDialog):
             row(self.list_name, self.person, self.received, self.add),
             self.error_strip,
         )
+        self._is_folded = not context.member_kind.has_organisations
+        self.more = button(_("More"), "link", compact=True, on=self._unfold)
+        self._folded_summary = label("", "small")
+        self._more_row = wrap_layout(row(self._folded_summary, self.more, None))
+        self.form.add_widget(self._more_row)
         self.delete_button = button(_("Delete the election"), "quiet", icon="trash", on=self._delete_election)
         self.footer.insertWidget(0, self.delete_button)
         self.delete_button.hide()
@@ -136,6 +141,26 @@ class ElectionSetupDialog(ModalDialog):
         self.form.fields["kind"].setVisible(self.other_methods.isHidden())
         if self.form.value("seats"):
             self.form.validate("seats")
+        self._fold_rare_fields()
+
+    def _fold_rare_fields(self) -> None:
+        """Ask a club only for seats and candidates, and recall the other choices in one line."""
+        self._more_row.setVisible(self._is_folded)
+        self.received.setVisible(not self._is_folded)
+        if self._is_folded:
+            for key, field in self.form.fields.items():
+                field.setVisible(key == "seats")
+            body = self.form.fields["body_id"].control
+            assert isinstance(body, ComboField)
+            secrecy = _("Secret ballot") if self.form.value("is_secret") else ""
+            self._folded_summary.setText(" · ".join(filter(None, (body.currentText(), secrecy))))
+
+    def _unfold(self) -> None:
+        self._is_folded = False
+        for field in self.form.fields.values():
+            field.show()
+        self._update_fields()
+        self.form.focus("body_id")
 
     def _offer_other_methods(self) -> None:
         self.other_methods.hide()
@@ -211,9 +236,10 @@ class ElectionSetupDialog(ModalDialog):
                 {} if is_first else {k: v for k, v in typed.items() if k != "body_id" or not is_new_committee}
             )
         elif is_first:
-            board = next(
-                (committee.id for committee in loaded.committees if committee.kind is CommitteeKind.BOARD), None
-            )
+            ids = {committee.kind: committee.id for committee in reversed(loaded.committees)}
+            board = ids.get(CommitteeKind.BOARD)
+            if board is None and self._is_folded:  # Many clubs have only a bureau.
+                board = ids.get(CommitteeKind.BUREAU)
             self._is_seat_count_set = bool(loaded.open_seats.get(board or 0))
             seats = str(max(1, loaded.open_seats.get(board or 0, 1)))
             is_secret = self._detail.statutes.elections_are_secret or self._item.ballot is Ballot.SECRET

@@ -58,6 +58,8 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
             return PillSpec(text=_("Under way"), tone="info")
         if row.to_send_count:
             return PillSpec(text=_("To send"), tone="warn")
+        if not row.shows_deadline:
+            return None
         if row.unconvened_count:
             return PillSpec(text=_("To convene"), tone="warn")
         if row.state is not MeetingState.DRAFT:
@@ -76,13 +78,16 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
 
 def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     """Build the status pill shown beside a meeting's title."""
-    is_urgent = meeting.sending.days_left <= 2
+    is_urgent = meeting.shows_deadline and meeting.sending.days_left <= 2
     if meeting.sending_id and meeting.held_on >= meeting.today:
         return PillSpec(text=_("Sending under way"), tone="info", sign="part")
     if meeting.to_send_count and meeting.held_on >= meeting.today:
         text = ngettext("To send to {count} member", "To send to {count} members", meeting.to_send_count)
         return PillSpec(text=text, tone="bad" if is_urgent else "warn", sign="act")
-    if meeting.state is MeetingState.DRAFT and meeting.held_on >= meeting.today:
+    is_to_convene = meeting.state is MeetingState.DRAFT and meeting.held_on >= meeting.today
+    if is_to_convene and not meeting.shows_deadline:
+        return PillSpec(text=pgettext("meeting", "Planned"), tone="neutral", sign="none")
+    if is_to_convene:
         return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn", sign="act")
     if meeting.unconvened:
         return PillSpec(text=format_to_convene_count(len(meeting.unconvened)), tone="warn", sign="act")
@@ -159,7 +164,7 @@ def build_voting_right_pill(row: RollEntry | RecipientRow) -> PillSpec:
 
 
 def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
-    """Build the progress steps of a meeting, without the proxies step if the statutes forbid proxies.
+    """Build the progress steps of a meeting, without those that its rules do not call for.
 
     Skipped steps are not marked as done.
     """
@@ -167,7 +172,7 @@ def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
     is_held = meeting.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED) or meeting.held_on < meeting.today
     is_begun = is_held or meeting.state is MeetingState.OPEN
     is_skipped = is_begun and meeting.convened_on is None
-    is_ready = bool(meeting.agenda) and not meeting.gaps
+    is_ready = is_held or (bool(meeting.agenda) and not meeting.gaps)
     voted = sum(item.ballot is not Ballot.NONE for item in meeting.agenda)
     has_proxies = bool(meeting.presences.get(AttendanceStatus.REPRESENTED))
     is_written = meeting.minutes_state in LOCKED_MINUTES
@@ -197,7 +202,9 @@ def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
         ),
         (MeetingStep.MINUTES, pgettext("step", "Minutes"), minutes_label, is_written),
     ]
-    left_out = set() if meeting.statutes.proxies_allowed else {MeetingStep.PROXIES}
+    left_out = set() if meeting.shows_proxies else {MeetingStep.PROXIES}
+    if meeting.is_informal:
+        left_out |= {MeetingStep.ATTEND, MeetingStep.VOTE}
     if meeting.is_typed_up:
         left_out |= {MeetingStep.PREPARE, MeetingStep.CONVENE, MeetingStep.PROXIES}
     if meeting.kind not in ASSEMBLIES and not voted:
@@ -231,6 +238,8 @@ def _format_convocation_status(meeting: MeetingDetail, is_convened: bool) -> str
         return _("{count} to send", count=meeting.to_send_count)
     if meeting.unconvened:
         return _("{count} more", count=len(meeting.unconvened))
+    if not meeting.shows_deadline:
+        return _("optional")
     if meeting.sending.is_late:
         return _("late")
     if meeting.sending.days_left == 0:

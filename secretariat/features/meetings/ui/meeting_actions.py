@@ -141,6 +141,10 @@ class MeetingActions(QObject):
         view.agenda.items.part_requested.connect(self.set_part)
         view.agenda.items.report_requested.connect(self.open_report)
         view.documents.report_requested.connect(self.open_report)
+        view.earlier_statutes_requested.connect(self._apply_statutes_since_always)
+
+    def _apply_statutes_since_always(self) -> None:
+        act(self._context, lambda _progress: self._app.statutes.apply_since_always(), owner=self._page)
 
     @cached_property
     def resolution_editor(self) -> ResolutionEditor:
@@ -259,7 +263,8 @@ class MeetingActions(QObject):
             return menu
         is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
         menu.addAction(_("Edit the meeting"), self.edit_requested.emit).setEnabled(not is_over)
-        menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
+        if not detail.is_informal:
+            menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
         menu.addAction(_("Register of convocations"), lambda: self.step_requested.emit(MeetingStep.REGISTER))
         menu.addAction(_("Attendance"), lambda: self.step_requested.emit(MeetingStep.ATTEND))
         for tool in MEETING_TOOLS.enabled(self._context.features):
@@ -284,6 +289,7 @@ class MeetingActions(QObject):
             failed = menu.addAction(
                 _("Record that the quorum failed"), lambda: self.end_meeting(MeetingState.QUORUM_FAILED)
             )
+            failed.setVisible(detail.shows_quorum)
             for action in (held, failed):
                 action.setEnabled(detail.held_on <= detail.today)
             menu.addAction(_("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED))

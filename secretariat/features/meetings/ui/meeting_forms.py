@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
-from datetime import date, time
+from collections.abc import Callable, Collection, Mapping
+from datetime import date
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -16,7 +16,7 @@ from secretariat.features.association.date_warnings import check_upcoming_date
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
+from secretariat.features.meetings.commands import VENUE_FIELDS, SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.features.meetings.planning.commands import CallSecondMeeting
 from secretariat.features.meetings.planning.rows import SecondMeetingWindow
 from secretariat.features.meetings.planning.text import format_carried_proxies, format_second_meeting_dates
@@ -40,20 +40,29 @@ from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.record_editor import RecordEditor
-from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _COMMITTEE_KINDS = {
     MeetingKind.BOARD: (CommitteeKind.BOARD,),
     MeetingKind.BUREAU: (CommitteeKind.BUREAU,),
     MeetingKind.COMMISSION: (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE),
 }
+_SHORT_FORM_FIELDS = ("kind", "body_id", "held_on", "starts", "room")
+_ADDRESS_FIELDS = ("street", "postcode", "city")
 
 
 class MeetingForm(FormWidget):
-    """Show the fields of a meeting. Fields specific to general assemblies are hidden for other kinds."""
+    """Show the fields of a meeting. Fields specific to general assemblies are hidden for other kinds.
 
-    def __init__(self, parent: QWidget | None = None) -> None:
+    A short form keeps the rare fields under « Plus d’options », except those that hold a value.
+    """
+
+    def __init__(self, parent: QWidget | None = None, *, is_short: bool = False) -> None:
         super().__init__(parent)
+        self.is_short = is_short
+        self._folded: set[str] = set()
+        self._last_venues: Mapping[int, Mapping[str, Any]] = {}
+        self._proposed: Mapping[str, Any] = {}
         self.today = date.today()
         self.saved_date: date | None = None
         self._committees: tuple[CommitteeRow, ...] = ()
@@ -65,19 +74,21 @@ class MeetingForm(FormWidget):
         self.add("kind", pgettext("meeting", "Kind"), self.kind, 6)
         self.add("body_id", _("Body"), self.body, 6)
         self.add("title", _("Title"), QLineEdit(), help=_("Empty: the usual title"))
-        held_on = DateEdit(DateTense.COMING, today=self._today)
+        held_on = DateEdit(DateTense.MEETING, today=self._today)
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
         self.add("starts", _("Start hour"), TimeEdit(), 3)
         self.add("ends", _("End hour"), TimeEdit(), 3)
         rank = self.add("rank", _("Convocation"), ComboField([(1, _("First")), (2, _("Second"))]), 2)
-        self.add_section(_("Where"))
-        self.add("room", _("Room"), QLineEdit(), 6)
+        if not is_short:
+            self.add_section(_("Where"))
+        self.add("room", _("Place") if is_short else _("Room"), QLineEdit(), 6)
         self.add("street", _("Address"), QLineEdit(), 6)
         self.add("postcode", _("Postcode"), QLineEdit(), 3)
         self.add("city", _("Town"), QLineEdit(), 9)
         self.add("video_link", _("Video link"), QLineEdit(), 9)
         self.add("video_opens", _("Opens at hour"), TimeEdit(), 3)
-        self.add_section(_("Convocation"))
+        if not is_short:
+            self.add_section(_("Convocation"))
         self.add("convened_by", _("Who convenes"), QLineEdit(), 12, help=_("As printed: “the president”"))
         self.assembly_fields = (
             rank,
@@ -94,12 +105,50 @@ class MeetingForm(FormWidget):
             self.add("candidacy_text", _("Call for candidates"), candidacy),
         )
         self.add_widget(self.typical_agenda_checkbox)
+        self.more = button(_("More options"), "link", compact=True, on=self._unfold)
+        self._more_row = wrap_layout(row(self.more, None))
+        self.add_widget(self._more_row)
         self.kind.currentIndexChanged.connect(lambda _index: self._on_kind_changed())
+        self.body.currentIndexChanged.connect(lambda _index: self._propose_last_venue())
 
-    def prepare(self, committees: tuple[CommitteeRow, ...], today: date) -> None:
-        """Set the committees to choose from and the current date in the association's time zone."""
-        self._committees, self.today = committees, today
+    def prepare(
+        self, committees: tuple[CommitteeRow, ...], today: date, last_venues: Mapping[int, Mapping[str, Any]]
+    ) -> None:
+        """Set the committees to choose from, the current date, and the hour and place to propose by committee id."""
+        self._committees, self.today, self._last_venues, self._proposed = committees, today, last_venues, {}
+        self._folded = set(self.fields).difference(_SHORT_FORM_FIELDS) if self.is_short else set()
         self._on_kind_changed()
+
+    def update_visibility(self) -> None:
+        """Show the fields of the chosen kind, and unfold those that hold a value."""
+        raw, kind = self.get_raw_input(), self.kind.value()
+        filled = {key for key, value in raw.items() if value and (key, value) != ("rank", 1)}
+        self._folded -= filled if filled.isdisjoint(_ADDRESS_FIELDS) else {*filled, *_ADDRESS_FIELDS}
+        for key, field in self.fields.items():
+            if key == "body_id":
+                field.setVisible(self.body.count() > 1 or kind is MeetingKind.COMMISSION)
+            else:
+                field.setVisible(key not in self._folded and (kind in ASSEMBLIES or field not in self.assembly_fields))
+        self._more_row.setVisible(bool(self._folded))
+
+    def _unfold(self) -> None:
+        self._folded = set()
+        self.update_visibility()
+        self.focus("title")
+
+    def _propose_last_venue(self) -> None:
+        """Fill in the hour and place of the committee's last meeting, without replacing what was typed."""
+        before, self._proposed = self._proposed, self._last_venues.get(self.body.value(), {})
+        typed = {key for key in VENUE_FIELDS if self._is_typed(key, before.get(key))}
+        if not typed.isdisjoint(("room", *_ADDRESS_FIELDS)):  # Half of another address would be wrong.
+            typed |= {"room", *_ADDRESS_FIELDS}
+        for key in VENUE_FIELDS if before or self._proposed else ():
+            if key not in typed:
+                set_control_value(self.fields[key].control, self._proposed.get(key))
+        self.update_visibility()
+
+    def _is_typed(self, key: str, proposed: Any) -> bool:
+        return bool(self.get_raw_input()[key]) and (not proposed or self.value(key) != proposed)
 
     def _on_kind_changed(self) -> None:
         kind = self.kind.value()
@@ -107,13 +156,15 @@ class MeetingForm(FormWidget):
         kinds = (CommitteeKind.ASSEMBLY,) if is_assembly else _COMMITTEE_KINDS[kind]
         options = [(body.id, body.name) for body in self._committees if body.kind in kinds]
         self.body.set_options(options or [(None, _("Made on recording"))])
-        self.fields["body_id"].setVisible(len(options) > 1 or kind is MeetingKind.COMMISSION)
-        for field in self.assembly_fields:
-            field.setVisible(is_assembly)
+        self._propose_last_venue()
         self.typical_agenda_checkbox.setVisible(self.typical_agenda_checkbox.property("offered") is not False)
 
     def _check_date(self, day: date) -> tuple[str, str] | None:
-        return check_upcoming_date(day, self.today) if day != self.saved_date else None
+        if day == self.saved_date:
+            return None
+        if day < self.today and self.saved_date is None:
+            return "warning", _("This meeting has already taken place.")
+        return check_upcoming_date(day, self.today)
 
     def _today(self) -> date:
         return self.today
@@ -122,10 +173,12 @@ class MeetingForm(FormWidget):
 class MeetingEditor(RecordEditor):
     """Edit a meeting and emit a ``SaveMeeting`` for the page to run."""
 
-    def __init__(self, drafts: FormDrafts, features: Collection[str], parent: QWidget | None = None) -> None:
+    def __init__(
+        self, drafts: FormDrafts, features: Collection[str], parent: QWidget | None = None, *, is_short: bool = False
+    ) -> None:
         self._detail: MeetingDetail | None = None
         self._features = features
-        self._form = MeetingForm()
+        self._form = MeetingForm(is_short=is_short)
         super().__init__(
             self._form,
             self._build_command,
@@ -140,26 +193,29 @@ class MeetingEditor(RecordEditor):
     def is_new(self) -> bool:
         return self._detail is None
 
-    def open_new(self, committees: tuple[CommitteeRow, ...], today: date) -> None:
+    def open_new(
+        self, committees: tuple[CommitteeRow, ...], today: date, last_venues: Mapping[int, Mapping[str, Any]]
+    ) -> None:
         """Start the form for a new meeting, restoring the draft if there is one."""
         self._detail = None
         self._form.typical_agenda_checkbox.setProperty("offered", True)
         self._form.typical_agenda_checkbox.setChecked(True)
-        values = dict.fromkeys(self._form.fields) | {"kind": MeetingKind.ORDINARY, "rank": 1, "starts": time(18, 30)}
-        self._open(values, committees, today, _("New meeting"), "meeting:new", _("Create the meeting"))
+        values = dict.fromkeys(self._form.fields) | {"kind": MeetingKind.ORDINARY, "rank": 1}
+        self._open(values, committees, today, last_venues, _("New meeting"), "meeting:new", _("Create the meeting"))
 
     def open_existing(self, detail: MeetingDetail, committees: tuple[CommitteeRow, ...]) -> None:
         """Fill the form with an existing meeting, restoring unsaved edits if there are any."""
         self._detail = detail
         self._form.typical_agenda_checkbox.setProperty("offered", False)
         values = {key: getattr(detail, key) for key in self._form.fields}
-        self._open(values, committees, detail.today, _("Edit the meeting"), f"meeting:{detail.id}", _("Record"))
+        self._open(values, committees, detail.today, {}, _("Edit the meeting"), f"meeting:{detail.id}", _("Record"))
 
     def _open(
         self,
         values: dict[str, Any],
         committees: tuple[CommitteeRow, ...],
         today: date,
+        last_venues: Mapping[int, Mapping[str, Any]],
         title: str,
         draft: str,
         verb: str,
@@ -167,9 +223,13 @@ class MeetingEditor(RecordEditor):
         self._form.saved_date = None if self._detail is None else self._detail.held_on
         self._form.kind.set_options(list_meeting_kinds(self._features, kept=values["kind"]))
         self._form.kind.set_value(values["kind"])
-        self._form.prepare(committees, today)
+        self._form.set_values(values)  # What the form held before must not unfold a field.
+        self._form.prepare(committees, today, last_venues)
         self.record.setText(verb)
         self.begin(values, title=title, draft_name=draft)
+        self._form.update_visibility()
+        if self._form.is_short:
+            self._form.focus("kind" if self._detail is None else "held_on")
 
     def _build_command(self, values: dict[str, Any]) -> SaveMeeting:
         form, is_assembly = self._form, values["kind"] in ASSEMBLIES

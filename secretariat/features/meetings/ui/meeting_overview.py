@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 from functools import partial
 from typing import Any
 
@@ -22,6 +23,7 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
@@ -355,7 +357,7 @@ class AgendaCard(CardPanel):
         self.fixed = Pill(_("Fixed when sent"), "neutral", "none", small=True)
         self.heading.insert(self.fixed)
         self.items = AgendaList()
-        self.empty = label(_("No item yet: what is not on the agenda cannot be voted."), "small", wrap=True)
+        self.empty = label("", "small", wrap=True)
         self.empty.setContentsMargins(16, 0, 16, 6)
         self._suggestions: tuple[AgendaSuggestion, ...] = ()
         self.suggestions_button = button("", "link", icon="undo", compact=True, on=self._open_suggestions_menu)
@@ -402,9 +404,13 @@ class AgendaCard(CardPanel):
         self.items.set_items(detail.agenda, is_fixed=is_over, is_mixed=detail.kind is MeetingKind.MIXED)
         self.items.setVisible(bool(detail.agenda))
         self.empty.setVisible(not detail.agenda)
+        self.empty.setText(
+            _("No item yet.") if detail.is_informal else _("No item yet: what is not on the agenda cannot be voted.")
+        )
         self.fixed.set_state(
             _("Fixed when sent") if detail.state is MeetingState.DRAFT else _("Fixed"), "neutral", "none"
         )
+        self.fixed.setVisible(not detail.is_informal)
         if self.heading.link is not None:
             self.heading.link.setVisible(not is_over)
 
@@ -422,6 +428,7 @@ class MeetingView(QFrame):
     more_requested = Signal(QWidget)
     step_requested = Signal(str)
     member_requested = Signal(int)
+    earlier_statutes_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -454,7 +461,10 @@ class MeetingView(QFrame):
         self.guardian_warning.add_action(
             button(_("Open the record"), on=lambda: self.member_requested.emit(self._minor_id))
         )
-        left.add(self.statutes_offer, self.guardian_warning)
+        self.later_statutes = ResultStrip("warn")
+        self.later_statutes.add_action(button(_("Apply them"), on=self.earlier_statutes_requested.emit))
+        self.show_later_statutes(None)
+        left.add(self.later_statutes, self.statutes_offer, self.guardian_warning)
         self.show_advice(False, {})
         left.add(self.agenda, self.documents, self.planning, None)
         self.summary_panel = Panel("window", margins=(0,), spacing=12)
@@ -492,11 +502,23 @@ class MeetingView(QFrame):
         is_coming = detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and detail.held_on >= detail.today
         self.agenda.show_suggestions(suggestions if is_coming and detail.first_meeting_id is None else ())
         self.documents.show_documents(detail.documents)
-        self.planning.show_plan(plan if is_coming else None)
+        self.planning.show_plan(plan if is_coming and plan is not None and len(plan.deadlines) > 1 else None)
         has_children = any(find_guardian_note(row.reasons) or is_too_young_to_vote(row.reasons) for row in roll.entries)
         self.rules.show_detail(detail, plan if is_coming else None, has_children=has_children)
         self.quorum.roll.setVisible(detail.kind in ASSEMBLIES)
+        self.quorum.setVisible(detail.shows_quorum)
+        self.right.setVisible(self.side.isHidden() and not detail.is_informal)
         self._update_main_button(detail)
+
+    def show_later_statutes(self, first_on: date | None) -> None:
+        """Offer to apply the statutes that were recorded as beginning after the meeting; None hides the offer."""
+        if first_on is not None:
+            self.later_statutes.set_result(
+                "warn",
+                _("Your statutes are not applied to this meeting"),
+                _("They were recorded as beginning on {day}. Did they already hold?", day=format_date(first_on)),
+            )
+        self.later_statutes.setVisible(first_on is not None)
 
     def show_advice(self, offers_statutes: bool, minors_without_guardian: Mapping[int, str]) -> None:
         """Offer the questions on the statutes, and name the minors (by party id) whose guardian is missing."""
@@ -536,7 +558,7 @@ class MeetingView(QFrame):
             self.main.show()
             return
         is_held = detail.held_on < detail.today or detail.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
-        if is_held:
+        if is_held or (detail.is_informal and detail.held_on == detail.today):
             is_written = detail.minutes_state in LOCKED_MINUTES
             self._main_step, text = MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
         elif detail.held_on == detail.today:
@@ -554,7 +576,9 @@ class MeetingView(QFrame):
                 MeetingStep.CONVENE,
                 ngettext("Convene {count} member", "Convene {count} members", count),
             )
-        elif detail.statutes.proxies_allowed:
+        elif detail.is_informal:
+            self._main_step, text = MeetingStep.MINUTES, _("Write the minutes")
+        elif detail.shows_proxies:
             self._main_step, text = MeetingStep.PROXIES, _("Proxies")
         else:
             self._main_step, text = MeetingStep.ATTEND, _("Sign in")
@@ -569,7 +593,7 @@ class MeetingView(QFrame):
             self.side.setCurrentWidget(widget)
         self.side.setVisible(widget is not None)
         self._edge.setVisible(widget is not None)
-        self.right.setVisible(widget is None)
+        self.right.setVisible(widget is None and not (self.detail is not None and self.detail.is_informal))
         self._update_side_layout()
 
     @property

@@ -71,6 +71,7 @@ class MeetingOverviewData:
     quorum: QuorumCount
     plan: MeetingPlan
     suggestions: tuple[AgendaSuggestion, ...]
+    later_statutes_on: date | None
     offers_statutes: bool
     minors_without_guardian: Mapping[int, str]
 
@@ -90,6 +91,7 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
         quorum=app.meetings.quorum(meeting_id, roll),
         plan=app.planning.plan(meeting_id),
         suggestions=app.planning.agenda_suggestions(meeting_id),
+        later_statutes_on=app.statutes.later_statutes_date(meeting_id),
         offers_statutes=is_to_convene and not app.statutes.is_interview_begun(),
         minors_without_guardian=app.meetings.minors_without_guardian(meeting_id) if is_to_convene else {},
     )
@@ -148,7 +150,7 @@ class MeetingsPage(Page, ScanHandler):
         app = self.app
 
         def read(_progress: object) -> Any:
-            return app.committees.committees(), app.today
+            return app.committees.committees(), app.today, app.meetings.last_venues()
 
         act(self.context, read, on_done=self.editing.open_new, owner=self)
 
@@ -290,6 +292,7 @@ class MeetingsPage(Page, ScanHandler):
             return
         self.view.show_meeting(overview.detail, overview.roll, overview.plan, overview.suggestions)
         self.view.quorum.show_quorum(overview.roll, overview.quorum)
+        self.view.show_later_statutes(overview.later_statutes_on)
         self.view.show_advice(overview.offers_statutes, overview.minors_without_guardian)
         roll_tool = self.record_actions.find_tool(MeetingStep.ROLL)
         self.view.quorum.show_tool_link(_(roll_tool.title) if roll_tool is not None else "")
@@ -433,7 +436,10 @@ class MeetingsPage(Page, ScanHandler):
         from secretariat.features.meetings.ui.meeting_forms import MeetingEditor
 
         editor = self._connect_editor(
-            MeetingEditor(self.context.drafts, self.context.features), self.editing.save_meeting
+            MeetingEditor(
+                self.context.drafts, self.context.features, is_short=not self.context.member_kind.has_organisations
+            ),
+            self.editing.save_meeting,
         )
         self.right.addWidget(editor)
         return editor
@@ -495,10 +501,9 @@ class MeetingEditorController(QObject):
         self._page = page
 
     def open_new(self, loaded: Any) -> None:
-        """Open the editor for a new meeting. ``loaded`` is ``(committees, today)``."""
+        """Open the editor for a new meeting. ``loaded`` is ``(committees, today, last venues)``."""
         page = self._page
-        committees, today = loaded
-        page.editor.open_new(committees, today)
+        page.editor.open_new(*loaded)
         page.right.setCurrentWidget(page.editor)
 
     def edit_meeting(self, committees: Any) -> None:

@@ -97,7 +97,7 @@ def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Applic
     assert steps["attend"].state == "current"
     page.view.rules.show_detail(detail)
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
-    assert "Aucune convocation n’est partie" in rules_text
+    assert "convocation" not in rules_text.lower(), "a past meeting raises no alarm"
 
 
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:

@@ -29,6 +29,7 @@ from secretariat.features.meetings.planning.calendar_export import build_calenda
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
 from secretariat.features.meetings.planning.rules import (
+    CLUB_AGENDAS,
     DEFAULT_AGENDAS,
     PREVIOUS_MINUTES,
     AgendaSuggestionKind,
@@ -353,10 +354,12 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
     association = association_queries.load_association_detail(unit.session)
     years = compute_agenda_years(association.year_kind, association.year_start_month, meeting.held_on)
     suggestions = load_agenda_suggestions(unit.session, meeting)
-    default_items = list(DEFAULT_AGENDAS[meeting.kind])
+    is_club = not association.member_kind.has_organisations
+    default_items = list((CLUB_AGENDAS if is_club else DEFAULT_AGENDAS)[meeting.kind])
     is_first = not any(suggestion.kind is AgendaSuggestionKind.APPROVAL for suggestion in suggestions)
     if (
         is_first
+        and not is_club
         and meeting.kind in (MeetingKind.ORDINARY, MeetingKind.MIXED)
         and not queries.has_earlier_meeting(unit.session, meeting)
     ):

@@ -91,7 +91,8 @@ class StatuteQuestion:
     ``silence`` states the rule that applies if the statutes are silent. ``effect`` is the key of the effect that the
     answer changes. ``cue`` is the pattern that finds its passage, and ``sequel`` that of sentences continuing the
     passage in the same article. ``is_scattered`` means that the answer spans several sentences of an article. ``links``
-    lists the visible additions as ``(label, sentence keys)``.
+    lists the visible additions as ``(label, sentence keys)``. With ``has_equal_lines``, any sentence answers
+    the question.
     """
 
     key: str
@@ -104,11 +105,16 @@ class StatuteQuestion:
     is_scattered: bool = False
     sequel: str = ""
     links: Sequence[tuple[str, Sequence[str]]] = ()
+    has_equal_lines: bool = False
 
     @property
     def main(self) -> FillInSentence:
         """Return the first, mandatory sentence of the question."""
         return self.lines[0]
+
+    def is_covered_by(self, answer: StatuteAnswer) -> bool:
+        """Return whether an answer states a rule, rather than that the statutes are silent."""
+        return self.main.key in answer.lines or (self.has_equal_lines and bool(answer.lines))
 
     def line(self, key: str) -> FillInSentence:
         """Return the sentence of the question that has the given key."""

@@ -25,7 +25,8 @@ def build_extraordinary_variant(line: FillInSentence, text: str) -> FillInSenten
 
 def _build_convener_pattern(organ: str) -> str:
     """Build a regex for phrases such as « par le conseil », « du conseil » or « le conseil convoque »."""
-    return f"(?:par|du) (?:le |la )?{organ}|l[ea] {organ}(?= convoque\\b)"
+    article = r"l[ea](?: ?\(l[ea]\)| ?/ ?l[ea]| ou l[ea])?"
+    return rf"(?:par|du|de|ou) (?:{article} )?{organ}|{article} {organ}(?=\S* (?:general\S* )?convoque\b)"
 
 
 def _build_prohibition_pattern(method_pattern: str) -> str:
@@ -542,6 +543,44 @@ BOARD_MEETING = FillInSentence(
     kind=_BOARD,
     otherwise={question_blanks.NO_QUORUM: N_("The board meets {notice}, {share}.")},
     blanks={"share": question_blanks.build_quorum_blank("1/2"), "notice": question_blanks.BOARD_NOTICE},
+)
+BOARD_PROXIES = FillInSentence(
+    key="board_proxies",
+    text=N_("At the board, a member may hold {count}."),
+    kind=_BOARD,
+    add_label=N_("Proxies at the board"),
+    otherwise={(False, UNSPECIFIED): N_("At the board, {count} is accepted.")},
+    blanks={"count": question_blanks.COMMITTEE_PROXIES},
+)
+BOARD_TIE = replace(
+    TIE,
+    key="board_tie",
+    text=N_("On a tie at the board, the president’s vote {decides}."),
+    kind=_BOARD,
+    add_label=N_("Tie at the board"),
+)
+BUREAU_QUORUM = FillInSentence(
+    key="bureau_quorum",
+    text=N_("The bureau decides with {share} of its members."),
+    kind=MeetingKind.BUREAU,
+    add_label=N_("Quorum of the bureau"),
+    otherwise={question_blanks.NO_QUORUM: N_("The bureau decides {share}.")},
+    blanks={"share": question_blanks.build_quorum_blank("1/2")},
+)
+BUREAU_PROXIES = replace(
+    BOARD_PROXIES,
+    key="bureau_proxies",
+    text=N_("At the bureau, a member may hold {count}."),
+    kind=MeetingKind.BUREAU,
+    add_label=N_("Proxies at the bureau"),
+    otherwise={(False, UNSPECIFIED): N_("At the bureau, {count} is accepted.")},
+)
+BUREAU_TIE = replace(
+    TIE,
+    key="bureau_tie",
+    text=N_("On a tie at the bureau, the president’s vote {decides}."),
+    kind=MeetingKind.BUREAU,
+    add_label=N_("Tie at the bureau"),
 )
 VACANCY = FillInSentence(
     key="vacancy",

@@ -30,6 +30,19 @@ _SENTENCE_END = re.compile(r"(?<=[.;!?])(?<!art\.)\s+(?=[A-ZÀ-ÖØ-Ý«•–-]
 _MAX_TITLE_LENGTH = 70  # Longer text after an article number is body text, not a title.
 _MAX_SENTENCE_LENGTH = 600
 _DECISION_PATTERN = "decision|decide|deliber|resolution|statu|preponderante"
+_DEMAND = re.compile(
+    r"\b(?:a|sur) (?:la |l')?(?:demande|requete|proposition|initiative)\b"
+    r".*?(?=[,;.]| a la majorite| par l[ea]\b| et (?:doi|ne |statu|deliber|adopt)|$)"
+    r"|[^,;]*\b(?:(?:peu(?:t|vent)|le|font la) (?:demand|exig|reclam)|demandee? par)[^,;]*"
+)
+_CONVENING = re.compile(
+    r"\bl[ea]\b[^,;]{0,40} convoque\b(?! (?:par|a|de|une autre)\b)"
+    r"|convo(?:qu|cation).*?(?=;|\b(?:presidee?|close|cloturee?|levee|fixee?|arretee?|etablie?|a defaut)\b|$)"
+)
+_LARGER_NUMBER = re.compile(r"(?:\b(?:dix|vingt|trente|quarante|cinquante|soixante)[ -](?:et[ -])?|\d[,.])$")
+_QUALIFIER = re.compile(r"(?: \w+)? (?:ouvr|qualifi|renforc)|,? \(?y compris")
+_MORE_THAN = re.compile(r"\b(?:plus|superieure?)(?: de| d'| a)? ?$")
+_OTHER_FIGURE = re.compile(r"\+|%|\bplus (?:une?|1)\b|pour cent|\d/\d\b(?!/)|iemes\b|\bminimum de|\bau moins \d")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,7 +62,8 @@ class StatutesSentence:
 class StatutesPassage:
     """Hold the excerpt of the statutes that answers a question, with the values extracted from it.
 
-    ``marks`` are the (start, end) offsets in ``text`` of the words that gave the values.
+    ``marks`` are the (start, end) offsets in ``text`` of the words that gave the values. ``doubtful`` names
+    the blanks that the passage speaks of in words that were only partly understood: the user must choose them.
     """
 
     text: str
@@ -58,6 +72,7 @@ class StatutesPassage:
     blanks: Mapping[str, BlankValue]
     added: Mapping[str, FilledBlanks]  # Values found for the question's optional sentences, by sentence key.
     marks: tuple[tuple[int, int], ...]
+    doubtful: frozenset[str] = frozenset()
 
     def fill_blanks(self, line: FillInSentence, defaults: FilledBlanks) -> dict[str, BlankValue]:
         """Return the values of a sentence's blanks, preferring those extracted from the passage.
@@ -128,20 +143,34 @@ def find_statutes_passage(question: StatuteQuestion, sentences: Sequence[Statute
     relevant = [
         sentence
         for sentence in sentences
-        if _is_relevant(question, sentence) and cue.search(lower_without_accents(sentence.text))
+        if _is_relevant(question, sentence) and cue.search(_hide_demands(question, sentence.text))
     ]
     if question.key == "second":
         relevant = [sentence for sentence in relevant if not _concerns_extraordinary_assembly(sentence)] or relevant
     passages = [_parse_passage(question, sentence) for sentence in relevant]
     if question.key == "secret":
         passages = _filter_secret_ballot_values(passages)
-    best = max(passages, key=lambda passage: len(passage.blanks), default=None)
+    best = max(passages, key=lambda passage: len(passage.blanks) + len(passage.doubtful), default=None)
     if best is not None:
         for passage in passages if question.is_scattered else _iter_continuations(question, best, sentences):
             adds_values = passage.blanks.keys() - best.blanks.keys() or passage.added.keys() - best.added.keys()
             if adds_values and passage.article == best.article:
                 best = _join_passages(best, passage)
     return best
+
+
+def _hide_demands(question: StatuteQuestion, text: str) -> str:
+    """Lower-case a text and blank out who may demand a meeting, which is neither a convener, quorum nor majority."""
+    text = lower_without_accents(text)
+    return text if question.key == "secret" else _DEMAND.sub(lambda match: " " * len(match[0]), text)
+
+
+def _keep_convening_clauses(text: str) -> str:
+    """Blank out all but the clauses that say who convenes, since a sentence may also say who chairs or closes."""
+    kept = ""
+    for match in _CONVENING.finditer(text):
+        kept = kept.ljust(match.start()) + match[0]
+    return kept
 
 
 def _iter_continuations(
@@ -200,7 +229,9 @@ def _is_relevant(question: StatuteQuestion, sentence: StatutesSentence) -> bool:
     of_board = bool(re.search("conseil|bureau|administrat", heading)) and "assemblee" not in heading
     of_board = of_board or ("assemblee" not in f"{heading} {text}" and bool(re.search("conseil|bureau", text)))
     if question.main.kind is MeetingKind.BOARD:
-        return of_board or (question.key != "board_meeting" and "conseil" in text)
+        if question.key == "board_meeting":
+            return of_board and ("bureau" not in f"{heading} {text}" or "conseil" in f"{heading} {text}")
+        return of_board or "conseil" in text
     is_extraordinary = _concerns_extraordinary_assembly(sentence)
     is_second = bool(re.search("seconde|deuxieme|nouveau|cette fois|nouvelle assemblee|convoque une autre", text))
     if of_board or ("dissol" in heading and "modifi" not in heading):
@@ -218,13 +249,19 @@ def _is_relevant(question: StatuteQuestion, sentence: StatutesSentence) -> bool:
 
 
 def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> StatutesPassage:
-    text = lower_without_accents(sentence.text)
+    text = _hide_demands(question, sentence.text)
+    if question.key == "convener":
+        text = _keep_convening_clauses(text)
+    doubtful = set()
     values_by_line: dict[str, dict[str, BlankValue]] = {}
     marks = []
     for line in question.lines if question.is_scattered else (question.main,):
         for key, blank in line.blanks.items():
             if match := _match_option(blank, text):
-                values_by_line.setdefault(line.key, {})[key] = match[0]
+                if _is_understood(key, blank, text, match[1]):
+                    values_by_line.setdefault(line.key, {})[key] = match[0]
+                elif line is question.main:
+                    doubtful.add(key)
                 marks.append(match[1])
     return StatutesPassage(
         text=sentence.text,
@@ -233,7 +270,21 @@ def _parse_passage(question: StatuteQuestion, sentence: StatutesSentence) -> Sta
         blanks=values_by_line.pop(question.main.key, {}),
         added=values_by_line,
         marks=tuple(sorted(marks)),
+        doubtful=frozenset(doubtful),
     )
+
+
+def _is_understood(key: str, blank: SentenceBlank, text: str, span: tuple[int, int]) -> bool:
+    """Return whether the words at ``span`` say all about a blank: no other value, nothing that alters the figure."""
+    before, after = text[: span[0]], text[span[1] :]
+    rest = before.ljust(span[1]) + after
+    if key in ("organ", "share", "delay", "count", "what") and _match_option(blank, rest):
+        return False
+    if blank.is_closed:
+        return True
+    if _LARGER_NUMBER.search(before) or _QUALIFIER.match(after):
+        return False
+    return key != "share" or not (_MORE_THAN.search(before) or _OTHER_FIGURE.search(rest))
 
 
 def _match_option(blank: SentenceBlank, text: str) -> tuple[BlankValue, tuple[int, int]] | None:

@@ -161,8 +161,8 @@ def _build_quorum_pattern(share: str | None, is_strict: bool, is_plus_one: bool)
     if share is None:
         return "quel que soit le nombre|sans (?:condition de )?quorum|aucun quorum|pas de quorum"
     if is_plus_one:
-        return r"(?:la )?moitie(?: des \w+(?: \w+)?)? plus une?"
-    return "plus de la moitie" if is_strict else f"{_build_share_pattern(share)}(?: au moins)?"
+        return r"(?:(?:la )?moitie|50 ?%)(?: (?:des|de ses)(?: \w+){1,8}?)?,? ?\(?(?:plus |\+ ?)(?:une?|1)"
+    return "plus de (?:la moitie|50 ?%)" if is_strict else f"{_build_share_pattern(share)}(?: au moins)?"
 
 
 NO_QUORUM = (None, False, False)
@@ -220,7 +220,9 @@ def _build_majority_pattern(share: str | None, is_strict: bool) -> str:
         return f"majorite (?:simple|relative)|{MORE_FOR_PATTERN}"
     if share == "1/1":
         return "unanimite"
-    return "majorite(?: absolue)?" if is_strict else f"(?:majorite )?{_build_share_pattern(share)}"
+    return (
+        "majorite(?: absolue)?" if is_strict else f"(?:majorite (?:qualifiee )?(?:de )?)?{_build_share_pattern(share)}"
+    )
 
 
 SIMPLE_MAJORITY = (None, True)
@@ -293,6 +295,21 @@ PROXIES = _build_open_blank(
     (2,),
     lambda count: _("without limit") if count is None else ngettext("{count} proxy", "{count} proxies", count),
     lambda count: _build_number_pattern(count, "(?:pouvoirs?|procurations?|mandats?)"),
+)
+
+
+def _format_committee_proxies(is_allowed: bool, count: int | None) -> str:
+    if not is_allowed:
+        return _("no proxy")
+    return _("any number of proxies") if count is None else ngettext("{count} proxy", "{count} proxies", count)
+
+
+COMMITTEE_PROXIES = _build_open_blank(
+    "proxies_allowed max_proxies",
+    (*((True, count) for count in (1, 2, 3, None)), (False, UNSPECIFIED)),
+    (True, 1),
+    _format_committee_proxies,
+    lambda *_value: "",
 )
 
 

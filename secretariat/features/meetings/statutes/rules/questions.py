@@ -22,6 +22,8 @@ _QUORUM_PATTERN = (
 )
 _SENIORITY_PATTERN = "anciennete|depuis (?:au moins|plus d)"
 _PROXY_PATTERN = "pouvoirs?|procurations?"
+_CASTING_VOTE = N_("Casting vote")
+_BUREAU_LINES = (s.BUREAU_QUORUM, s.BUREAU_PROXIES, s.BUREAU_TIE)
 
 QUESTIONS: tuple[StatuteQuestion, ...] = (
     StatuteQuestion(
@@ -49,7 +51,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Notice of the convocation"),
         effect="notice",
         cue="(?:convoqu|convocation).*avant|avant.*(?:convoqu|convocation)",
-        silence=N_("The law asks for a reasonable notice: 15 days are advised, and never printed as a rule."),
+        silence=N_("A reasonable notice is enough: 15 days are advised, and never printed as a rule."),
         lines=(
             s.NOTICE,
             build_extraordinary_variant(
@@ -240,11 +242,17 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
     StatuteQuestion(
         key="board_meeting",
         chapter=_BOARD,
-        title=N_("Meetings of the board"),
+        title=N_("Meetings of the board and of the bureau"),
         effect="board",
         cue=f"{_QUORUM_PATTERN}|presence d",
-        silence=N_("It decides whatever the number present."),
-        lines=(s.BOARD_MEETING,),
+        silence=N_("No quorum, proxy or notice is then asked for."),
+        lines=(s.BOARD_MEETING, s.BOARD_PROXIES, s.BOARD_TIE, *_BUREAU_LINES),
+        links=(
+            (_PROXIES, ("board_proxies",)),
+            (_CASTING_VOTE, ("board_tie",)),
+            (N_("Rules of the bureau"), tuple(line.key for line in _BUREAU_LINES)),
+        ),
+        has_equal_lines=True,
     ),
     StatuteQuestion(
         key="vacancy",
@@ -257,6 +265,13 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
     ),
 )
 QUESTIONS_BY_KEY: Mapping[str, StatuteQuestion] = {question.key: question for question in QUESTIONS}
+BUREAU_MEETING_QUESTION = replace(
+    QUESTIONS_BY_KEY["board_meeting"],
+    title=N_("Meetings of the bureau"),
+    lines=_BUREAU_LINES,
+    links=((_PROXIES, ("bureau_proxies",)), (_CASTING_VOTE, ("bureau_tie",))),
+)
+"""The question on the board's meetings, as it is asked of an association that has only a bureau."""
 INTERVIEW_RULE_KEYS = frozenset(
     (line.kind, name) for question in QUESTIONS for line in question.lines for name in line.names
 )
@@ -294,5 +309,5 @@ def find_inapplicable_questions(
     if not ordinary.proxies_allowed and not extra.proxies_allowed:
         reasons["cap"] = reasons["blank"] = N_("No need to answer: there are no proxies.")
     if not board.has_board:
-        reasons["board_meeting"] = reasons["vacancy"] = N_("No need to answer: there is no board.")
+        reasons["vacancy"] = N_("No need to answer: there is no board.")
     return reasons

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.events.rules import EventGroup, EventStatus
 from secretariat.features.events.ui.shared import event_text
@@ -16,10 +16,13 @@ from secretariat.features.meetings.rules import MeetingState
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 
 
-def _build_pill(state: MeetingState, *, is_past: bool) -> PillSpec:
+def _build_pill(row: MeetingRow) -> PillSpec:
     """Return the status pill of a meeting shown in the event calendar."""
-    if state is MeetingState.DRAFT:
-        return PillSpec(text=_("To convene"), tone="bad" if not is_past else "neutral", sign="act")
+    state, is_past = row.state, row.is_past
+    if state is MeetingState.DRAFT and not is_past and not row.shows_deadline:
+        return PillSpec(text=pgettext("meeting", "Planned"), tone="neutral", sign="none")
+    if state is MeetingState.DRAFT and not is_past:
+        return PillSpec(text=_("To convene"), tone="bad", sign="act")
     if state is MeetingState.CONVENED and not is_past:
         return PillSpec(text=_("Convened"), tone="ok", sign="done")
     if state is MeetingState.QUORUM_FAILED:
@@ -51,7 +54,7 @@ def build_meeting_entry(row: MeetingRow, zone: str) -> EventCalendarEntry:
         ends_at=ends_at,
         registered="",
         present="",
-        state=_build_pill(row.state, is_past=row.is_past),
+        state=_build_pill(row),
         search_key=row.search_key,
         is_cancelled=row.state is MeetingState.CANCELLED,
     )

@@ -28,6 +28,7 @@ from secretariat.features.association.rules import (
     Statutes,
     resolve_statutes,
 )
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS
 from secretariat.features.meetings.ui.labels_and_status_pills import list_meeting_kinds
 from secretariat.features.meetings.ui.statutes.rule_explanations import (
@@ -125,7 +126,7 @@ class StatutesSection(SettingsSection):
         )
         self._data: _StatutesData | None = None
         self._selected_name = PARAMETERS[0].name
-        self.last_effective_on: date | None = None  # default date for the next rule
+        self.last_effective_on: date | None = None  # default date for the next change
         self.body.add(row(button(_("Your statutes…"), "primary", icon="vote", on=self._open_questionnaire), None))
         self.kind = ComboField(list_meeting_kinds(context.features))
         self.kind.setMinimumContentsLength(24)
@@ -186,7 +187,7 @@ class StatutesSection(SettingsSection):
         label_, value = _(parameter.label), format_statute_value(parameter, getattr(statutes, parameter.name))
         chapter, article = _(RULE_GROUP_LABELS[parameter.group]), statutes.articles.get(parameter.name, "")
         if not statutes.specifies(parameter.name):
-            article = _("advised") if parameter.name in _ADVISED else _("the law")
+            article = _("advised") if parameter.name in _ADVISED else _("by default")
         return StatuteRuleLine(
             id=parameter.name,
             parameter=parameter,
@@ -270,17 +271,12 @@ class StatuteRuleCard(CardPanel):
     def _show_history(self, parameter: StatuteParameterSpec, values: Sequence[StatuteRow]) -> None:
         clear_layout(self._history)
         for statute in values:
-            text = _(
-                "from {day}: {value}",
-                day=locale_formatting.format_short_date(statute.effective_on),
-                value=_("the law") if statute.is_silent else format_statute_value(parameter, statute.value),
-            )
-            remove = icon_button(
-                "trash",
-                _("Remove the value of {day}", day=locale_formatting.format_short_date(statute.effective_on)),
-                on=lambda row_id=statute.id: self._remove(row_id),
-                compact=True,
-            )
+            day = locale_formatting.format_short_date(statute.effective_on)
+            value = _("by default") if statute.is_silent else format_statute_value(parameter, statute.value)
+            text, name = _("from {day}: {value}", day=day, value=value), _("Remove the value of {day}", day=day)
+            if statute.effective_on == SINCE_ALWAYS:
+                text, name = _("since always: {value}", value=value), _("Remove the first value")
+            remove = icon_button("trash", name, on=lambda row_id=statute.id: self._remove(row_id), compact=True)
             article = f" · {statute.article}" if statute.article else ""
             self._history.addWidget(wrap_layout(row((label(text + article, "small", wrap=True), 1), remove)))
         if not values:
@@ -297,10 +293,12 @@ class StatuteRuleCard(CardPanel):
         form.add(
             "effective_on",
             _("From"),
-            DateEdit(DateTense.ENTRY, self._section.last_effective_on or today, today=lambda: today),
+            DateEdit(DateTense.ENTRY, self._section.last_effective_on if values else None, today=lambda: today),
             12,
-            required=True,
-            help=_("The day on which the meeting that adopted it was held."),
+            required=bool(values),
+            help=_("The day on which the meeting that adopted it was held.")
+            if values
+            else _("Leave empty if the rule has always applied."),
         )
         control.set_value(value)
         form.submitted.connect(self.save)
@@ -317,13 +315,18 @@ class StatuteRuleCard(CardPanel):
             return
         command = build_command_from_form(
             form,
-            lambda values: SetStatute(meeting_kind=self._kind, name=parameter.name, **values),
+            lambda values: SetStatute(
+                meeting_kind=self._kind,
+                name=parameter.name,
+                **values | {"effective_on": values["effective_on"] or SINCE_ALWAYS},
+            ),
             on_refused=partial(show_field_errors, form),
         )
         if command is None:
             return
         drafts, name = self._section.context.drafts, _draft_name(self._kind, parameter)
-        self._section.last_effective_on = command.effective_on
+        if command.effective_on != SINCE_ALWAYS:
+            self._section.last_effective_on = command.effective_on
         self._section.submit(
             form,
             command,

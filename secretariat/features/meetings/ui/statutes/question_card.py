@@ -16,7 +16,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.features.association.rules.statutes_in_force import format_article
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.meetings.statutes.rows import StatutesInterview
 from secretariat.features.meetings.statutes.rules import (
@@ -189,16 +189,16 @@ class FillInBlanksEdit(QWidget):
         self._flow.invalidate()
 
 
-def suggest_effective_date(interview: StatutesInterview, after: date, meeting_id: int | None) -> date:
+def suggest_effective_date(interview: StatutesInterview, after: date, meeting_id: int | None) -> date | None:
     """Suggest the date from which a change of the statutes applies.
 
-    This is the date of the given meeting, else of the last assembly that amended the statutes after ``after``, else the
-    later of today and ``after``.
+    This is the date of the given meeting, else of the last assembly that amended the statutes after ``after``, else
+    None: the user is asked.
     """
     requested = (adoption for adoption in interview.adoptions if adoption.meeting_id == meeting_id)
     voted = (adoption for adoption in interview.adoptions if adoption.number is not None and adoption.held_on > after)
     match = next(requested, None) or next(voted, None)
-    return match.held_on if match else max(interview.today, after)
+    return match.held_on if match else None
 
 
 class RuleChangeFooter(QWidget):
@@ -218,9 +218,8 @@ class RuleChangeFooter(QWidget):
         super().__init__()
         self._interview, self._question = interview, question
         self._since = interview.answers[question.key].since
-        self.is_correction = False
-        is_first = self._since is None and meeting_id is None
-        day = interview.since if is_first else suggest_effective_date(interview, self._since or date.min, meeting_id)
+        self.is_correction = self._since is None and meeting_id is None  # A first answer holds since always.
+        day = suggest_effective_date(interview, self._since or date.min, meeting_id)
         self.day = with_accessible_name(
             DateEdit(DateTense.ENTRY, day, today=lambda: interview.today), _("From"), width=132
         )
@@ -233,7 +232,6 @@ class RuleChangeFooter(QWidget):
         self.setLayout(
             column(row(self._date_row, (self.hint_label, 1)), row(self.correct, None, cancel, self.save), spacing=10)
         )
-        self.correct.setVisible(self._since is not None)
         self._update_labels()
 
     def effective_on(self) -> date:
@@ -241,7 +239,7 @@ class RuleChangeFooter(QWidget):
 
         Raises ``UserError`` if it is missing, invalid or earlier than that of the current rule.
         """
-        day = self._since if self.is_correction else self.day.checked_value()
+        day = (self._since or SINCE_ALWAYS) if self.is_correction else self.day.checked_value()
         if day is None:
             raise UserError(N_("Type the day from which the rule holds."))
         if self._since is not None and day < self._since:
@@ -250,13 +248,16 @@ class RuleChangeFooter(QWidget):
 
     def _toggle_correction(self) -> None:
         self.is_correction = not self.is_correction
-        self._date_row.setVisible(not self.is_correction)
         self._update_labels()
 
     def _update_labels(self) -> None:
         is_correction, day = self.is_correction, self.day.value()
-        self.correct.setText(_("Change from a day on") if is_correction else _("Correct without changing the day"))
-        self.save.setText(_("Correct the rule") if is_correction else _("Record the new rule"))
+        self._date_row.setVisible(not is_correction)
+        if self._since is None:
+            self.correct.setText(_("Change from a day on") if is_correction else _("Apply since always"))
+        else:
+            self.correct.setText(_("Change from a day on") if is_correction else _("Correct without changing the day"))
+        self.save.setText(_("Correct the rule") if is_correction and self._since else _("Record the new rule"))
         self.hint_label.setText(
             self._format_affected_meetings() if is_correction else self._format_date_hint(day) if day else ""
         )
@@ -274,17 +275,18 @@ class RuleChangeFooter(QWidget):
         )
 
     def _format_affected_meetings(self) -> str:
-        assert self._since is not None
-        is_of_assemblies = self._question.main.kind is not MeetingKind.BOARD
+        if self._since is None:
+            return ""
+        is_of_assemblies = self._question.main.kind in ASSEMBLIES
         affected = ", ".join(
             _("{meeting} of {date}", meeting=title, date=format_date(day))
             for title, day, kind in self._interview.drafts
-            if day >= self._since and (kind in ASSEMBLIES if is_of_assemblies else kind is MeetingKind.BOARD)
+            if day >= self._since
+            and (kind in ASSEMBLIES if is_of_assemblies else kind in (MeetingKind.BOARD, MeetingKind.BUREAU))
         )
-        since = format_date(self._since)
         if not affected:
-            return _("Corrected since {day}. No meeting is touched: those convened keep their rules.", day=since)
-        return _("Corrected since {day}. It touches: {meetings}.", day=since, meetings=affected)
+            return _("Meetings already convened keep their rules.")
+        return _("The correction applies to: {meetings}.", meetings=affected)
 
 
 SILENCE_KEY = "Alt+N"
@@ -325,7 +327,12 @@ class QuestionCard(CardPanel):
             filled, article = passage.fill_blanks(main, filled), format_article(passage.article)
         extracted = passage.blanks if passage is not None else {}
         is_new = was_read and answer.since is None
-        unread = [key for key, value in filled.items() if is_new and key not in extracted and value != (UNSPECIFIED,)]
+        doubtful = passage.doubtful if passage is not None else ()
+        unread = [
+            key
+            for key, value in filled.items()
+            if is_new and key not in extracted and (value != (UNSPECIFIED,) or key in doubtful)
+        ]
         self.missing_blanks_label = label("", tone="warn", wrap=True)
         self.position_label = label("", "small")
         self.note = label("", "muted", wrap=True)

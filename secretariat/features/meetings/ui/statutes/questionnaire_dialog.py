@@ -5,7 +5,7 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 from typing import Any
 
@@ -19,11 +19,11 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.association.rules.statutes_in_force import format_article
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
 from secretariat.features.meetings.routes import StatuteSettingsRoute
 from secretariat.features.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
 from secretariat.features.meetings.statutes.rules import StatuteAnswer
-from secretariat.features.meetings.statutes.rules.questions import list_questions
+from secretariat.features.meetings.statutes.rules.questions import BUREAU_MEETING_QUESTION, list_questions
 from secretariat.features.meetings.statutes.text import format_answer, format_unanswered_count
 from secretariat.features.meetings.ui.statutes.question_card import (
     SILENCE_KEY,
@@ -81,7 +81,8 @@ class StatutesDialogBase(ModalDialog):
         self._today, self._tab_key = context.today(), TabKeyWatcher(self)
         self.file = button("", icon="file", on=self.attach_pdf)
         self.since = with_accessible_name(DateEdit(DateTense.ENTRY, today=self.today), _("In force since"), width=132)
-        self._interview_tools = wrap_layout(row(self.file, label(_("In force since"), "small"), self.since, spacing=10))
+        self._since_row = wrap_layout(row(label(_("In force since"), "small"), self.since, spacing=10))
+        self._interview_tools = wrap_layout(row(self.file, self._since_row, spacing=10))
         self._questions = list_questions(context.member_kind)
         self._keys = tuple(self._questions)
         self.list, self.effects = QuestionList(self._questions.values()), StatuteEffectsPanel()
@@ -203,7 +204,7 @@ class StatutesDialogBase(ModalDialog):
         done, from_statutes = count - unanswered_count, sum(bool(answer.lines) for answer in interview.answers.values())
         is_asking, is_narrow = self.is_asking, self.is_narrow
         if is_asking:
-            silence = _("Where they are silent, the law answers.")
+            silence = _("Where they are silent, the default rule applies.")
             intro = _("{count} questions, in the words of statutes.", count=count)
             self.set_subtitle(silence if is_narrow else f"{intro} {silence}")
             progress_text = ngettext(
@@ -215,8 +216,8 @@ class StatutesDialogBase(ModalDialog):
             )
         else:
             rules = ngettext(
-                "{count} rule from your statutes, {law} from the law.",
-                "{count} rules from your statutes, {law} from the law.",
+                "{count} rule from your statutes, {law} by default.",
+                "{count} rules from your statutes, {law} by default.",
                 from_statutes,
                 law=count - from_statutes,
             )
@@ -280,12 +281,12 @@ def open_statutes_page(context: UiContext, owner: QWidget, file_name: str, page:
 
 
 def print_rules(context: UiContext, owner: QWidget, interview: StatutesInterview) -> None:
-    """Print each question with the rule in force and its source, the statutes or the law."""
+    """Print each question with the rule in force and its source, the statutes or the default."""
     rows = []
     for question in list_questions(context.member_kind).values():
         answer = interview.answers[question.key]
         articles = ", ".join(dict.fromkeys(filter(None, answer.articles.values())))
-        source = (articles or _("the statutes")) if answer.lines else _("the law")
+        source = (articles or _("the statutes")) if answer.lines else _("by default")
         rule_text = format_answer(question, answer) if answer.since else _("No answer yet.") + " " + _(question.silence)
         if answer.since is not None or question.key not in interview.useless:
             rows.append((_(question.title), rule_text, source))
@@ -327,7 +328,7 @@ class StatutesDialog(StatutesDialogBase):
         before, self.interview, card = self.interview, interview, self.card
         if before is None:
             self._since = interview.since
-            self.since.set_value(self._since)
+            self._show_since(self._since)
             self.is_asking = (
                 bool(interview.unanswered_keys()) and self._route == StatutesRoute() and not self.is_read_only
             )
@@ -339,6 +340,11 @@ class StatutesDialog(StatutesDialogBase):
             # Undone, or changed on another workstation.
             if before.answers[key].lines != interview.answers[key].lines:
                 self._open_question(key)
+
+    def _show_since(self, day: date | None) -> None:
+        """Show the effective date, empty if it must be typed. First statutes have none."""
+        self.since.set_value(None if day == SINCE_ALWAYS else day)
+        self._since_row.setVisible(day != SINCE_ALWAYS)
 
     def _open_first_question(self, interview: StatutesInterview) -> None:
         article = format_article(self._route.article)
@@ -394,6 +400,8 @@ class StatutesDialog(StatutesDialogBase):
     def _make_card(self, interview: StatutesInterview, key: str) -> QuestionCard:
         question, answer = self._questions[key], interview.answers[key]
         passage = self._text.passages.get(key) if self._text and self.is_asking else None
+        if key == "board_meeting" and "vacancy" in interview.useless:  # There is no board.
+            question, passage = BUREAU_MEETING_QUESTION, None
         initial_answer = self._unsaved_answers.get(key, answer)
         is_former = (answer.since or date.min) < self._asked_since
         was_read = self.is_asking and self._text is not None and self._text.has_text
@@ -415,9 +423,10 @@ class StatutesDialog(StatutesDialogBase):
                 card.note.show()
             return card
         if answer.since is not None:
-            card.note.setText(
-                _("Since {day}: {rule}", day=format_date(answer.since), rule=format_answer(question, answer))
-            )
+            rule = format_answer(question, answer)
+            if answer.since != SINCE_ALWAYS:
+                rule = _("Since {day}: {rule}", day=format_date(answer.since), rule=rule)
+            card.note.setText(rule)
             card.note.show()
         self.change = RuleChangeFooter(
             interview, question, self._route.meeting_id, on_save=self.save_and_continue, on_cancel=self.cancel
@@ -481,7 +490,7 @@ class StatutesDialog(StatutesDialogBase):
     def _get_effective_date(self) -> date:
         if self.change is not None:
             return self.change.effective_on()
-        if self.since.checked_value() is None:
+        if self._since != SINCE_ALWAYS and self.since.checked_value() is None:
             raise UserError(N_("Type the day from which the rule holds."))
         return self._since
 
@@ -529,7 +538,7 @@ class StatutesDialog(StatutesDialogBase):
         def apply_date(new: date) -> None:
             self._since = new
             self._asked_since = new if self._asked_since > date.min else date.min
-            self.since.set_value(new)
+            self._show_since(new)
             self.show_message(
                 _("These statutes apply from {day}.", day=format_date(new)) if new > self.today() else "", "info"
             )
@@ -563,19 +572,27 @@ class StatutesDialog(StatutesDialogBase):
         """Resume the unanswered questions or, if there are none, ask all again for rewritten statutes."""
         if self.interview is None or self.is_read_only:
             return
+        needs_date = False
         if not self.interview.unanswered_keys():
-            self._since = self._asked_since = suggest_effective_date(
-                self.interview, self.interview.since, self._route.meeting_id
-            )
-        self.since.set_value(self._since)
+            day = suggest_effective_date(self.interview, self.interview.since, self._route.meeting_id)
+            # Until a date is typed, any day after the present answers serves to ask them all again.
+            self._since = self._asked_since = day or max(self.today(), self.interview.since + timedelta(days=1))
+            needs_date = day is None
+            self._show_since(day)
         self.search.clear()
         self.is_asking = True
         self._open_question(next(iter(self.interview.unanswered_keys(self._asked_since)), self._keys[0]))
+        if needs_date:
+            self.show_message(_("Type the day from which the new statutes hold."))
+            self.since.setFocus()
 
     def _request_outcome(self) -> None:
         card = self.card
         try:
             day = self._get_effective_date()
+        except UserError:
+            day = max(self.today(), self._since)  # The effects are shown before the date is typed.
+        try:
             command = card.build_command(day) if card is not None and not card.empty_fields() else None
         except UserError:
             return
@@ -600,7 +617,10 @@ class StatutesDialog(StatutesDialogBase):
             )
 
     def attach_pdf(self) -> None:
-        attach_statutes(self._context, self, self._since, self.show_error)
+        try:
+            attach_statutes(self._context, self, self._get_effective_date(), self.show_error)
+        except UserError as error:
+            self.show_error(error)
 
     def open_pdf_page(self, page: int = 1) -> None:
         """Open the attached statutes, if any, at this page."""

@@ -14,6 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.meetings.statutes.rows import StatuteEffect, StatuteEffectsPreview, StatutesInterview
 from secretariat.features.meetings.statutes.rules import StatuteAnswer, StatuteQuestion
 from secretariat.features.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
@@ -39,7 +40,7 @@ from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 
 
 class AnswerLine(QAbstractButton):
-    """Show one question as a clickable row: answered, left to the law, inapplicable or unanswered."""
+    """Show one question as a clickable row: answered, left to the default, inapplicable or unanswered."""
 
     def __init__(self, question: StatuteQuestion, number: int) -> None:
         super().__init__()
@@ -65,7 +66,7 @@ class AnswerLine(QAbstractButton):
         """
         question = self.question
         answer, title = interview.answers[question.key], _(question.title)
-        is_in_statutes = question.main.key in answer.lines
+        is_in_statutes = question.is_covered_by(answer)
         is_inapplicable = question.key in interview.useless and not answer.lines
         if is_inapplicable:
             self.summary.set_pieces([(f"{title}. {_(interview.useless[question.key])}", False)], "text2")
@@ -82,7 +83,7 @@ class AnswerLine(QAbstractButton):
         elif (answer.since or date.min) > interview.today and answer.since is not None:
             self.pill.set_state(_("applies from {day}", day=format_date(answer.since)), "info")
         else:
-            self.pill.set_state("" if is_in_statutes or is_open or is_inapplicable else _("the law"))
+            self.pill.set_state("" if is_in_statutes or is_open or is_inapplicable else _("by default"))
         self.setAccessibleName(" ".join(filter(None, (self.summary.text(), self.article.text(), self.pill.text))))
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -192,20 +193,26 @@ class StatuteEffectsPanel(Panel):
         for answer in history:
             assert answer.since is not None
             when = _("from {day} on", day=format_date(answer.since))
-            if until is not None:
+            if answer.since == SINCE_ALWAYS:
+                when = _("until {date}", date=format_date(until)) if until else _("since always")
+            elif until is not None:
                 when = _("from {first} to {last}", first=format_date(answer.since), last=format_date(until))
-            filled = answer.lines.get(question.main.key)
-            values = [text for text, name in question.main.iter_pieces(filled) if name] if filled else []
-            first, *rest = values or (_("the law"), _(question.silence))
+            line = next((line for line in question.lines if line.key in answer.lines), question.main)
+            filled = answer.lines[line.key] if question.is_covered_by(answer) else None
+            values = [text for text, name in line.iter_pieces(filled) if name] if filled else []
+            first, *rest = values or (_("by default"), _(question.silence))
             entry = _build_entry(when, first, ", ".join(rest))
             history_card.add(row((entry, 1), self._build_delete_button(answer.since), spacing=0), divider_line())
             until = answer.since - timedelta(days=1) if answer.since > date.min else date.min
-        when = _("before {day}", day=format_date(until + timedelta(days=1))) if until else _("until now")
-        history_card.add(_build_entry(when, _("the law"), _(question.silence)))
+        if until is None or until >= SINCE_ALWAYS:
+            when = _("before {day}", day=format_date(until + timedelta(days=1))) if until else _("until now")
+            history_card.add(_build_entry(when, _("by default"), _(question.silence)))
         self._show_cards(change, history_card)
 
     def _build_delete_button(self, day: date) -> QWidget:
-        name = _("Remove the value of {day}", day=format_date(day))
+        name = (
+            _("Remove the first value") if day == SINCE_ALWAYS else _("Remove the value of {day}", day=format_date(day))
+        )
         return icon_button("trash", name, on=partial(self.delete_requested.emit, day), compact=True)
 
     def _show_cards(self, *cards: CardPanel, highlighted: QWidget | None = None) -> None:
@@ -237,7 +244,7 @@ def _build_effect_entry(effect: StatuteEffect, highlighted_key: str) -> QWidget:
     if effect.share is not None:
         part = BarPart(value=effect.share, token="accent", text=effect.value)
         bar = [StackBar([part], total=1, thickness=8, sentence=f"{effect.value}, {detail}")]
-    entry = _build_entry(effect.title, effect.value, detail, *bar, pill=_("the law") if effect.is_law else "")
+    entry = _build_entry(effect.title, effect.value, detail, *bar, pill=_("by default") if effect.is_law else "")
     entry.setProperty("current", effect.key == highlighted_key)
     return entry
 

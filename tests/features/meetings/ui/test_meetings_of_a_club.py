@@ -1,0 +1,148 @@
+"""Plan a club's meetings: a short form, no ceremony for the bureau, and statutes that hold since always."""
+
+from __future__ import annotations
+
+from datetime import date, time, timedelta
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QLabel
+
+from secretariat import bootstrap
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.commands import SetStatute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.dashboard import load_meeting_todos
+from secretariat.features.meetings.routes import MeetingRoute
+from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
+from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+from tests.helpers.club import create_club
+from tests.helpers.real_statutes import answer_interview
+from tests.helpers.ui.statutes_interview import open_statutes
+from tests.helpers.ui.windows import settle
+
+AGO, BUREAU = MeetingKind.ORDINARY, MeetingKind.BUREAU
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path) -> MainWindow:
+    app = bootstrap.new_association(home / "club.secretariat", Settings())
+    create_club(app)
+    app.store.close()
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    return window
+
+
+def show_new_meeting(window: MainWindow, kind: MeetingKind, days: int, **values: object) -> MeetingsPage:
+    app = window.context.opened
+    held_on = app.today + timedelta(days=days)
+    meeting_id = app.meetings.save_meeting(SaveMeeting(kind=kind, held_on=held_on, with_typical_agenda=True, **values))
+    window.go_to(MeetingRoute(meeting_id))
+    settle(window)
+    return window.findChild(MeetingsPage)
+
+
+def visible_text(page: MeetingsPage) -> str:
+    return " ".join(label.text() for label in page.view.findChildren(QLabel) if label.isVisible()).lower()
+
+
+def visible_keys(form: FormWidget) -> list[str]:
+    return [key for key, field in form.fields.items() if not field.isHidden()]
+
+
+def test_a_bureau_without_rules_has_no_ceremony_until_the_statutes_set_one(club: MainWindow) -> None:
+    page, app = show_new_meeting(club, BUREAU, 2, starts=time(20), room="Chez Anne"), club.context.opened
+    assert [step.key for step in build_meeting_steps(page.view.detail)] == ["prepare", "convene", "minutes"]
+    assert not [word for word in ("quorum", "pouvoir", "envoi", "statuts") if word in visible_text(page)]
+    assert page.view.detail.gaps == ()
+    assert list(load_meeting_todos(app, app.today)) == []
+    app.association.set_statute(SetStatute(meeting_kind=BUREAU, name="quorum", value="1/2"))
+    settle(club)
+    assert page.view.quorum.isVisible()
+    assert "proxies" not in [step.key for step in build_meeting_steps(page.view.detail)]
+
+
+def test_a_convocation_needs_the_hour(club: MainWindow) -> None:
+    detail = show_new_meeting(club, BUREAU, 9, room="Chez Anne").view.detail
+    assert "l’heure de la réunion" in club.context.opened.meetings.convocation_letters(detail.id).obstacle
+
+
+def test_the_form_is_short_and_proposes_the_last_place_of_the_same_body(club: MainWindow) -> None:
+    page = show_new_meeting(club, BUREAU, -30, starts=time(20), room="Chez Anne", city="Niort")
+    page.new_record()
+    settle(club)
+    form = page.editor.form
+    assert visible_keys(form) == ["kind", "held_on", "starts", "room"]
+    assert (form.value("held_on"), form.value("starts")) == (None, None)
+    form.kind.set_value(BUREAU)
+    assert [form.value(key) for key in ("starts", "room", "city")] == [time(20), "Chez Anne", "Niort"]
+    assert "city" in visible_keys(form)
+    form.fields["starts"].control.setText("19h")
+    form.kind.set_value(AGO)
+    assert [form.value(key) for key in ("starts", "room", "city")] == [time(19), "", ""]
+    form.more.click()
+    assert "roll_on" in visible_keys(form)
+
+
+def test_the_assembly_of_a_club_has_a_plain_agenda_and_election(club: MainWindow) -> None:
+    page = show_new_meeting(club, AGO, 30)
+    agenda = page.view.detail.agenda
+    assert [item.subject for item in agenda] == ["activity", "accounts", "budget", "dues", "election", "questions"]
+    assert not any(item.presenter for item in agenda)
+    dialog = ElectionSetupDialog(club.context, page, page.view.detail, agenda[4])
+    settle(club)
+    assert visible_keys(dialog.form) == ["seats"]
+    dialog.more.click()
+    assert {"body_id", "is_secret"} <= set(visible_keys(dialog.form))
+    dialog.done(0)
+
+
+def test_first_statutes_hold_since_always_and_a_change_asks_its_date(club: MainWindow) -> None:
+    """AGM-07"""
+    dialog, app = open_statutes(club), club.context.opened
+    assert not dialog.since.isVisible()
+    dialog.select_question("quorum")
+    dialog.save_and_continue()
+    settle(club)
+    assert app.association.statutes(AGO, date(1990, 1, 1)).sets_quorum
+    dialog.is_asking = False
+    dialog.select_question("quorum")
+    assert dialog.change.day.value() is None
+    dialog.done(0)
+
+
+def test_a_club_without_a_board_is_asked_about_its_bureau(club: MainWindow) -> None:
+    answer_interview(club.context.opened, "board | 8 | Il n’y a pas de conseil")
+    dialog = open_statutes(club)
+    dialog.select_question("board_meeting")
+    assert list(dialog.card.sentences) == ["bureau_quorum"]
+    dialog.card.silent.setChecked(False)
+    dialog.change.correct.click()
+    dialog.save_and_continue()
+    settle(club)
+    assert dialog.list.lines["board_meeting"].summary.text().startswith("Le bureau délibère")
+    dialog.done(0)
+
+
+@pytest.mark.parametrize("is_convened", [False, True])
+def test_statutes_that_begin_after_a_meeting_are_applied_in_one_click(club: MainWindow, is_convened: bool) -> None:
+    """AGM-07"""
+    app = club.context.opened
+    answer_interview(app, "quorum | 9 | la moitié au moins", since=app.today)
+    page = show_new_meeting(club, AGO, -11)
+    if is_convened:
+        app.meetings.convene(page.view.detail.id, on=app.today - timedelta(days=40))
+        settle(club)
+    assert page.view.later_statutes.isVisible()
+    assert not [words for words in ("trop tard", "à compléter", "aucune convocation") if words in visible_text(page)]
+    page.view.earlier_statutes_requested.emit()
+    settle(club)
+    assert page.view.detail.statutes.sets_quorum
+    assert not page.view.later_statutes.isVisible()
+    app.undo()
+    assert not app.meetings.detail(page.view.detail.id).statutes.sets_quorum
