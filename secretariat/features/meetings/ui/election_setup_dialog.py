@@ -117,6 +117,8 @@ class ElectionSetupDialog(ModalDialog):
             self.error_strip,
         )
         self._is_folded = not context.member_kind.has_organisations
+        if self._is_folded:
+            self.other_methods.hide()
         self.more = button(_("More"), "link", compact=True, on=self._unfold)
         self._folded_summary = label("", "small")
         self._more_row = wrap_layout(row(self._folded_summary, self.more, None))
