@@ -51,6 +51,7 @@ import secretariat.features.member_directory.ui.contact_dialog
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.features.member_directory.ui.filter_controller_and_dialog
 import secretariat.features.member_directory.ui.form_value_conversion
+import secretariat.features.member_directory.ui.household_and_guardian
 import secretariat.features.member_directory.ui.note_and_attachment_actions
 import secretariat.features.member_directory.ui.status_and_headcount_dialogs
 import secretariat.features.members.ui.category_and_college_settings
@@ -78,7 +79,7 @@ from secretariat.features.association.models import Association, AssociationSign
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures
 from secretariat.features.charters.models import CharterSignature
-from secretariat.features.committees.commands import EndMandate, RecordDeclaration
+from secretariat.features.committees.commands import EndMandate, NameOfficers, RecordDeclaration
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
@@ -89,6 +90,7 @@ from secretariat.features.dues.commands import (
     RecordHeadcounts,
     RecordPayment,
     SimulateScale,
+    StartSeason,
 )
 from secretariat.features.dues.models import Scale
 from secretariat.features.dues.rules import PaymentMethod
@@ -104,7 +106,7 @@ from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
-from secretariat.features.meetings.commands import RecordPresence, SaveDocument
+from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.commands import (
     CorrectRoll,
@@ -151,6 +153,7 @@ from secretariat.features.members.commands import (
     NewAddress,
     NewConsent,
     NewContact,
+    NewGuardian,
     Readmit,
     SaveCustomField,
     SaveList,
@@ -846,6 +849,9 @@ def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
 
 
 ELSEWHERE = {
+    secretariat.features.member_directory.ui.household_and_guardian: (
+        "a guardian's name and address, refused when the record is no longer the same"
+    ),
     secretariat.features.dues.ui.campaign_actions: "steps, nothing typed",
     secretariat.features.dues.ui.payment_batch: (
         "a line that was just typed: refused when the payment is no longer the same"
@@ -913,7 +919,10 @@ BLIND = {
     AddNote,
     BecomeContact,
     CreateEvent,
+    NameOfficers,
     NewAddress,
+    NewGuardian,
+    CompleteSender,
     NewConsent,
     NewContact,
     RecordLobbyingApproach,
@@ -982,6 +991,8 @@ BLIND = {
     # Records nothing.
     ParticipantFile,
     SimulateScale,
+    # Sets a season's whole list of rates, once a year: of two people who do so at once, the last one wins.
+    StartSeason,
 }
 
 

@@ -197,4 +197,4 @@ def test_the_journal_joins_all_the_latest_first_and_the_changes_of_a_day_in_one_
     assert (changes.topic, changes.text.count("Ville"), changes.title) == (None, 2, "Fiche modifiée")
     assert (payment.topic, payment.route) == (MemberTimelineTopic.MONEY, PaymentRoute(app.dues.payments()[0].id))
     assert (exchange.topic, exchange.title) == (MemberTimelineTopic.EXCHANGES, "Paiera demain")
-    assert others[-1].title == "Appel de la cotisation 2027"
+    assert others[-1].title == "Cotisation 2027"

@@ -173,9 +173,7 @@ class MemberForm(FormWidget):
         self.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
         self.add("first_name", _("First name"), QLineEdit(), 3)
         self.add("last_name", _("Family name"), QLineEdit(), 4, required=True)
-        born_on = BY_KEY["born_on"]
-        assert born_on.tense is not None
-        self.add("born_on", born_on.label, DateEdit(born_on.tense, today=lambda: setting.today), 3)
+        self.add("born_on", BY_KEY["born_on"].label, DateEdit(DateTense.ORIGIN, today=lambda: setting.today), 3)
         self.add("phone", _("Phone"), self._build_phone_edit(), 3)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 3)
         self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)

@@ -16,7 +16,9 @@ def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:
     view.resize(PREVIEW_WIDTH, 600)
     view.show()
     name = "Convocation à l’assemblée générale extraordinaire et pouvoir de l’année"
-    view.show_files([AttachmentPreview(label=name, is_personal=True, name=f"{name}.pdf", pages=b"", page_count=2)])
+    view.show_files(
+        [AttachmentPreview(label=name, owner="", is_personal=True, name=f"{name}.pdf", pages=b"", page_count=2)]
+    )
     QCoreApplication.processEvents()
     assert view.horizontalScrollBar().maximum() == 0
     (tile,) = view.attachment_tiles()

@@ -350,7 +350,7 @@ def test_a_ready_paragraph_takes_the_place_of_one_that_waits_for_its_words(
     )
     hands.press("Return")
     letter_editor.insert_paragraph("Merci.")
-    assert "déménagent.\n\nMerci.\n\nNous vous prions" in letter_editor.template()
+    assert letter_editor.template() == "{{ greeting }}\n\nNos bureaux déménagent.\n\nMerci."
 
 
 def test_a_click_on_a_tile_tells_what_it_says_here_while_one_types_on(

@@ -255,7 +255,7 @@ def test_in_a_narrow_window_the_passage_takes_the_place_of_the_answers(
 def test_nothing_found_says_where_it_looked_and_entree_begins_nothing(opened: MainWindow, hands: SimulatedUser) -> None:
     palette = ask(opened, "zzzyx")
     hands.press("Return")
-    assert re.match(r"Rien pour .*zzzyx.*procès-verbaux", palette.message.text())
+    assert re.match(r"Aucun résultat pour .*zzzyx.*procès-verbaux", palette.message.text())
     assert (palette.isVisible(), titles(palette)[0]) == (True, "Créer un adhérent")
 
 
