@@ -41,6 +41,7 @@ from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAc
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard
+from secretariat.features.member_directory.ui.import_questions import ImportRateRow
 from secretariat.features.member_directory.ui.membership_cards_dialog import MembershipCardsDialog
 from secretariat.features.members.ui.shared.label_printing_dialog_base import LabelSheetDialog
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
@@ -87,6 +88,7 @@ MONEY_ELSEWHERE = {
     AccountPane: "test_bank.py: the balance, with a doubled key",
     secretariat.features.bank.ui.line_match_pane._ShareEditor: "test_bank.py: shares, with a double click",
     BracketRow: "sent with the form of the scale",
+    ImportRateRow: "sent with the import",
     RateLine: "sent with the page that holds the rates",
     PaymentPanel: "in the form of that file",
     OtherMemberLine: "sent with the row of the pile",

@@ -142,8 +142,10 @@ def the_limits(window: MainWindow) -> None:
 def edit_a_person_who_is_no_member(window: MainWindow) -> None:
     page = get_members_page(window)
     person_id = page.app.members.member(company(window).id).contacts[0].person_id
-    dialog = open_guardian_dialog(page, page.app.members.member(person_id))
-    dialog.form.fields["first_name"].control.setText("Essai")  # an unchanged form records nothing
+    person = page.app.members.member(person_id)
+    first_name = open_guardian_dialog(page, person).form.fields["first_name"].control
+    if first_name.text() == person.first_name:  # no draft has changed it, and an unchanged form records nothing
+        first_name.setText("Essai")
 
 
 def company(window: MainWindow) -> MemberRow:
