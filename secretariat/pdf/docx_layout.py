@@ -57,6 +57,7 @@ _NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\u
 _LIST_INDENT = 6.0
 _EMBLEM_SIDE = 11.0
 _SIGNATURES_PER_ROW = 3
+_LONG_FOOTER_LINE = 95  # characters
 # Name: (size in pt, is bold, colour, line height in mm, space before in mm)
 _STYLES = {
     "Normal": (10.0, False, INK, 5.0, 0.0),
@@ -307,6 +308,7 @@ def _add_picture(paragraph: Any, content: bytes, max_width: float, max_height: f
             file = io.BytesIO()
             picture.convert("RGB").save(file, "JPEG", quality=90)
     shape = paragraph.add_run().add_picture(file, Mm(width), Mm(height))
+    shape._inline.attrib.update({f"dist{side}": "0" for side in "TBLR"})  # or LibreOffice adds a margin
     shape._inline.docPr.set("descr", _NOT_XML.sub("", alternative))
     return width
 
@@ -360,7 +362,7 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
     else:
         _shade(emblem, head.accent)
         paragraph.alignment = WD_ALIGN_PARAGRAPH.CENTER
-        paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(2.7)
+        paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Mm(1.8)
         _add_text(paragraph, initials(head.name), is_bold=True, size=14.0, colour=WHITE)
     _set_widths(table, (width, TEXT_WIDTH - width))
     name, details = names.paragraphs[0], names.add_paragraph(style="Header")
@@ -384,7 +386,7 @@ def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
             paragraph._p.append(_parse(f'<w:fldSimple w:instr="{piece}"><w:r><w:t>1</w:t></w:r></w:fldSimple>'))
         else:
             _add_text(paragraph, piece)
-    _add_text(paragraph, f"\n{second}")
+    _add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else 0.0)
     if head.is_demonstration:
         _add_text(paragraph, f"\t{_('Demonstration: not a real document')}", is_bold=True, size=6.5, colour=WARNING)
     if mark:
