@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from dataclasses import replace
 from pathlib import Path
 
 from secretariat.__main__ import main as secretariat
@@ -59,11 +60,18 @@ def write_demo_documents(folder: Path) -> list[Path]:
                 app.print_attendance_sheet(meeting.reference, folder / f"attendance-{meeting.reference}.pdf")
                 extract = ["extract", meeting.reference, "--resolutions", ",".join(map(str, numbers))]
                 secretariat(["--db", str(file), *extract, str(folder / f"extract-{meeting.reference}.pdf")])
+        proposed = app.short_minutes.propose().content
+        text = "## 1. Concert\n\n**✓ Décision :** louer le piano.\n\n- **→ À faire :** demander un devis."
+        notes_id = app.short_minutes.save(None, proposed, replace(proposed, text=text)).page.meeting_id
+        assert notes_id is not None
+        app.minute_book.print_minutes(notes_id, folder / "notes-draft.pdf")
+        app.short_minutes.finish(notes_id)
+        app.minute_book.print_minutes(notes_id, folder / "notes-finished.pdf")
     finally:
         app.store.close()
     documents = sorted(folder.glob("*.pdf"))
     kinds = {document.stem.partition("-")[0] for document in documents}
-    assert kinds == {"cards", "convocations", "attendance", "minutes", "extract", "signed"}, kinds
+    assert kinds == {"cards", "convocations", "attendance", "minutes", "extract", "signed", "notes"}, kinds
     return documents
 
 

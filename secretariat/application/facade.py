@@ -46,6 +46,7 @@ if TYPE_CHECKING:
     from secretariat.features.meetings.offices.service import OfficeElectionsService
     from secretariat.features.meetings.planning.service import MeetingPlanningService
     from secretariat.features.meetings.service import MeetingsService
+    from secretariat.features.meetings.short_minutes.service import ShortMinutesService
     from secretariat.features.meetings.statutes.service import StatutesService
     from secretariat.features.meetings.voting.service import VotingService
     from secretariat.features.member_directory.service import MemberOverviewService
@@ -221,6 +222,12 @@ class Application:
         from secretariat.features.meetings.voting.service import VotingService
 
         return self.service(VotingService)
+
+    @cached_property
+    def short_minutes(self) -> ShortMinutesService:
+        from secretariat.features.meetings.short_minutes.service import ShortMinutesService
+
+        return self.service(ShortMinutesService)
 
     @cached_property
     def minute_book(self) -> MinuteBookService:

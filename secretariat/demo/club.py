@@ -9,6 +9,7 @@ from itertools import cycle
 from random import Random
 from typing import TYPE_CHECKING, Any
 
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import normalize
@@ -27,6 +28,7 @@ from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.demo.statutes import iter_customary_statutes
 from secretariat.features.meetings.live_meeting.commands import OpenLiveMeeting
+from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.features.members.commands import (
     ChangeState,
@@ -64,6 +66,18 @@ _HOUSEHOLDS = (
     (_FAMILY, "Ferrand", ("Mme", "Odile", 73), ("M.", "Bernard", 74)),
     (_FAMILY, "Picard", ("Mme", "Sophie", 45), ("M.", "Julien", 46), ("Mme", "Léa", 14)),
 )
+_BUREAU_NOTES = (
+    "## 1. Programme des sorties\n\nLes animateurs proposent une sortie toutes les trois semaines.\n\n"
+    "**✓ Décision\u00a0:** avancer le départ à 9 h toute l’année.\n\n"
+    "## 2. Trousses de secours\n\nLes deux trousses sont incomplètes.\n\n"
+    "**→ À faire\u00a0:** Marc complète les trousses de secours, avant le {due}.",
+    "## 1. Balisage\n\nDeux panneaux manquent sur le chemin de halage.\n\n"
+    "**→ À faire\u00a0:** Hélène écrit à la mairie, avant le {due}.\n\n"
+    "## 2. Formation des animateurs\n\n**✓ Décision\u00a0:** payer le stage de deux animateurs, 180 €.",
+    "## 1. Cotisations\n\nQuelques adhérents n’ont pas encore réglé leur cotisation.\n\n"
+    "## 2. Repas de fin de saison\n\nDeux formules sont possibles\u00a0:\n\n- un pique-nique\n- un traiteur\n\n"
+    "**→ À faire\u00a0:** Camille demande un devis au traiteur, avant le {due}.",
+)
 _LONE_CHILD = ("M.", "Samuel", "Vasseur", 15)  # his guardian is no member
 _SINGLE_COUNT, _NEWCOMER_COUNT, _LEAVER_COUNT = 38, 6, 2
 
@@ -88,7 +102,14 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
     )
     season = app.association.period()
     club = _ClubBuilder(app, random, app.today, season, app.association.period(season.starts_on - timedelta(days=1)))
-    steps = (club.add_members, club.add_dues, club.add_events, club.add_assemblies, club.add_tasks)
+    steps = (
+        club.add_members,
+        club.add_dues,
+        club.add_events,
+        club.add_assemblies,
+        club.add_bureau_meetings,
+        club.add_tasks,
+    )
     for done, step in enumerate(steps):
         progress.update(done, len(steps))
         step()
@@ -288,6 +309,27 @@ class _ClubBuilder:
         )
         for person_id in list(self.members)[: len(_OFFICERS)]:
             voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id, received_on=self.today))
+
+    def add_bureau_meetings(self) -> None:
+        """Write the notes of the last three monthly meetings; the latest is still a draft."""
+        service = self.app.short_minutes
+        for weeks, text in zip((9, 5, 1), _BUREAU_NOTES, strict=True):
+            day = self.today - timedelta(weeks=weeks, days=(self.today.weekday() - 1) % 7)
+            proposed = service.propose(on=day).content
+            people = list(proposed.people)
+            if weeks == 5:
+                people[1] = replace(people[1], presence=AttendanceStatus.EXCUSED)
+            content = replace(
+                proposed,
+                starts=time(18, 30),
+                place="Maison des associations",
+                people=tuple(people),
+                followed=tuple(replace(task, is_done=True) for task in proposed.followed),
+                text=text.format(due=format_short_date(day + timedelta(weeks=3))),
+            )
+            meeting_id = service.save(None, proposed, content).page.meeting_id
+            if meeting_id is not None and weeks > 1:
+                service.finish(meeting_id)
 
     def add_tasks(self) -> None:
         for text, days in (("Réserver la salle pour le repas de juin", 12), ("Renouveler l’assurance du club", 25)):

@@ -90,6 +90,7 @@ class NameOfficers:
 
     officers: tuple[tuple[MandateFunction, int | str], ...]
     body_id: int | None = None  # another committee than the bureau
+    kind: CommitteeKind = CommitteeKind.BUREAU  # of the committee to find or create without ``body_id``
 
     def __post_init__(self) -> None:
         if not self.officers:

@@ -52,13 +52,13 @@ class CommitteeNameTakenError(UserError):
     """Raised when another committee has the same name."""
 
 
-def get_or_create_bureau(unit: WriteUnit) -> Committee:
-    """Return the bureau, created if needed. Raises ``CommitteeNameTakenError``."""
-    name = _(CommitteeKind.BUREAU.label)
-    bureau = unit.session.scalar(select(Committee).where(Committee.kind == CommitteeKind.BUREAU).order_by(Committee.id))
+def get_or_create_bureau(unit: WriteUnit, kind: CommitteeKind = CommitteeKind.BUREAU) -> Committee:
+    """Return the bureau, or the committee of another kind, created if needed. Raises ``CommitteeNameTakenError``."""
+    name = _(kind.label)
+    bureau = unit.session.scalar(select(Committee).where(Committee.kind == kind).order_by(Committee.id))
     if bureau is None and queries.find_committee_by_name(unit.session, name) is not None:
         raise CommitteeNameTakenError(N_("There is already a body named “{name}”: choose another name."), name=name)
-    return bureau or unit.add(Committee(kind=CommitteeKind.BUREAU, name=name))
+    return bureau or unit.add(Committee(kind=kind, name=name))
 
 
 def add_person_by_name(unit: WriteUnit, full_name: str) -> Party:

@@ -269,7 +269,7 @@ class CommitteesService(BaseService):
         if there is none. Raises ``UserError`` if the committee's first members are already recorded.
         """
         with self._store.write(N_("Officers recorded")) as unit:
-            body = unit.get(Committee, command.body_id) if command.body_id else get_or_create_bureau(unit)
+            body = unit.get(Committee, command.body_id) if command.body_id else get_or_create_bureau(unit, command.kind)
             if any(row.starts_on == SINCE_ALWAYS for row in queries.load_committee_mandates(unit.session, body.id)):
                 raise UserError(N_("The officers are already recorded. Use “New mandate” to add a person."))
             needs_signatory = body.kind in GOVERNING_KINDS and not association_queries.load_signatories(unit.session)

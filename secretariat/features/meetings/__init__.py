@@ -2,4 +2,6 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(package=__name__, depends_on=("association", "committees", "dues", "events", "mail", "members"))
+FEATURE = Feature(
+    package=__name__, depends_on=("association", "committees", "dues", "events", "mail", "members", "tasks")
+)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import join_details
-from secretariat.core.routes import CommitteesRoute, MeetingsRoute, StatutesRoute
+from secretariat.core.routes import CommitteesRoute, MeetingsRoute, Route, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES, Territory
 from secretariat.features.committees.rows import DeclarationRow
 from secretariat.features.committees.rules import compute_declaration_deadline
@@ -79,20 +79,22 @@ def iter_live_meeting_todos(meetings: Iterable[MeetingRow], today: date) -> Iter
         is_open = meeting.state is MeetingState.OPEN
         if not is_open and (meeting.held_on != today or meeting.state not in _UPCOMING_STATES):
             continue
+        title = _("Go on with the sitting: {title}") if is_open else _("Hold the sitting: {title}")
+        route: Route = LiveMeetingRoute(meeting.id)
+        if meeting.has_short_minutes:
+            title, route = _("Write the notes: {title}"), MeetingRoute(meeting.id, MeetingStep.MINUTES)
+        elif meeting.is_informal and not is_open:
+            title, route = _("Write the minutes: {title}"), MeetingRoute(meeting.id, MeetingStep.MINUTES)
         yield TodoItem(
             key=f"sitting:{meeting.id}",
             urgency=Urgency.TODAY,
             icon="vote",
             tone="info",
-            title=(_("Go on with the sitting: {title}") if is_open else _("Hold the sitting: {title}")).format(
-                title=meeting.title
-            ),
+            title=title.format(title=meeting.title),
             detail=meeting.place or (_("by video") if meeting.has_video else ""),
             when=locale_formatting.format_time(meeting.starts),
             verb=_("Open"),
-            route=MeetingRoute(meeting.id, MeetingStep.MINUTES)
-            if meeting.is_informal and not is_open
-            else LiveMeetingRoute(meeting.id),
+            route=route,
         )
 
 
@@ -205,6 +207,9 @@ def iter_minutes_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[
         if not is_over or meeting.minutes_state not in steps or meeting.held_on < oldest:
             continue
         title, reason, verb = steps[meeting.minutes_state]
+        if meeting.has_short_minutes:
+            is_started = meeting.minutes_state is MinutesState.DRAFT
+            title = _("Finish the notes: {title}") if is_started else _("Write the notes: {title}")
         days = (today - meeting.held_on).days
         yield TodoItem(
             key=f"minutes:{meeting.id}",
@@ -277,7 +282,9 @@ def load_prefecture_todos(app: Application, today: date) -> Iterator[TodoItem]:
     territory = app.association.detail().territory
     if (due := find_pending_declaration(app.committees.declarations(), amended_on, territory, today)) is None:
         return
-    same_day_meetings = (row for row in app.meetings.meetings() if row.held_on == due.changed_on)
+    same_day_meetings = (
+        row for row in app.meetings.meetings() if row.held_on == due.changed_on and not row.has_short_minutes
+    )
     meeting = next((row for row in same_day_meetings if due.has_statutes or row.minutes_state in LOCKED_MINUTES), None)
     change_text = _("New statutes") if not due.has_officers else _("Change of officers")
     change_text = _("New statutes and change of officers") if due.has_officers and due.has_statutes else change_text

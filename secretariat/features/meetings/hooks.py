@@ -27,8 +27,10 @@ from secretariat.features.meetings.routes import (
     MeetingStep,
     MinuteBookRoute,
     NewMeetingRoute,
+    NewShortMinutesRoute,
     SendConvocationRoute,
     SendMinutesRoute,
+    SendShortMinutesRoute,
     StatuteSettingsRoute,
 )
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
@@ -312,6 +314,18 @@ MENU_ENTRIES.add(
     order=20,
 )
 
+MENU_ENTRIES.add(
+    FEATURE,
+    MenuEntry(
+        name="write_short_minutes",
+        menu=Menu.ASSOCIATION,
+        text=N_("New meeting n&otes"),
+        route=NewShortMinutesRoute(),
+        keywords=N_("write minutes bureau board commission"),
+    ),
+    order=21,
+)
+
 
 @TODO_ITEMS.implement(FEATURE, order=10)
 def _load_meeting_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
@@ -373,6 +387,8 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
             return app.minute_book.build_review_letters(meeting_id)
         case SendMinutesRoute(meeting_id):
             return app.minute_book.build_minutes_letters(meeting_id)
+        case SendShortMinutesRoute(meeting_id):
+            return app.short_minutes.build_letters(meeting_id)
     return None
 
 

@@ -31,6 +31,8 @@ from secretariat.features.meetings.text.letter_templates import (
     MINUTES,
     MINUTES_REVIEW,
     PROXY,
+    SHORT_MINUTES,
+    SHORT_MINUTES_DRAFT,
 )
 
 if TYPE_CHECKING:
@@ -41,11 +43,23 @@ _LAST_PAGE = 99  # beyond the length of any letter
 
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
     if template is MINUTES:
-        signed = [row.id for row in app.meetings.meetings() if row.minutes_state in LOCKED_MINUTES]
+        signed = [
+            row.id
+            for row in app.meetings.meetings()
+            if row.minutes_state in LOCKED_MINUTES and not row.has_short_minutes
+        ]
         yield from map(app.minute_book.build_minutes_letters, signed[:MAX_SAMPLE_RECORDS])
     elif template is MINUTES_REVIEW:
-        drafts = [row.id for row in app.meetings.meetings() if row.minutes_state is MinutesState.DRAFT]
+        drafts = [
+            row.id
+            for row in app.meetings.meetings()
+            if row.minutes_state is MinutesState.DRAFT and not row.has_short_minutes
+        ]
         yield from map(app.minute_book.build_review_letters, drafts[:MAX_SAMPLE_RECORDS])
+    elif template in (SHORT_MINUTES, SHORT_MINUTES_DRAFT):
+        state = MinutesState.SEALED if template is SHORT_MINUTES else MinutesState.DRAFT
+        written = [row.id for row in app.meetings.meetings() if row.has_short_minutes and row.minutes_state is state]
+        yield from map(app.short_minutes.build_letters, written[:MAX_SAMPLE_RECORDS])
     else:
         meetings = sorted(app.meetings.meetings(), key=lambda row: row.kind not in ASSEMBLIES)[:MAX_SAMPLE_RECORDS]
         yield from (_select_proxy_form(template, app.meetings.convocation_letters(row.id)) for row in meetings)
@@ -101,4 +115,6 @@ KINDS = (
     _declare(template=CANCELLATION, stale_checks={is_convocation_stale: StaleReason.MEETING}),
     _declare(template=MINUTES, on_queued=check_mailed_minutes_current),
     _declare(template=MINUTES_REVIEW),
+    _declare(template=SHORT_MINUTES_DRAFT),
+    _declare(template=SHORT_MINUTES),
 )

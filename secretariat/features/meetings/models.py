@@ -170,3 +170,6 @@ class MeetingMinutes(Record):
     approved_on: Mapped[date | None] = mapped_column(default=None)
     approved_in_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     signed_on: Mapped[date | None] = mapped_column(default=None)
+    is_short: Mapped[bool] = mapped_column(default=False)  # a « compte rendu », whose text has no placeholders
+    # Of short minutes: the ids of the "decisions" and "tasks" of their lines, in order, and the "followed" tasks.
+    links: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)

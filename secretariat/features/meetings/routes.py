@@ -49,6 +49,10 @@ class NewMeetingRoute(MeetingsRoute):
     """Open the form for a new meeting."""
 
 
+class NewShortMinutesRoute(MeetingsRoute):
+    """Start the « compte rendu » of a bureau, board or commission."""
+
+
 class AttendanceSheetRoute(MeetingsRoute):
     """Print the attendance sheet of the displayed meeting."""
 
@@ -102,3 +106,11 @@ class SendMinutesRoute(ComposerRoute):
 
     meeting_id: int
     is_draft: bool = False
+
+
+@dataclass(frozen=True)
+class SendShortMinutesRoute(ComposerRoute):
+    """Compose the e-mail that sends a « compte rendu » to its committee: for review, unless it is finished."""
+
+    meeting_id: int
+    is_finished: bool = False  # keeps the drafts of the two e-mails apart

@@ -62,6 +62,7 @@ class MeetingRow:
     unconvened_count: int = 0
     shows_deadline: bool = True
     is_informal: bool = False
+    has_short_minutes: bool = False
 
     @property
     def sort_key(self) -> tuple[date, time]:
@@ -239,6 +240,7 @@ class MeetingDetail:
     sending_progress: ConvocationProgress | None = None
     last_sent_on: date | None = None
     unconvened: tuple[str, ...] = ()
+    has_short_minutes: bool = False
     has_results: bool = False  # of a vote or an election; loaded only for a meeting that is past or closed
 
     @property

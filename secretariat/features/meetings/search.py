@@ -66,11 +66,13 @@ class _SearchedMeeting(NamedTuple):
     reference: str
     source: SearchEntrySource
     has_generated_minutes: bool
+    minutes_label: str
 
 
 def _load_searched_meetings(session: Session) -> dict[int, _SearchedMeeting]:
     """Load a summary of every meeting by id, newest first."""
     query = select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.reference, Meeting.state, Meeting.minutes_state)
+    short_ids = set(session.scalars(select(MeetingMinutes.meeting_id).where(MeetingMinutes.is_short)))
     return {
         id_: _SearchedMeeting(
             id_,
@@ -79,10 +81,13 @@ def _load_searched_meetings(session: Session) -> dict[int, _SearchedMeeting]:
             SearchEntrySource(
                 title,
                 join_details(format_long_date(day), reference),
-                "" if minutes is MinutesState.NONE else format_minutes_state(minutes),
+                "" if minutes is MinutesState.NONE else format_minutes_state(minutes, id_ in short_ids),
                 minutes in LOCKED_MINUTES,
             ),
-            minutes not in LOCKED_MINUTES and (state in HELD_MEETING_STATES or state is MeetingState.OPEN),
+            id_ not in short_ids
+            and minutes not in LOCKED_MINUTES
+            and (state in HELD_MEETING_STATES or state is MeetingState.OPEN),
+            _("Meeting notes") if id_ in short_ids else _("Minutes"),
         )
         for id_, title, day, reference, state, minutes in session.execute(query.order_by(Meeting.held_on.desc()))
     }
@@ -99,7 +104,7 @@ def iter_meeting_entries(session: Session, _now: datetime, _today: date) -> Iter
     meetings_by_id = _load_searched_meetings(session)
     for id_, room, city in session.execute(select(Meeting.id, Meeting.room, Meeting.city)):
         meeting = meetings_by_id[id_]
-        minutes_label = _("Minutes") if meeting.source.status else ""
+        minutes_label = meeting.minutes_label if meeting.source.status else ""
         yield SearchEntry(
             SearchGroup.OCCASIONS,
             MeetingRoute(id_),
@@ -186,7 +191,7 @@ def iter_generated_minutes_entries(session: Session, now: datetime, today: date)
 
 
 def _iter_paragraph_entries(meeting: _SearchedMeeting, body: str) -> Iterator[SearchEntry]:
-    route, title, category = MeetingRoute(meeting.id, MeetingStep.MINUTES), meeting.source.title, _("Minutes")
+    route, title, category = MeetingRoute(meeting.id, MeetingStep.MINUTES), meeting.source.title, meeting.minutes_label
     padded = [("", ""), *iter_plain_paragraphs(body), ("", "")]
     details = {
         heading: join_details(

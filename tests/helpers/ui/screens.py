@@ -31,6 +31,7 @@ from secretariat.features.meetings.routes import (
     MeetingRoute,
     MeetingStep,
     MinuteBookRoute,
+    NewShortMinutesRoute,
     SendConvocationRoute,
 )
 from secretariat.features.meetings.ui.live_meeting.page import LiveMeetingPage
@@ -136,6 +137,7 @@ SCREENS: dict[str, ScreenOpener] = {
         for part in ("releases", "contacts", "coverage")
     },
     "seals": lambda window: window.go_to(MinuteBookRoute()),
+    "meeting notes": lambda window: window.go_to(NewShortMinutesRoute()),
     "signed minutes": _open_signed_minutes,
     "projects": lambda window: window.go_to(ProjectsRoute()),
     "tasks by objective": lambda window: window.go_to(AllTasksRoute()),

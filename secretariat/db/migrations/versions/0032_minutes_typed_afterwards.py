@@ -16,6 +16,7 @@ def upgrade() -> None:
     _make_meeting_hour_optional()
     _add_convocation_way_and_rewordings()
     _clear_default_presenters()
+    _add_short_minutes()
     _add_stated_results()
     _add_office_elections()
     _add_chair_decisions()
@@ -85,6 +86,12 @@ def _clear_default_presenters() -> None:
         " ('Président', 'Secrétaire', 'Trésorier', 'President', 'Secretary', 'Treasurer')"
         " AND meeting_id IN (SELECT id FROM meeting WHERE minutes_state IN ('none', 'draft'))"
     )
+
+
+def _add_short_minutes() -> None:
+    op.add_column("minutes", sa.Column("is_short", sa.Boolean(), nullable=False, server_default=sa.false()))
+    op.add_column("minutes", sa.Column("links", sa.Text(), nullable=True))
+    op.add_column("body", sa.Column("has_formal_minutes", sa.Boolean(), nullable=False, server_default=sa.false()))
 
 
 def _make_meeting_hour_optional() -> None:

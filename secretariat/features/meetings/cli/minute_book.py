@@ -88,11 +88,12 @@ def sign_minutes(context: CommandContext, arguments: Any) -> None:
     """Record that a meeting's minutes were signed, and archive their PDF."""
     app = context.app
     signed_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
-    echo(
-        app.minute_book.sign(
-            app.meetings.find(arguments.reference), signed_on, place=arguments.place, is_held=arguments.held
-        ).citation
-    )
+    meeting = app.meetings.detail(app.meetings.find(arguments.reference))
+    if meeting.has_short_minutes and meeting.minutes.version is not None:
+        app.short_minutes.finish(meeting.id)
+        echo(app.short_minutes.page(meeting.id).versions[-1].citation)
+        return
+    echo(app.minute_book.sign(meeting.id, signed_on, place=arguments.place, is_held=arguments.held).citation)
 
 
 def approve_minutes(context: CommandContext, arguments: Any) -> None:

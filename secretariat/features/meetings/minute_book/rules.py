@@ -23,6 +23,7 @@ CONTENT_FORMAT = 2
 class SealKind(TextChoices):
     MINUTES = "minutes", N_("Minutes")
     ERRATUM = "erratum", N_("Erratum")
+    SHORT = "short", N_("Meeting notes")
 
 
 KIND_LABELS = get_choice_labels(SealKind)
@@ -58,8 +59,8 @@ class ChainLink:
 
     ``number`` is the minute book number, 0 if not sealed. ``meeting`` is a label for messages. ``stated`` holds the
     columns that must match the content. ``pdf_found`` is the current digest of the PDF, empty if it is missing.
-    ``facts`` is the current meeting snapshot, None for an erratum. ``is_marked`` is true if the state of the meeting
-    still matches the document.
+    ``facts`` is the current meeting snapshot, None for an erratum or a replaced version. ``is_marked`` is true if the
+    state of the meeting still matches the document.
     """
 
     number: int
@@ -80,7 +81,7 @@ class ChainLink:
         """Return the label of the document in verification messages."""
         if self.number:
             return _("No. {number} of the register ({meeting})", number=self.number, meeting=self.meeting)
-        if self.kind is SealKind.MINUTES:
+        if self.kind is not SealKind.ERRATUM:
             return _("The signed record ({meeting})", meeting=self.meeting)
         return _("The erratum ({meeting})", meeting=self.meeting)
 
@@ -239,6 +240,8 @@ def format_signed_name(kind: SealKind, reference: str, signed_on: date) -> str:
     """Name signed minutes or an erratum, e.g. « Procès-verbal 2027-AGO-01, signé le 24/06/2027 »."""
     if kind is SealKind.MINUTES:
         return _("Minutes {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
+    if kind is SealKind.SHORT:
+        return _("Notes {reference}, finished on {date}", reference=reference, date=format_short_date(signed_on))
     return _("Erratum to {reference}, signed on {date}", reference=reference, date=format_short_date(signed_on))
 
 

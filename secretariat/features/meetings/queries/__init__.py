@@ -6,9 +6,10 @@ import hashlib
 from collections import Counter
 from collections.abc import Sequence
 from datetime import date, timedelta
+from functools import cache
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, and_, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing_and_holidays import add_months
@@ -29,6 +30,7 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rules import IN_PROGRESS_STATES, MANUAL_SEND_STATES
+from secretariat.features.meetings.live_meeting.models import AttendeeMovement, LiveMeeting
 from secretariat.features.meetings.models import (
     Attendance,
     Meeting,
@@ -81,6 +83,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             return Statutes.from_json(meeting.statutes)
         return resolve_statutes(rules, meeting.kind, meeting.held_on)
 
+    short_ids = set(session.scalars(_select_short_meeting_ids()))
     rows = [
         copy_fields(
             MeetingRow,
@@ -92,6 +95,7 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
             last_sending_on=_compute_last_sending_date(meeting, rules, territory, today),
             is_past=meeting.held_on < today or meeting.state in _HELD_STATES,
             to_send_count=to_send,
+            has_short_minutes=meeting.id in short_ids,
             is_sending=bool(sending),
             shows_deadline=meeting.kind in ASSEMBLIES or get_statutes(meeting).sets_notice,
             is_informal=meeting.kind not in ASSEMBLIES and get_statutes(meeting).leaves_informal(meeting.kind),
@@ -167,6 +171,38 @@ def load_minutes_record(session: Session, meeting_id: int) -> MeetingMinutes | N
     return find_record_by(session, MeetingMinutes.meeting_id, meeting_id)
 
 
+def has_short_minutes(session: Session, meeting: Meeting) -> bool:
+    """Return whether a meeting has, or will have, a « compte rendu » rather than formal minutes."""
+    if meeting.kind in ASSEMBLIES:
+        return False
+    return session.scalar(_select_short_meeting_ids().where(Meeting.id == meeting.id)) is not None
+
+
+@cache
+def _select_short_meeting_ids() -> Select[int]:
+    """Build a query for the meetings with short minutes, and those to which nothing formal has happened yet."""
+    formal_records = (
+        select(MeetingMinutes.meeting_id),
+        select(LiveMeeting.meeting_id),
+        select(AttendeeMovement.meeting_id),
+        select(Election.meeting_id),
+        select(Resolution.meeting_id).where(Resolution.state != ResolutionState.PENDING),
+    )
+    is_undecided = and_(
+        Meeting.kind.not_in(ASSEMBLIES),
+        Meeting.state.in_((MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.CLOSED)),
+        Meeting.body_id.not_in(select(Committee.id).where(Committee.has_formal_minutes)),
+        *(Meeting.id.not_in(query) for query in formal_records),
+    )
+    started = select(MeetingMinutes.meeting_id).where(MeetingMinutes.is_short)
+    return select(Meeting.id).where(or_(Meeting.id.in_(started), is_undecided))
+
+
+def is_short_minutes_started(session: Session, meeting_id: int) -> bool:
+    minutes = load_minutes_record(session, meeting_id)
+    return minutes is not None and minutes.is_short
+
+
 def load_minutes_row(session: Session, meeting_id: int) -> MinutesRow:
     """Load the minutes of a meeting; return an empty row without version if none were saved."""
     minutes = load_minutes_record(session, meeting_id)
@@ -219,6 +255,7 @@ def load_meeting_detail(session: Session, meeting: Meeting, today: date) -> Meet
         unconvened=missing,
         has_results=(meeting.held_on < today or meeting.state is MeetingState.CLOSED)
         and _has_results(session, meeting.id),
+        has_short_minutes=has_short_minutes(session, meeting),
         sending=sending,
         roll_frozen_at=frozen_at,
         presences=presences,

@@ -40,9 +40,9 @@ def find_next_vote_requiring_dues(session: Session, on: date) -> date | None:
 def requires_minutes_approval(session: Session, meeting: Meeting, on: date) -> bool:
     """Return whether the statutes on a date require a later meeting to approve the minutes.
 
-    The minutes of a meeting without a quorum never need approval.
+    The minutes of a meeting without a quorum, and short minutes, never need approval.
     """
-    if meeting.state is MeetingState.QUORUM_FAILED:
+    if meeting.state is MeetingState.QUORUM_FAILED or queries.is_short_minutes_started(session, meeting.id):
         return False
     return association_queries.load_statutes_on(session, meeting.kind, max(on, meeting.held_on)).minutes_approved
 

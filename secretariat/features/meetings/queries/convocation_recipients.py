@@ -19,7 +19,7 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.meetings.models import Meeting
-from secretariat.features.meetings.queries import load_meeting_statutes
+from secretariat.features.meetings.queries import load_attendance_records, load_meeting_statutes
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.members_to_convene import (
     CONVENED_STATES,
@@ -118,6 +118,9 @@ def _iter_convened_parties(
 ) -> Iterable[tuple[Party, str, bool, Party | None]]:
     if meeting.kind not in ASSEMBLIES:
         seats = {seat.person_id: seat.organisation_id for seat in load_meeting_mandates(session, meeting)}
+        if not seats:
+            attendance = load_attendance_records(session, meeting.id)
+            seats = dict.fromkeys(row.party_id for row in attendance if row.party_id is not None)
         parties = {
             party.id: party
             for party in session.scalars(

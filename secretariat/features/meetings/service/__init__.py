@@ -208,7 +208,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
         title = collapse_spaces(command.title) or format_default_meeting_title(command.kind, command.held_on)
         message = N_("{title} changed") if command.meeting_id else N_("{title} added")
         with self._store.write(message, title=title) as unit:
-            body_id = command.body_id or self._ensure_committee_id(unit, command.kind)
+            body_id = command.body_id or ensure_committee_id(unit, command.kind)
             if command.meeting_id is not None:
                 check_meeting_editable(unit.get(Meeting, command.meeting_id))
                 meeting = unit.save(Meeting, command.meeting_id, command, title=title, body_id=body_id)
@@ -262,10 +262,12 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 )
             mark_meeting_ended(unit, meeting, state, self._today(unit))
 
-    def _ensure_committee_id(self, unit: WriteUnit, kind: MeetingKind) -> int:
-        body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
-        body = queries.find_committee_by_kind(unit.session, body_kind)
-        return body.id if body else unit.add(Committee(kind=body_kind, name=_(body_kind.label))).id
+
+def ensure_committee_id(unit: WriteUnit, kind: MeetingKind) -> int:
+    """Return the id of the committee that holds this kind of meeting, creating it if needed."""
+    body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
+    body = queries.find_committee_by_kind(unit.session, body_kind)
+    return body.id if body else unit.add(Committee(kind=body_kind, name=_(body_kind.label))).id
 
 
 def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:

@@ -370,7 +370,10 @@ def _format_without_year(day: date, *, with_weekday: bool = False) -> str:
     return text.removesuffix(f" {day.year}")
 
 
-def format_minutes_state(state: MinutesState) -> str:
+def format_minutes_state(state: MinutesState, is_short: bool = False) -> str:
+    if is_short:
+        labels = {MinutesState.NONE: _("Notes to write"), MinutesState.DRAFT: _("Notes in progress")}
+        return labels.get(state, _("Notes finished"))
     return {
         MinutesState.NONE: _("Minutes to write"),
         MinutesState.DRAFT: _("Minutes being written"),

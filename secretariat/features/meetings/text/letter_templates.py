@@ -213,4 +213,6 @@ MINUTES = TemplateType(
     ),
 )
 MINUTES_REVIEW = TemplateType(name="minutes_review", label=N_("Draft minutes to review"), fields=_BASIC_FIELDS)
-TEMPLATES = (CONVOCATION, PROXY, CANCELLATION, MINUTES, MINUTES_REVIEW)
+SHORT_MINUTES_DRAFT = TemplateType(name="notes_draft", label=N_("Meeting notes to review"), fields=_BASIC_FIELDS)
+SHORT_MINUTES = TemplateType(name="notes", label=N_("Meeting notes"), fields=_BASIC_FIELDS)
+TEMPLATES = (CONVOCATION, PROXY, CANCELLATION, MINUTES, MINUTES_REVIEW, SHORT_MINUTES_DRAFT, SHORT_MINUTES)

@@ -42,7 +42,11 @@ def format_short_title(row: MeetingRow | MeetingDetail) -> str:
 def format_list_subtitle(row: MeetingRow) -> str:
     """Format a meeting's time and venue or, once it is past or has minutes, the state of its minutes."""
     if row.is_past or row.minutes_state is not MinutesState.NONE:
-        return format_minutes_state(row.minutes_state) if row.state is not MeetingState.CANCELLED else _("Cancelled")
+        return (
+            format_minutes_state(row.minutes_state, row.has_short_minutes)
+            if row.state is not MeetingState.CANCELLED
+            else _("Cancelled")
+        )
     venue = row.place or (_("by video link") if row.has_video else "")
     if row.place and row.has_video:
         venue = _("{place} and video", place=row.place)
@@ -68,6 +72,8 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
             return PillSpec(text=_("To prepare"), tone="neutral")
         is_urgent = row.last_sending_on is not None and (row.last_sending_on - today).days <= 2
         return PillSpec(text=_("To convene"), tone="bad" if is_urgent else "warn")
+    if row.has_short_minutes:
+        return None if row.minutes_state in LOCKED_MINUTES else PillSpec(text=_("To do"), tone="warn")
     short = {
         MinutesState.NONE: _("To write"),
         MinutesState.DRAFT: _("To finish"),

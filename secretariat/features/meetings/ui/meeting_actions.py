@@ -19,11 +19,12 @@ from secretariat.core.routes import YearReportRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.features.meetings.routes import MeetingStep, SendConvocationRoute
 from secretariat.features.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
-from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, MeetingState, awaits_closing
+from secretariat.features.meetings.rules import LOCKED_MINUTES, AssemblyPart, MeetingState, MinutesState, awaits_closing
 from secretariat.features.meetings.ui.meeting_overview import MeetingView
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions
 from secretariat.features.meetings.ui.resolution_editor import ResolutionEditor
@@ -117,12 +118,16 @@ class MeetingAttachmentActions:
         act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
 
 
+_BEFORE_MINUTES = (MeetingState.DRAFT, MeetingState.CONVENED, MeetingState.CLOSED)
+
+
 class MeetingActions(QObject):
     """Run the actions of the meetings page in the background and report them in the notice bar."""
 
     step_requested = Signal(str)
     create_requested = Signal()
     edit_requested = Signal()
+    minutes_kind_changed = Signal(int)
     meeting_added = Signal(int)
 
     def __init__(self, page: Page, view: MeetingView) -> None:
@@ -270,7 +275,15 @@ class MeetingActions(QObject):
         for tool in MEETING_TOOLS.enabled(self._context.features):
             if tool.applies_to(detail):
                 menu.addAction(_(tool.title), partial(self.open_tool, tool))
-        menu.addAction(_("Minutes"), lambda: self.step_requested.emit(MeetingStep.MINUTES))
+        minutes_label = _("Meeting notes") if detail.has_short_minutes else _("Minutes")
+        menu.addAction(minutes_label, lambda: self.step_requested.emit(MeetingStep.MINUTES))
+        if (
+            detail.kind not in ASSEMBLIES
+            and detail.minutes_state is MinutesState.NONE
+            and detail.state in _BEFORE_MINUTES
+        ):
+            other_label = _("Write formal minutes") if detail.has_short_minutes else _("Write simple meeting notes")
+            menu.addAction(other_label, partial(self._choose_minutes_kind, detail))
         menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
         menu.addAction(_("Follow up a decision…"), lambda: self.step_requested.emit(MeetingStep.FOLLOW))
         menu.addSeparator()
@@ -301,6 +314,15 @@ class MeetingActions(QObject):
         if second is not None and second.meeting_id is None:
             menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
         return menu
+
+    def _choose_minutes_kind(self, detail: MeetingDetail) -> None:
+        service = self._context.opened.short_minutes
+        act(
+            self._context,
+            lambda _progress: service.choose_formal(detail.id, is_formal=detail.has_short_minutes),
+            on_done=lambda _result: self.minutes_kind_changed.emit(detail.id),
+            owner=self,
+        )
 
     def open_menu(self, anchor: QWidget) -> None:
         """Open the menu of meeting actions below ``anchor``."""

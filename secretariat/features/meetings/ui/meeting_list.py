@@ -174,6 +174,7 @@ class MeetingList(QFrame):
     clicked = Signal(object)
     entered = Signal(object)
     create_requested = Signal()
+    short_minutes_requested = Signal()
     edit_requested = Signal()
     menu_requested = Signal(QPoint)
 
@@ -192,6 +193,7 @@ class MeetingList(QFrame):
         self.create_button = icon_button(
             "plus", _("New meeting"), on=self.create_requested.emit, kind="primary", key="Ctrl+N"
         )
+        self.write_button = button(_("New meeting notes"), icon="note", on=self.short_minutes_requested.emit)
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("meetings", "All"), checked=True)
         self.chips.add_state("assembly", _("GM"))
@@ -208,8 +210,8 @@ class MeetingList(QFrame):
         self.view.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
         self.view.setAccessibleName(_("Meetings"))
         self.empty = EmptyState("meeting", "")
-        top = Panel("surface", margins=(12, 12, 12, 12), spacing=0)
-        top.add(row(self.search, self.create_button))
+        top = Panel("surface", margins=(12, 12, 12, 12), spacing=8)
+        top.add(row(self.search, self.create_button), self.write_button)
         filters = Panel("surface", margins=(12, 8, 8, 7), spacing=0)
         filters.add(row(self.chips, None))
         content = Panel("surface", margins=(0,), spacing=0)
@@ -367,7 +369,7 @@ def build_meeting_list_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="minutes",
             title=lambda: _("Minutes"),
-            text=lambda row: labels_and_status_pills.format_minutes_state(row.minutes_state),
+            text=lambda row: labels_and_status_pills.format_minutes_state(row.minutes_state, row.has_short_minutes),
             width=130,
         ),
     )

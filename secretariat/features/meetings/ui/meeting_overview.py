@@ -558,7 +558,9 @@ class MeetingView(QFrame):
             self.main.show()
             return
         is_held = detail.held_on < detail.today or detail.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
-        if is_held or (detail.is_informal and detail.held_on == detail.today):
+        if detail.has_short_minutes and detail.held_on <= detail.today:
+            self._main_step, text = MeetingStep.MINUTES, _("Open the notes")
+        elif is_held or (detail.is_informal and detail.held_on == detail.today):
             is_written = detail.minutes_state in LOCKED_MINUTES
             self._main_step, text = MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
         elif detail.held_on == detail.today:

@@ -8,7 +8,7 @@ from datetime import date
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from PySide6.QtCore import QObject, QPoint, Qt
+from PySide6.QtCore import QObject, QPoint, QSignalBlocker, Qt
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
@@ -26,6 +26,7 @@ from secretariat.features.meetings.routes import (
     MeetingRoute,
     MeetingStep,
     NewMeetingRoute,
+    NewShortMinutesRoute,
 )
 from secretariat.features.meetings.rows import MeetingDetail, MeetingRow, RollDetail
 from secretariat.features.meetings.rules import MeetingState, MinutesState
@@ -53,10 +54,12 @@ from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
+    from secretariat.features.meetings.short_minutes.rows import ShortMinutesPage
     from secretariat.features.meetings.ui.attendance_entry_view import AttendanceView
     from secretariat.features.meetings.ui.convocation_log import ConvocationLogView
     from secretariat.features.meetings.ui.live_meeting.proxies_view import ProxiesView
     from secretariat.features.meetings.ui.meeting_forms import AgendaItemEditor, DocumentTitleEditor, MeetingEditor
+    from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
 
 P = TypeVar("P", bound="MeetingSubview | MinutesView")
 E = TypeVar("E", bound=RecordEditor)
@@ -109,6 +112,7 @@ class MeetingsPage(Page, ScanHandler):
         self.app = context.opened
         self._requested_id: int | None = None
         self._is_editing_minutes = False
+        self._short_minutes_request = 0  # only the page asked for last is shown
         self.list = MeetingList()
         self.view = MeetingView()
         self.record_actions = MeetingActions(self, self.view)
@@ -159,6 +163,10 @@ class MeetingsPage(Page, ScanHandler):
         detail, current = self.view.detail, self.right.currentWidget()
         if isinstance(current, MinutesView):
             current.actions_.correct_current_fact()
+        elif (short_minutes := self._get_shown_short_minutes()) is not None and (
+            detail is None or detail.id != short_minutes.meeting_id or detail.state is MeetingState.CLOSED
+        ):
+            short_minutes.day.setFocus()
         elif detail is not None:
             act(
                 self.context, lambda _p: self.app.committees.committees(), on_done=self.editing.edit_meeting, owner=self
@@ -178,6 +186,8 @@ class MeetingsPage(Page, ScanHandler):
                 self._list_query.call_when_loaded(lambda: self._go_to_meeting(meeting_id, step))
             case NewMeetingRoute():
                 self.new_record()
+            case NewShortMinutesRoute():
+                self._call_when_loaded(self.new_short_minutes)
             case AttendanceSheetRoute():
                 self._call_when_loaded(self.record_actions.print_attendance)
             case CertifiedExtractRoute():
@@ -208,7 +218,42 @@ class MeetingsPage(Page, ScanHandler):
         if not self.list.select_meeting(record_id):
             self.list.clear_filters()
             self.list.select_meeting(record_id)
-        self.right.setCurrentWidget(self.view)
+        self._show_selected(self.list.current())
+
+    def _show_selected(self, row: MeetingRow | None) -> None:
+        """Show a meeting's short minutes once its day has come, or else its overview."""
+        self._short_minutes_request += 1
+        shown = self._get_shown_short_minutes()
+        if row is None or not row.has_short_minutes or row.held_on > self.context.today():
+            self.right.setCurrentWidget(self.view)
+        elif shown is None or shown.meeting_id != row.id:
+            self._open_short_minutes(partial(self.app.short_minutes.page, row.id), takes_focus=False)
+
+    def new_short_minutes(self) -> None:
+        """Open the page of a new « compte rendu »."""
+        self._open_short_minutes(self.app.short_minutes.start)
+
+    def _open_short_minutes(self, load: Callable[[], ShortMinutesPage], *, takes_focus: bool = True) -> None:
+        request = self._short_minutes_request = self._short_minutes_request + 1
+
+        def show(loaded: ShortMinutesPage) -> None:
+            if request == self._short_minutes_request:
+                self.short_minutes.open_page(loaded)
+                self.right.setCurrentWidget(self.short_minutes)
+                if loaded.meeting_id is not None:
+                    self.list.select_meeting(loaded.meeting_id)
+                if takes_focus:
+                    self.short_minutes.take_focus()
+
+        act(self.context, lambda _progress: load(), on_done=show, owner=self)
+
+    def _get_shown_short_minutes(self) -> ShortMinutesView | None:
+        return self.short_minutes if self.right.currentWidget() is vars(self).get("short_minutes") else None
+
+    def enter_meeting(self) -> None:
+        """Move the focus from the list to the meeting shown."""
+        shown = self._get_shown_short_minutes()
+        (self.view.main if shown is None else shown.text).setFocus()
 
     def show_new(self, meeting_id: int) -> None:
         """Reload the list and show a newly created meeting."""
@@ -226,6 +271,8 @@ class MeetingsPage(Page, ScanHandler):
         is_shown = isinstance(row, MeetingRow) and self.view.detail is not None and row.id == self.view.detail.id
         if is_shown and isinstance(self.right.currentWidget(), DecisionsView):
             self.show_meeting()
+        elif is_shown and self._get_shown_short_minutes() is not None:
+            self._show_selected(self.list.current())
 
     def get_exportable_list(self) -> ExportableList:
         """Return the table to print or export: that of the current sub-view, even if empty, or else the meetings."""
@@ -238,14 +285,18 @@ class MeetingsPage(Page, ScanHandler):
 
     def export_rows(self) -> None:
         """Export the minutes if they are shown, otherwise the current list."""
-        if isinstance(current := self.right.currentWidget(), MinutesView):
+        if (short_minutes := self._get_shown_short_minutes()) is not None:
+            short_minutes.export()
+        elif isinstance(current := self.right.currentWidget(), MinutesView):
             current.export()
         else:
             super().export_rows()
 
     def print_rows(self) -> None:
         """Export the minutes if they are shown, otherwise print the current list."""
-        if isinstance(current := self.right.currentWidget(), MinutesView):
+        if (short_minutes := self._get_shown_short_minutes()) is not None:
+            short_minutes.export()
+        elif isinstance(current := self.right.currentWidget(), MinutesView):
             current.export()
         else:
             super().print_rows()
@@ -260,6 +311,8 @@ class MeetingsPage(Page, ScanHandler):
         current = self.right.currentWidget()
         if current is self.view:
             self.view.show_side(None)
+            self.list.view.setFocus()
+        elif self._get_shown_short_minutes() is not None:
             self.list.view.setFocus()
         elif not (isinstance(current, DecisionsView) and current.close_editor()):
             self.show_meeting()
@@ -276,16 +329,18 @@ class MeetingsPage(Page, ScanHandler):
 
     def on_meeting_selected(self, row: MeetingRow | None) -> None:
         """Load and show the meeting selected in the list. ``row`` is None if the list is empty."""
+        shown = self._get_shown_short_minutes()
+        if row is None and shown is not None and shown.meeting_id is None:
+            return
         if row is None:  # the form of the very first meeting may be open
             self.right.setCurrentIndex(0 if self.view.detail is not None else self.right.currentIndex())
             return
         is_other = self.view.detail is None or self.view.detail.id != row.id
         self._requested_id = row.id
-        self._meeting_query.set_query(partial(load_meeting_overview, meeting_id=row.id), self._on_meeting_loaded)
-        if is_other:
+        if is_other or (shown is not None and shown.meeting_id not in (None, row.id)):
             self.view.show_side(None)
-            if self.right.currentWidget() is not self.view:
-                self.right.setCurrentWidget(self.view)
+            self._show_selected(row)
+        self._meeting_query.set_query(partial(load_meeting_overview, meeting_id=row.id), self._on_meeting_loaded)
 
     def _on_meeting_loaded(self, overview: MeetingOverviewData) -> None:
         if overview.detail.id != self._requested_id:
@@ -311,7 +366,13 @@ class MeetingsPage(Page, ScanHandler):
         detail, step = self.view.detail, MeetingStep(step)
         if detail is None:
             return
-        if step is MeetingStep.PREPARE:
+        self._short_minutes_request += 1
+        if step is MeetingStep.MINUTES and detail.has_short_minutes:
+            if detail.held_on > detail.today:
+                self.context.notify(_("The notes can be written from the day of the meeting."), kind="warning")
+            else:
+                self._open_short_minutes(partial(self.app.short_minutes.page, detail.id))
+        elif step is MeetingStep.PREPARE:
             self.view.show_side(None)
             self.view.agenda.items.setFocus()
         elif step is MeetingStep.CONVENE and detail.sending_id:
@@ -359,14 +420,16 @@ class MeetingsPage(Page, ScanHandler):
 
     def show_meeting(self) -> None:
         """Return to the meeting overview and focus the list."""
+        self._short_minutes_request += 1
         self.right.setCurrentIndex(1 if self.view.detail is not None else 0)
         self.list.view.setFocus()
 
     def _on_subview_changed(self, _index: int) -> None:
         """Give the whole tab to the minutes editor, and ignore its autosaves in the other queries."""
         is_writing = isinstance(self.right.currentWidget(), MinutesView)
-        was_writing, self._is_editing_minutes = self._is_editing_minutes, is_writing
         self.list.setHidden(is_writing)
+        is_writing = is_writing or self._get_shown_short_minutes() is not None
+        was_writing, self._is_editing_minutes = self._is_editing_minutes, is_writing
         for live in (self._list_query, self._meeting_query):
             live.is_already_shown = is_minutes_only_change if is_writing else lambda _changes: False
             if was_writing and not is_writing:
@@ -431,6 +494,32 @@ class MeetingsPage(Page, ScanHandler):
         return view
 
     @cached_property
+    def short_minutes(self) -> ShortMinutesView:
+        """Return the page of a « compte rendu »."""
+        from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
+
+        view = ShortMinutesView(self.context)
+        view.left.connect(self._leave_short_minutes)
+        view.created.connect(self._select_created_meeting)
+        view.formal_chosen.connect(self.show_minutes)
+        self.right.addWidget(view)
+        return view
+
+    def _leave_short_minutes(self) -> None:
+        if self._get_shown_short_minutes() is not None:
+            self.show_meeting()
+
+    def _select_created_meeting(self, meeting_id: int) -> None:
+        if self._get_shown_short_minutes() is not None:
+            with QSignalBlocker(self.list):  # clearing the filters reselects the previous meeting
+                self.show_new(meeting_id)
+
+    def show_minutes(self, meeting_id: int) -> None:
+        """Reload a meeting whose kind of minutes has changed, and open them."""
+        self.show_new(meeting_id)
+        self._call_when_loaded(lambda: self._go_to_step_if_shown(meeting_id, MeetingStep.MINUTES))
+
+    @cached_property
     def editor(self) -> MeetingEditor:
         """Return the meeting editor."""
         from secretariat.features.meetings.ui.meeting_forms import MeetingEditor
@@ -466,8 +555,10 @@ def connect_page_signals(page: MeetingsPage) -> None:
     page.view.rules.statutes_requested.connect(lambda: page.context.go_to(StatutesRoute()))
     page.view.member_requested.connect(lambda party_id: page.context.go_to(MemberRoute(party_id)))
     page.list.clicked.connect(page.on_meeting_clicked)
-    page.list.entered.connect(lambda _row: page.view.main.setFocus())
+    page.list.entered.connect(lambda _row: page.enter_meeting())
     page.list.create_requested.connect(page.new_record)
+    page.list.short_minutes_requested.connect(page.new_short_minutes)
+    page.record_actions.minutes_kind_changed.connect(page.show_minutes)
     page.list.edit_requested.connect(page.edit_record)
     page.list.menu_requested.connect(page.open_menu_at)
     page.record_actions.step_requested.connect(page.go_to_step)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -34,20 +35,22 @@ class OfficersForm(FormWidget):
         *,
         main_span: int = 12,
         other_title: str = "",
+        has_offices: bool = True,
     ) -> None:
         super().__init__()
+        self._main_offices = _MAIN_OFFICES if has_offices else ()
         self.person_fields: dict[str, OfficerField] = {}
         self.initial_values: dict[str, Any] = {}
         by_id = {person.person_id: person for person in people}
         others = [(office, by_id[person_id]) for office, person_id in proposed if person_id in by_id]
-        for office in _MAIN_OFFICES:
+        for office in self._main_offices:
             holder = next((pair for pair in others if pair[0] is office), None)
             self._add_person(office.value, _(office.label), people, main_span)
             self.initial_values[office.value] = others.pop(others.index(holder))[1] if holder else None
         offices = [
             (office, format_mandate_title(office, kind=CommitteeKind.BUREAU))
             for office in PROTOCOL_ORDER
-            if office is not MandateFunction.LEADER
+            if office is not MandateFunction.LEADER or not has_offices
         ]
         self._row_count = len(others) + _SPARE_ROWS
         for index, (office, person) in enumerate((*others, *((MandateFunction.MEMBER, None),) * _SPARE_ROWS)):
@@ -80,7 +83,7 @@ class OfficersForm(FormWidget):
 
     def list_rows(self, values: dict[str, Any]) -> list[tuple[MandateFunction, Any]]:
         """Return the ``(office, person or new name)`` pairs that are filled in."""
-        rows = [(office, values[office.value]) for office in _MAIN_OFFICES]
+        rows = [(office, values[office.value]) for office in self._main_offices]
         rows += [(values[f"office_{index}"], values[f"other_{index}"]) for index in range(self._row_count)]
         return [(office, person) for office, person in rows if person]
 
@@ -109,30 +112,43 @@ def find_page(widget: QWidget) -> Page:
     return parent
 
 
-def ask_officers(page: Page, then: Callable[[], object] | None = None) -> None:
+def format_members_question(kind: CommitteeKind) -> str:
+    if kind is CommitteeKind.BUREAU:
+        return _("Who are the officers?")
+    return _("Who sits on the board?") if kind is CommitteeKind.BOARD else _("Who takes part in this commission?")
+
+
+def ask_officers(
+    page: Page,
+    then: Callable[[], object] | None = None,
+    *,
+    kind: CommitteeKind = CommitteeKind.BUREAU,
+    body_id: int | None = None,
+) -> None:
     """Open the form, filled in from the members' custom fields where they name offices; call ``then`` once saved."""
-    service = page.context.opened.committees
+    service, has_offices = page.context.opened.committees, kind in (CommitteeKind.BUREAU, CommitteeKind.BOARD)
 
     def show(loaded: tuple[Sequence[CommitteePersonChoice], Sequence[tuple[MandateFunction, int]]]) -> None:
-        form = OfficersForm(*loaded)
+        other_title = "" if kind is CommitteeKind.BUREAU else pgettext("function", "Member")
+        form = OfficersForm(*loaded, other_title=other_title, has_offices=has_offices)
         FormDialog(
             page,
             form,
-            title=_("Who are the officers?"),
+            title=format_members_question(kind),
             subtitle=_("These names come from your list of members. Check them, then save.")
             if loaded[1]
             else _("Type the first letters of each name."),
             verb=_("Save"),
-            make=form.build_command,
+            make=lambda values: replace(form.build_command(values), kind=kind, body_id=body_id),
             send=service.name_officers,
             then=then,
             size=QSize(600, 620 if len(loaded[1]) > len(_MAIN_OFFICES) else 520),
-            draft_name="officers",
+            draft_name="officers" if kind is CommitteeKind.BUREAU else f"officers:{body_id or kind}",
         ).begin(form.initial_values)
 
     act(
         page.context,
-        lambda _progress: (service.person_choices(), service.proposed_officers()),
+        lambda _progress: (service.person_choices(), service.proposed_officers() if has_offices else ()),
         on_done=show,
         owner=page,
     )

@@ -16,10 +16,12 @@ from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change, load_row_changes
 from secretariat.features.association import queries as association_queries
 from secretariat.features.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.features.meetings.minute_book.queries import load_signed_records
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.features.meetings.minute_book.rules import ChainLink, SealKind, compute_chain_fingerprint
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
+from secretariat.features.meetings.short_minutes.queries import build_signed_facts
 
 
 def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[ChainLink, ...]]:
@@ -35,6 +37,14 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
         content = session.scalar(select(attachment.c.content).where(attachment.c.digest == digest))
         return "" if content is None else hashlib.sha256(bytes(content)).hexdigest()
 
+    def load_facts(document: Seal | SignedDocument, meeting: Meeting) -> dict[str, Any] | None:
+        if document.kind is SealKind.MINUTES:
+            return load_snapshot(meeting.id)
+        # The tables hold the last version of short minutes, except while it is being corrected.
+        is_finished = document.kind is SealKind.SHORT and meeting.minutes_state is not MinutesState.DRAFT
+        is_current = is_finished and document in load_signed_records(session, meeting.id)[-1:]
+        return build_signed_facts(session, meeting) if is_current else None
+
     def build_link(document: Seal | SignedDocument, number: int, stated: dict[str, Any]) -> ChainLink:
         meeting = session.get_one(Meeting, document.meeting_id)
         state = meeting.minutes_state
@@ -47,7 +57,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
             meeting=f"{meeting.title}, {meeting.reference}",
             pdf_found=hash_attachment(document.pdf_digest),
             stated={"kind": document.kind.value, "meeting_id": document.meeting_id, **stated},
-            facts=load_snapshot(meeting.id) if document.kind is SealKind.MINUTES else None,
+            facts=load_facts(document, meeting),
             is_marked=state is MinutesState.SEALED if isinstance(document, Seal) else state in LOCKED_MINUTES,
             has_annexes=all(hash_attachment(digest) == digest for digest in annexes),
         )
@@ -68,7 +78,7 @@ def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[Cha
 
 def find_missing_sealed_meeting(session: Session) -> str | None:
     """Return the title of a meeting marked as sealed but absent from the minute book, or None."""
-    sealed = select(Seal.meeting_id).where(Seal.kind == SealKind.MINUTES)
+    sealed = select(Seal.meeting_id).where(Seal.kind != SealKind.ERRATUM)
     query = select(Meeting.title).where(Meeting.minutes_state == MinutesState.SEALED, Meeting.id.not_in(sealed))
     return session.scalar(query.limit(1))
 

@@ -56,7 +56,7 @@ from secretariat.features.meetings.minutes.rules.fact_placeholders import add_si
 from secretariat.features.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.features.meetings.models import Meeting, MeetingDocument, MeetingMinutes
-from secretariat.features.meetings.pdf.minutes import write_minutes
+from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules import (
     HELD_MEETING_STATES,
@@ -175,16 +175,9 @@ def archive_signed_document(
 ) -> SignedDocument:
     """Add the minutes, or an ``erratum``, to the signature chain and store the fingerprinted PDF."""
     session, kind = unit.session, SealKind.ERRATUM if erratum else SealKind.MINUTES
-    unit.take_number(_LOCK_SERIES)
     session.flush()
     session.expire_all()  # Hash the values as the database returns them, which is how they are verified.
-    last, seal = queries.find_last_signed_document(session), queries.find_last_seal(session)
-    previous, after_seal = last.fingerprint if last else "", seal.number if seal else 0
-    content = _build_base_content(unit, meeting, kind, last) | {
-        "signed_on": signed_on.isoformat(),
-        "after_seal": after_seal,
-        "quotes": _build_quotes(seal),
-    }
+    content: dict[str, Any] = {}
     draft = load_minutes_draft(session, meeting, today)
     facts = minutes_queries.load_meeting_facts(session, meeting, now=unit.now, today=today)
     if erratum:
@@ -200,6 +193,28 @@ def archive_signed_document(
             build_full_minutes(draft, facts, is_generated=is_generated),
             annexes=load_embedded_annexes(session, meeting.id),
         )
+    return append_signed_document(unit, meeting, kind, signed_on, content, document)
+
+
+def append_signed_document(
+    unit: WriteUnit,
+    meeting: Meeting,
+    kind: SealKind,
+    signed_on: date,
+    values: Mapping[str, Any],
+    document: MinutesContent,
+) -> SignedDocument:
+    """Chain ``values`` after the last signature, and store the document as a PDF that bears their fingerprint."""
+    session = unit.session
+    unit.take_number(_LOCK_SERIES)
+    last, seal = queries.find_last_signed_document(session), queries.find_last_seal(session)
+    previous, after_seal = last.fingerprint if last else "", seal.number if seal else 0
+    content = _build_base_content(unit, meeting, kind, last) | {
+        "signed_on": signed_on.isoformat(),
+        "after_seal": after_seal,
+        "quotes": _build_quotes(seal),
+        **values,
+    }
     text, pdf = to_canonical_json(content), io.BytesIO()
     fingerprint = compute_chain_fingerprint(previous, text)
     write_minutes(
@@ -233,7 +248,9 @@ def seal_document(unit: WriteUnit, meeting: Meeting, document: SignedDocument, t
     session.flush()
     session.expire_all()
     last, is_minutes = queries.find_last_seal(session), document.kind is SealKind.MINUTES
-    title = meeting.title if is_minutes else _("Erratum: {title}", title=meeting.title)
+    title = _("Erratum: {title}", title=meeting.title) if document.kind is SealKind.ERRATUM else meeting.title
+    if document.kind is SealKind.SHORT and (version := len(queries.load_signed_records(session, meeting.id))) > 1:
+        title = _("{title} (version {number})", title=title, number=version)
     content = _build_base_content(unit, meeting, document.kind, last) | {
         "number": number,
         "title": title,
@@ -322,6 +339,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
         with self._store.write("") as unit:
             session, meeting, today = unit.session, unit.load(Meeting, meeting_id), self._today(unit)
             unit.label(N_("Minutes of “{title}” signed"), title=meeting.title)
+            _check_formal(session, meeting)
             if meeting.minutes_state in LOCKED_MINUTES:
                 raise MinutesStateError(N_("The minutes of “{title}” are signed already."), title=meeting.title)
             _ensure_held(unit, meeting, today, is_held=is_held)
@@ -408,6 +426,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
         with self._store.write("") as unit:
             meeting, today = unit.load(Meeting, meeting_id), self._today(unit)
             unit.label(N_("Erratum to “{title}” added"), title=meeting.title)
+            _check_formal(unit.session, meeting)
             check_minutes_signed(meeting)
             if not queries.load_signed_document_rows(unit.session, meeting):
                 _ensure_held(unit, meeting, today, is_held=False)
@@ -439,6 +458,13 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
                 queries.load_latest_citation(session),
             )
         return write_listing(target, listing)
+
+
+def _check_formal(session: Session, meeting: Meeting) -> None:
+    if meeting_queries.is_short_minutes_started(session, meeting.id):
+        raise MinutesStateError(
+            N_("“{title}” has meeting notes. Open them, then choose “Finish” or “Correct”."), title=meeting.title
+        )
 
 
 def _load_minutes(unit: WriteUnit, meeting: Meeting) -> MeetingMinutes:

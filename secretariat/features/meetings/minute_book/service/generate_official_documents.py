@@ -45,16 +45,19 @@ from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import
 )
 from secretariat.features.meetings.minute_book.queries.snapshot_for_sealing import load_embedded_annexes
 from secretariat.features.meetings.minute_book.rows import FilingPack, PostMeetingTasks, SignedDocumentRow
+from secretariat.features.meetings.minute_book.rules import SealKind
 from secretariat.features.meetings.minutes.documents import build_certified_extract, build_full_minutes
 from secretariat.features.meetings.minutes.queries import load_annexes, load_meeting_facts
 from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.features.meetings.minutes.service import NoSuchResolutionError, select_resolutions
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.pdf.minutes import MinutesContent, write_minutes, write_minutes_docx
-from secretariat.features.meetings.queries import load_minutes_record
+from secretariat.features.meetings.queries import is_short_minutes_started, load_minutes_record
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
+from secretariat.features.meetings.short_minutes.documents import build_short_minutes_document
+from secretariat.features.meetings.short_minutes.queries import load_page as load_short_minutes_page
 from secretariat.features.meetings.text.letter_templates import MINUTES, MINUTES_REVIEW
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
@@ -101,6 +104,10 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         """
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
+            if is_short_minutes_started(unit.session, meeting_id):
+                page = load_short_minutes_page(unit.session, meeting)
+                write_minutes_docx(target, build_short_minutes_document(unit.session, page))
+                return
             draft = load_minutes_draft(unit.session, meeting, self._today(unit))
             document = build_full_minutes(draft, self._load_facts(unit, meeting))
             errata = queries.load_signed_document_rows(unit.session, meeting)[1:]
@@ -265,6 +272,12 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         return load_meeting_facts(unit.session, meeting, now=self._store.clock.now(), today=self._today(unit))
 
     def _get_minutes_pdf(self, unit: ReadUnit, meeting: Meeting, progress: Progress | None = None) -> bytes:
+        if is_short_minutes_started(unit.session, meeting.id):
+            page = load_short_minutes_page(unit.session, meeting)
+            if page.is_finished:
+                return load_attachment_content(unit.session, page.versions[-1].pdf_digest)
+            draft = build_short_minutes_document(unit.session, page)
+            return _write_to_bytes(lambda file: write_minutes(file, draft, progress=progress))
         if documents := queries.load_signed_document_rows(unit.session, meeting):
             return load_attachment_content(unit.session, documents[0].pdf_digest)
         document = build_full_minutes(
@@ -280,6 +293,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         files += [
             (_("Erratum {number}", number=rank), ".pdf", load_attachment_content(session, erratum.pdf_digest))
             for rank, erratum in enumerate(queries.load_signed_document_rows(session, meeting)[1:], start=1)
+            if erratum.kind is SealKind.ERRATUM
         ]
         files += [
             (

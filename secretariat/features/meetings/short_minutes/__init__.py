@@ -1,0 +1,1 @@
+"""Write the one-page « compte rendu » of a bureau, board or commission (decision 069)."""

@@ -1,0 +1,128 @@
+"""Build the printed short minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_short_date, join_details
+from secretariat.core.text_normalization import capitalise_first
+from secretariat.features.association import queries as association_queries
+from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
+from secretariat.features.meetings.pdf.minutes import MinutesContent
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes, ShortMinutesPage
+from secretariat.features.meetings.text import format_meeting_time
+from secretariat.pdf.signature_blocks import DocumentSignatory
+
+_SIGNING_OFFICES = (
+    MandateFunction.PRESIDENT,
+    MandateFunction.CO_PRESIDENT,
+    MandateFunction.LEADER,
+    MandateFunction.SECRETARY,
+)
+
+
+def build_short_minutes_document(
+    session: Session, page: ShortMinutesPage, signed_on: date | None = None
+) -> MinutesContent:
+    """Build the printable minutes: a draft, unless they are finished or being signed on ``signed_on``."""
+    content, association = page.content, association_queries.load_association_detail(session)
+    earlier = page.versions
+    if page.is_finished:
+        signed_on, earlier = earlier[-1].signed_on, earlier[:-1]
+    parts = [*_iter_attendance_lines(content), page.quorum, *_iter_followed_lines(content), content.text.strip()]
+    state, signers = _("Draft for review"), []
+    if signed_on is not None:
+        state = ""
+        if earlier:
+            state = _(
+                "Version {number} of {date}, which replaces that of {earlier}",
+                number=len(earlier) + 1,
+                date=format_date(signed_on),
+                earlier=format_date(earlier[-1].signed_on),
+            )
+        day = format_date(signed_on)
+        parts.append(
+            _("Written in {city}, on {date}.", city=escape_markdown_inline(association.city), date=day)
+            if association.city
+            else _("Written on {date}.", date=day)
+        )
+        signers = [
+            DocumentSignatory(role=person.title, name=person.name)
+            for person in content.people
+            if person.is_present and page.offices.get(person.party_id or 0) in _SIGNING_OFFICES
+        ]
+    return MinutesContent(
+        letterhead=build_letterhead(association, association_queries.load_logo(session)),
+        title=format_document_title(page),
+        subtitle=join_details(capitalise_first(format_meeting_time(content.held_on, content.starts)), content.place),
+        state=state,
+        body="\n\n".join(filter(None, parts)) + "\n",
+        signatories=tuple(signers),
+    )
+
+
+def format_document_title(page: ShortMinutesPage) -> str:
+    if page.content.body.kind is MeetingKind.BUREAU:
+        return _("Notes of the bureau meeting")
+    if page.content.body.kind is MeetingKind.BOARD:
+        return _("Notes of the board meeting")
+    return _("Meeting notes: {name}", name=page.title)
+
+
+def format_file_stem(page: ShortMinutesPage) -> str:
+    return f"{page.content.held_on.isoformat()} {format_document_title(page)}"
+
+
+def format_followed_heading(content: ShortMinutes) -> str:
+    since = min(task.since for task in content.followed)
+    day = format_short_date(since)
+    return _("To follow up since {date}", date=day[:5] if (content.held_on - since).days < 365 else day)
+
+
+def format_office(person: ListedPerson) -> str:
+    """Return the office as it follows a name, « présidente »; empty for an ordinary member."""
+    is_plain = person.title.casefold() in ("membre", "member")
+    return "" if is_plain else person.title[:1].lower() + person.title[1:]
+
+
+def _format_person(person: ListedPerson) -> str:
+    proxy = _("proxy to {name}", name=person.represented_by) if person.represented_by else ""
+    details = ", ".join(filter(None, (format_office(person), proxy)))
+    return f"{person.name} ({details})" if details else person.name
+
+
+def _iter_attendance_lines(content: ShortMinutes) -> Iterator[str]:
+    members = [person for person in content.people if not person.is_guest]
+    present = [person for person in members if person.is_present]
+    guests = [person for person in content.people if person.is_guest and person.is_present]
+
+    def select(presence: AttendanceStatus) -> list[ListedPerson]:
+        return [person for person in content.people if person.presence is presence]
+
+    for label, people in (
+        (_("People present:"), present or guests),
+        (_("People represented:"), select(AttendanceStatus.REPRESENTED)),
+        (_("People excused:"), select(AttendanceStatus.EXCUSED)),
+        (_("People absent:"), select(AttendanceStatus.ABSENT)),
+        (ngettext("Guest:", "Guests:", len(guests)), guests if present else []),
+    ):
+        if people:
+            yield f"**{label}** " + escape_markdown_inline(", ".join(map(_format_person, people)))
+
+
+def _iter_followed_lines(content: ShortMinutes) -> Iterator[str]:
+    if content.followed:
+        yield f"## {format_followed_heading(content)}"
+        lines = (
+            _("Done: {task}", task=task.text) if task.is_done else _("Still to do: {task}", task=task.text)
+            for task in content.followed
+        )
+        yield "\n".join(f"- {escape_markdown_inline(line)}" for line in lines)

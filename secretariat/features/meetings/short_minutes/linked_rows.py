@@ -1,0 +1,82 @@
+"""Keep decisions and tasks in step with the lines of short minutes that state them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from sqlalchemy import select
+
+from secretariat.db.model_base import Base, Record
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.meetings.decisions.models import MeetingDecision
+from secretariat.features.meetings.decisions.rules import format_decision_reference, format_decision_series
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.short_minutes.rows import ShortMinutes
+from secretariat.features.meetings.short_minutes.rules import pair_lines, read_decisions, read_todos
+from secretariat.features.tasks.models import Task
+
+
+def sync_linked_rows(
+    unit: WriteUnit, meeting: Meeting, minutes: MeetingMinutes, old: ShortMinutes, new: ShortMinutes
+) -> None:
+    """Add, change and delete rows after an edit. A row changed or deleted elsewhere stays so until its line changes."""
+    links = minutes.links or {"decisions": [], "tasks": []}
+    was_done = {task.id: task.is_done for task in old.followed}
+    for followed in new.followed:
+        if followed.is_done != was_done.get(followed.id, followed.is_done) and (
+            task := unit.session.get(Task, followed.id)
+        ):
+            task.done_at = (task.done_at or unit.now) if followed.is_done else None
+    minutes.links = {
+        "decisions": list(_sync_decisions(unit, meeting, links["decisions"], old, new)),
+        "tasks": list(_sync_tasks(unit, links["tasks"], old, new)),
+        "followed": [[task.id, task.text, task.since.isoformat(), task.is_done] for task in new.followed],
+    }
+
+
+def _sync_decisions(
+    unit: WriteUnit, meeting: Meeting, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes
+) -> Iterator[int]:
+    before, after = read_decisions(old.text)[: len(ids)], read_decisions(new.text)
+    pairs, series = pair_lines(before, after), format_decision_series(meeting.kind, meeting.held_on)
+    for index, text in enumerate(after):
+        decision = unit.session.get(MeetingDecision, ids[pairs[index]]) if index in pairs else None
+        is_unchanged = index in pairs and before[pairs[index]] == text
+        if decision is None and is_unchanged:
+            yield ids[pairs[index]]
+            continue
+        decision = decision or MeetingDecision(meeting_id=meeting.id, body_id=meeting.body_id, reference="")
+        if not is_unchanged:
+            decision.text = text
+        if old.body != new.body:
+            decision.body_id = meeting.body_id
+        if not decision.reference.startswith(series):
+            number = unit.take_number(f"decision-{series}")
+            decision.reference = format_decision_reference(meeting.kind, meeting.held_on, number)
+        yield unit.add(decision).id
+    for index in set(range(len(ids))) - set(pairs.values()):
+        _delete_unless_used(unit, unit.session.get(MeetingDecision, ids[index]))
+
+
+def _sync_tasks(unit: WriteUnit, ids: Sequence[int], old: ShortMinutes, new: ShortMinutes) -> Iterator[int]:
+    before, after = read_todos(old)[: len(ids)], read_todos(new)
+    pairs = pair_lines([line.text for line in before], [line.text for line in after])
+    for index, line in enumerate(after):
+        if index in pairs and before[pairs[index]] == line:
+            yield ids[pairs[index]]
+            continue
+        task = (unit.session.get(Task, ids[pairs[index]]) if index in pairs else None) or Task(author=unit.actor)
+        task.text, task.assignee, task.due_on = line.text, line.person, line.due_on
+        yield unit.add(task).id
+    for index in set(range(len(ids))) - set(pairs.values()):
+        _delete_unless_used(unit, unit.session.get(Task, ids[index]))
+
+
+def _delete_unless_used(unit: WriteUnit, row: Record | None) -> None:
+    """Delete a row, unless another one refers to it, such as a grant: typing must never be refused."""
+    if row is None:
+        return
+    keys = (key for table in Base.metadata.tables.values() for key in table.foreign_keys)
+    columns = [key.parent for key in keys if key.column.table is row.__table__]
+    if all(unit.session.scalar(select(column).where(column == row.id).limit(1)) is None for column in columns):
+        unit.delete(row)

@@ -1,0 +1,270 @@
+"""Load short minutes, or propose new ones from the committee's mandates and its last meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date, timedelta
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_day_month, join_details
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.committees.rows import MandateRow
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.meetings import queries
+from secretariat.features.meetings.live_meeting.rules import ParticipationMode, count_quorum
+from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
+from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
+from secretariat.features.meetings.rules import (
+    AttendanceStatus,
+    MeetingState,
+    MinutesState,
+    RollEntry,
+    compute_quorum_figures,
+)
+from secretariat.features.meetings.short_minutes.rows import (
+    FollowedTask,
+    ListedPerson,
+    MinutesBody,
+    ShortMinutes,
+    ShortMinutesPage,
+)
+from secretariat.features.members.queries import resolve_merged_party_id
+from secretariat.features.tasks.models import Task
+
+_KINDS = {CommitteeKind.BUREAU: MeetingKind.BUREAU, CommitteeKind.BOARD: MeetingKind.BOARD}
+_RECENT = timedelta(days=21)  # a meeting planned within this time is the one that the user comes to write up
+
+
+def load_bodies(session: Session) -> dict[MinutesBody, str]:
+    """Load the committees with the title of their meetings, starting with the bureau and the board even if absent."""
+    query = select(Committee).where(Committee.kind != CommitteeKind.ASSEMBLY).order_by(Committee.position, Committee.id)
+    names = {
+        MinutesBody(_KINDS.get(row.kind, MeetingKind.COMMISSION), row.id): row.name for row in session.scalars(query)
+    }
+    usual = {
+        next((body for body in names if body.kind is kind), MinutesBody(kind, None)): title
+        for kind, title in (
+            (MeetingKind.BUREAU, _("Meeting of the bureau")),
+            (MeetingKind.BOARD, _("Meeting of the board")),
+        )
+    }
+    return usual | {body: name for body, name in names.items() if body not in usual}
+
+
+def load_new_page(session: Session, body: MinutesBody | None, day: date) -> ShortMinutesPage:
+    """Propose the minutes of a meeting that does not exist yet."""
+    bodies = list(load_bodies(session))
+    if body is None:
+        last_used = select(Meeting.body_id).join(MeetingMinutes, MeetingMinutes.meeting_id == Meeting.id)
+        body_id = session.scalar(last_used.where(MeetingMinutes.is_short).order_by(MeetingMinutes.id.desc()).limit(1))
+        body = next((other for other in bodies if body_id and other.id == body_id), bodies[0])
+    elif body.id is None:
+        body = next(other for other in bodies if other.kind is body.kind)
+    blank = Meeting(kind=body.kind, body_id=body.id or 0, held_on=day, rank=1, room="", street="", city="")
+    return load_page(session, blank)
+
+
+def find_planned_meeting(session: Session, body: MinutesBody, today: date) -> Meeting | None:
+    """Return the committee's recent meeting that still waits for short minutes, or None."""
+    query = select(Meeting).where(
+        Meeting.body_id == body.id,
+        Meeting.held_on.between(today - _RECENT, today),
+        Meeting.minutes_state == MinutesState.NONE,
+    )
+    meetings = session.scalars(query.order_by(Meeting.held_on.desc())).all()
+    return next((meeting for meeting in meetings if queries.has_short_minutes(session, meeting)), None)
+
+
+def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
+    """Load a meeting's short minutes, proposing what is not stored yet. The meeting may be an unsaved one."""
+    is_new = meeting.id is None
+    minutes = None if is_new else queries.load_minutes_record(session, meeting.id)
+    versions = () if is_new else load_signed_document_rows(session, meeting)
+    agenda = [] if is_new else queries.load_agenda_records(session, meeting.id)
+    earlier, seats = _load_earlier_meetings(session, meeting), load_meeting_mandates(session, meeting)
+    last, last_minutes = earlier[-1] if earlier else (None, None)
+    model = last if is_new and last is not None else meeting
+    body = MinutesBody(meeting.kind, meeting.body_id or None)
+    topics = (f"## {rank}. {escape_markdown_inline(item.title)}\n" for rank, item in enumerate(agenda, start=1))
+    people = [] if is_new else _load_attendance(session, meeting)
+    if minutes is None or (all(person.is_guest for person in people) and not versions):
+        people = _propose_people(session, people, seats, last)
+    content = ShortMinutes(
+        body=body,
+        held_on=meeting.held_on,
+        starts=model.starts,
+        place=format_place(model),
+        people=tuple(people),
+        followed=read_followed_tasks(minutes) if minutes and versions else _load_followed_tasks(session, earlier),
+        text="\n".join(topics) if minutes is None else minutes.body,
+    )
+    bodies, statutes = load_bodies(session), queries.load_meeting_statutes(session, meeting)
+    bodies.setdefault(body, meeting.title)
+    return ShortMinutesPage(
+        meeting_id=meeting.id,
+        content=content,
+        bodies=tuple(bodies.items()),
+        title=bodies[body],
+        offices={seat.person_id: seat.function for seat in reversed(seats)},
+        quorum=_format_quorum(session, meeting, people),
+        allows_proxies=statutes.sets_proxies,
+        is_started=minutes is not None,
+        is_planned=bool(agenda) or meeting.convened_on is not None,
+        is_finished=meeting.minutes_state is MinutesState.SEALED,
+        versions=versions,
+        previous_text=last_minutes.body if last_minutes else "",
+    )
+
+
+def format_place(meeting: Meeting) -> str:
+    return ", ".join(part for part in (meeting.room, meeting.street, meeting.city) if part)
+
+
+def _load_earlier_meetings(session: Session, meeting: Meeting) -> list[tuple[Meeting, MeetingMinutes | None]]:
+    """Load the committee's meetings before this one with their minutes, oldest first."""
+    query = (
+        select(Meeting, MeetingMinutes)
+        .outerjoin(MeetingMinutes, MeetingMinutes.meeting_id == Meeting.id)
+        .where(Meeting.body_id == meeting.body_id, Meeting.held_on <= meeting.held_on)
+        .where(Meeting.state != MeetingState.CANCELLED, Meeting.kind.not_in(ASSEMBLIES))
+        .order_by(Meeting.held_on, Meeting.id)
+    )
+    return [
+        (other, minutes)
+        for other, minutes in session.execute(query)
+        if meeting.id is None or (other.held_on, other.id) < (meeting.held_on, meeting.id)
+    ]
+
+
+def _load_attendance(session: Session, meeting: Meeting) -> list[ListedPerson]:
+    return [
+        ListedPerson(
+            name=row.name,
+            party_id=row.party_id,
+            title=row.title,
+            is_guest=not row.votes,
+            presence=row.presence,
+            represented_by=row.represented_by,
+        )
+        for row in queries.load_attendance_records(session, meeting.id)
+    ]
+
+
+def _propose_people(
+    session: Session, recorded: Sequence[ListedPerson], seats: Sequence[MandateRow], last: Meeting | None
+) -> list[ListedPerson]:
+    """List the sitting members, or else the people of the last meeting, as present unless recorded otherwise."""
+    expected = [ListedPerson(name=seat.person, party_id=seat.person_id, title=seat.title) for seat in seats]
+    if not expected and last is not None and not recorded:
+        expected = [
+            replace(
+                person,
+                party_id=person.party_id and resolve_merged_party_id(session, person.party_id),
+                presence=AttendanceStatus.PRESENT,
+                represented_by="",
+            )
+            for person in _load_attendance(session, last)
+        ]
+    people: dict[int | str, ListedPerson] = {}
+    for person in expected:
+        people.setdefault(person.key, person)
+    for person in recorded:
+        member = people.get(person.key, person)
+        people[person.key] = replace(member, presence=person.presence, represented_by=person.represented_by)
+    return list(people.values())
+
+
+def read_followed_tasks(minutes: MeetingMinutes) -> tuple[FollowedTask, ...]:
+    """Return the earlier to-dos as they stood when these minutes were last saved."""
+    return tuple(
+        FollowedTask(id=id_, text=text, since=date.fromisoformat(since), is_done=is_done)
+        for id_, text, since, is_done in (minutes.links or {}).get("followed", ())
+    )
+
+
+def _load_followed_tasks(
+    session: Session, earlier: Sequence[tuple[Meeting, MeetingMinutes | None]]
+) -> tuple[FollowedTask, ...]:
+    """Load the to-dos of earlier meetings, until one of them has reported them as done."""
+    days: dict[int, date] = {}
+    reported: set[int] = set()
+    for meeting, minutes in earlier:
+        if minutes is not None and minutes.links:
+            days |= dict.fromkeys(minutes.links["tasks"], meeting.held_on)
+            reported |= {task.id for task in read_followed_tasks(minutes) if task.is_done}
+    tasks = session.scalars(select(Task).where(Task.id.in_(days), ~Task.is_dropped).order_by(Task.id))
+    return tuple(
+        FollowedTask(id=task.id, text=_format_task(task), since=days[task.id], is_done=task.done_at is not None)
+        for task in tasks
+        if task.id not in reported or task.done_at is None
+    )
+
+
+def _format_task(task: Task) -> str:
+    first_name = task.assignee.partition(" ")[0]
+    due = _("before {date}", date=format_short_day_month(task.due_on)) if task.due_on else ""
+    details = join_details("" if first_name in task.text else first_name, due)
+    return f"{task.text} ({details})" if details else task.text
+
+
+def _format_quorum(session: Session, meeting: Meeting, people: Sequence[ListedPerson]) -> str:
+    members = [person for person in people if not person.is_guest]
+    figures = compute_quorum_figures(build_roll_entries(members), queries.load_meeting_statutes(session, meeting))
+    if figures.threshold is None or not members:
+        return ""
+    by_id = {person.party_id: person for person in members if person.party_id is not None}
+    present = {party_id: ParticipationMode.ROOM for party_id, person in by_id.items() if person.is_present}
+    holder_ids = {by_id[party_id].name: party_id for party_id in present}
+    holders = {
+        party_id: holder_ids[person.represented_by]
+        for party_id, person in by_id.items()
+        if person.represented_by in holder_ids
+    }
+    count = count_quorum(figures, dict.fromkeys(by_id, 1), present, holders)
+    values = {"counted": count.counted, "base": count.base, "needed": count.threshold}
+    if count.is_reached:
+        return _("The quorum is reached: {counted} of {base}, for {needed} required.", **values)
+    return _("The quorum is not reached: {counted} of {base}, for {needed} required.", **values)
+
+
+def build_roll_entries(people: Sequence[ListedPerson]) -> list[RollEntry]:
+    """Build the list of the committee's members, without the guests."""
+    return [
+        RollEntry(
+            membership_id=0,
+            party_id=person.party_id,
+            number="",
+            name=person.name,
+            sort_key=f"{rank:03d}",
+            representative="",
+            college=person.title,
+            votes=1,
+            may_vote=True,
+        )
+        for rank, person in enumerate(people)
+        if person.party_id is not None and not person.is_guest
+    ]
+
+
+def build_signed_facts(session: Session, meeting: Meeting) -> dict[str, Any]:
+    """Return, as plain values, the stored data that the last version of short minutes covers."""
+    minutes = queries.load_minutes_record(session, meeting.id)
+    return {
+        "minutes": {"body": minutes.body if minutes else ""},
+        "followed": (minutes.links or {}).get("followed", []) if minutes else [],
+        "held_on": meeting.held_on.isoformat(),
+        "starts": meeting.starts.isoformat() if meeting.starts else None,
+        "place": format_place(meeting),
+        "people": [
+            [person.name, person.title, person.is_guest, person.presence.value, person.represented_by]
+            for person in _load_attendance(session, meeting)
+        ],
+    }

@@ -1,0 +1,139 @@
+"""Read the topics, decisions and to-dos of short minutes, and merge two people's edits of them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from difflib import SequenceMatcher
+from typing import Any
+
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.core.errors import UserError
+from secretariat.core.text_normalization import collapse_spaces, normalize
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import merge_texts
+from secretariat.features.meetings.short_minutes.rows import ListedPerson, ShortMinutes
+from secretariat.features.tasks.rules import MAX_TASK_LENGTH
+
+DECISION_MARK, TODO_MARK = "✓", "→"
+_LABEL = re.compile(r"[✓✔→\s]*(?:(?P<decision>d[ée]cision)|[àa]\s+faire|to[\s-]do)\s*:\s*", re.IGNORECASE)
+_TOPIC = re.compile(r"(\d{1,2})\s?[.)/–-]\s+\D.{0,88}(?<![.,;])")
+_BULLET = re.compile(r"^\s*(?:[-+*]|\d+[.)])\s+")
+_INLINE_MARKUP = re.compile(r"\\(.)|\[([^\]]*)\]\([^)]*\)|[*_]+")
+_DUE = re.compile(
+    r"[,\s]*\b(?:avant|pour|d['’]ici|by|before)\s+(?:(?:le|au)\s+)?"
+    r"(?P<day>(?:[^\W\d]+\s+)?\d{1,2}(?:/\d{1,2}(?:/\d{2,4})?|(?:er)?\s+[^\W\d]{3,}\.?(?:\s+\d{4})?))[\s.]*$",
+    re.IGNORECASE,
+)
+_MIN_SIMILARITY = 0.5
+
+
+@dataclass(frozen=True, slots=True)
+class TodoLine:
+    """Hold a to-do; the person and the date are empty unless its line leaves no doubt."""
+
+    text: str
+    person: str = ""
+    due_on: date | None = None
+
+
+def find_line_mark(line: str) -> str:
+    """Return the mark of a plain line that starts with « Décision : » or « À faire : », else an empty string."""
+    match = _LABEL.match(line)
+    return "" if match is None else DECISION_MARK if match["decision"] else TODO_MARK
+
+
+def read_topic_number(line: str) -> int | None:
+    """Return the number of a plain line such as « 1. Concert », or None for any other line, a sentence included."""
+    match = _TOPIC.fullmatch(line.strip())
+    return int(match[1]) if match else None
+
+
+def _iter_marked_lines(markdown: str, mark: str) -> Iterator[str]:
+    for line in markdown.splitlines():
+        plain = _INLINE_MARKUP.sub(lambda match: match[1] or match[2] or "", _BULLET.sub("", line)).rstrip("\\")
+        if find_line_mark(plain) == mark and (text := collapse_spaces(_LABEL.sub("", plain, count=1))):
+            yield text
+
+
+def read_decisions(markdown: str) -> list[str]:
+    return [text[0].upper() + text[1:] for text in _iter_marked_lines(markdown, DECISION_MARK)]
+
+
+def read_todos(content: ShortMinutes) -> list[TodoLine]:
+    """Read the to-dos in order. A date without a year is the first one that follows the meeting."""
+    return [_read_todo(text, content) for text in _iter_marked_lines(content.text, TODO_MARK)]
+
+
+def _read_todo(text: str, content: ShortMinutes) -> TodoLine:
+    due_on = None
+    if (match := _DUE.search(text)) and match.start():
+        try:
+            due_on, text = parse_date(match["day"], DateTense.COMING, content.held_on), text[: match.start()]
+        except UserError:
+            due_on = None
+    text = text.rstrip(". ") or text
+    text = text if len(text) <= MAX_TASK_LENGTH else f"{text[: MAX_TASK_LENGTH - 1]}…"
+    return TodoLine(text[0].upper() + text[1:], _find_person(text, content.people), due_on)
+
+
+def _find_person(text: str, people: Sequence[ListedPerson]) -> str:
+    """Return the only person whose name starts the line or ends it in brackets. « Anne et Yves » gives nobody."""
+    line = normalize(text)
+    for with_family_name in (True, False):
+        names = []
+        for person in people:
+            name = re.escape(normalize(person.name if with_family_name else person.name.partition(" ")[0]))
+            if re.search(rf"^{name}(?![\w-])(?!\s*(?:et |ou |and |or |[,&/]))|\({name}\)$", line):
+                names.append(person.name)
+        if names:
+            # « Catherine Roux » is not the Catherine of the list.
+            is_namesake = not with_family_name and not line.endswith(")") and "".join(text.split()[1:2]).istitle()
+            return names[0] if len(names) == 1 and not is_namesake else ""
+    return ""
+
+
+def pair_lines(old: Sequence[str], new: Sequence[str]) -> dict[int, int]:
+    """Map the index of each new line to that of the old line that it keeps, moves or rewords."""
+
+    def compute_similarity(before: str, after: str) -> float:
+        ratio = SequenceMatcher(None, before, after, autojunk=False).ratio()
+        return max(ratio, _MIN_SIMILARITY) if after.startswith(before) or before.startswith(after) else ratio
+
+    scores = (
+        (-compute_similarity(before, after), new_index, old_index)
+        for new_index, after in enumerate(new)
+        for old_index, before in enumerate(old)
+    )
+    pairs: dict[int, int] = {}
+    for score, new_index, old_index in sorted(scores):
+        if -score >= _MIN_SIMILARITY and new_index not in pairs and old_index not in pairs.values():
+            pairs[new_index] = old_index
+    return pairs
+
+
+def merge_short_minutes(before: ShortMinutes, mine: ShortMinutes, theirs: ShortMinutes) -> tuple[ShortMinutes, bool]:
+    """Merge two edits of ``before``, and tell whether both changed the same thing.
+
+    Both versions of such a paragraph are kept; for any other value, ``mine`` wins.
+    """
+    text = merge_texts(before.text, mine.text, theirs.text)
+    conflicts: list[object] = [*text.conflicts]
+
+    def choose(old: Any, own: Any, other: Any) -> Any:
+        if own != old and other not in (old, own):
+            conflicts.append(own)
+        return other if own == old else own
+
+    def merge_rows(name: str, key: str) -> tuple[Any, ...]:
+        old, own, other = ({getattr(row, key): row for row in getattr(side, name)} for side in (before, mine, theirs))
+        rows = (choose(old.get(id_), own.get(id_), other.get(id_)) for id_ in {**own, **other})
+        return tuple(filter(None, rows))
+
+    values = {
+        name: choose(getattr(before, name), getattr(mine, name), getattr(theirs, name))
+        for name in ("body", "held_on", "starts", "place")
+    }
+    people, followed = merge_rows("people", "key"), merge_rows("followed", "id")
+    return replace(mine, text=text.text, people=people, followed=followed, **values), bool(conflicts)

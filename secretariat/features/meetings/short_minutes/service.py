@@ -1,0 +1,314 @@
+"""Save, send, finish and correct short minutes."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import replace
+from datetime import date, time
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, _
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.features.association.rows import SignatoryRow
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.models import Committee
+from secretariat.features.mail.rows import Enclosure, MailAttachment, build_addressee
+from secretariat.features.meetings import queries as meeting_queries
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.live_meeting.service.service_base import lock_meeting
+from secretariat.features.meetings.minute_book.documents import MinutesLetters
+from secretariat.features.meetings.minute_book.queries import load_signed_records, record_latest_fingerprint
+from secretariat.features.meetings.minute_book.queries.post_meeting_tasks import load_minutes_recipients
+from secretariat.features.meetings.minute_book.rules import SealKind
+from secretariat.features.meetings.minute_book.service import append_signed_document, seal_document
+from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesOutputActions
+from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
+from secretariat.features.meetings.models import Attendance, Meeting, RollLine
+from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
+from secretariat.features.meetings.rules import (
+    SERIES,
+    AttendanceStatus,
+    MeetingState,
+    MinutesState,
+    format_meeting_reference,
+)
+from secretariat.features.meetings.service import add_meeting, ensure_committee_id
+from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
+from secretariat.features.meetings.short_minutes import queries
+from secretariat.features.meetings.short_minutes.documents import build_short_minutes_document, format_file_stem
+from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
+from secretariat.features.meetings.short_minutes.rows import (
+    FollowedTask,
+    ListedPerson,
+    MinutesBody,
+    SavedShortMinutes,
+    ShortMinutes,
+    ShortMinutesPage,
+)
+from secretariat.features.meetings.short_minutes.rules import merge_short_minutes
+from secretariat.features.meetings.text.letter_templates import SHORT_MINUTES, SHORT_MINUTES_DRAFT
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import Channel
+
+
+class ShortMinutesError(UserError):
+    """The short minutes do not allow this action in their present state."""
+
+
+class ShortMinutesService(MinutesOutputActions):
+    """Manage the « compte rendu » of a committee meeting."""
+
+    def page(self, meeting_id: int) -> ShortMinutesPage:
+        with self._store.read() as unit:
+            return queries.load_page(unit.session, unit.get(Meeting, meeting_id))
+
+    def propose(self, body: MinutesBody | None = None, on: date | None = None) -> ShortMinutesPage:
+        """Propose a new meeting without storing it, by default today's meeting of the committee used last."""
+        with self._store.read() as unit:
+            return queries.load_new_page(unit.session, body, on or self._today(unit))
+
+    def start(self, body: MinutesBody | None = None) -> ShortMinutesPage:
+        """Return the committee's recently planned meeting if it has no minutes, or else propose a new one."""
+        with self._store.read() as unit:
+            page = queries.load_new_page(unit.session, body, self._today(unit))
+            planned = queries.find_planned_meeting(unit.session, page.content.body, self._today(unit))
+            return page if planned is None else queries.load_page(unit.session, planned)
+
+    def save(
+        self, meeting_id: int | None, before: ShortMinutes, after: ShortMinutes, *, is_correction: bool = False
+    ) -> SavedShortMinutes:
+        """Save an edit of ``before``, merged with those of other workstations. The meeting is created if needed.
+
+        Finished minutes change only with ``is_correction``, which starts their next version.
+        """
+        with self._store.write("") as unit:
+            if after.held_on > self._today(unit):
+                raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
+            if meeting_id is None:
+                meeting, stored, merged, has_conflict = _create_meeting(unit, after), before, after, False
+            else:
+                meeting = _lock_short_meeting(unit, meeting_id)
+                page = queries.load_page(unit.session, meeting)
+                stored, (merged, has_conflict) = page.content, merge_short_minutes(before, after, page.content)
+                if page.is_finished and merged == stored:
+                    return SavedShortMinutes(page, has_conflict)
+                if page.is_finished and not is_correction:
+                    raise ShortMinutesError(
+                        N_("These notes were finished in the meantime. Choose “Correct” to keep your changes.")
+                    )
+                merged = replace(merged, body=stored.body) if page.versions else merged
+            _store_content(unit, meeting, stored, merged)
+            unit.label(N_("Notes of “{title}” saved"), title=meeting.title)
+            unit.coalesce_autosave()
+            return SavedShortMinutes(queries.load_page(unit.session, meeting), has_conflict)
+
+    def finish(self, meeting_id: int) -> None:
+        """Sign the minutes today and add them to the minute book, as a new version if they were corrected."""
+        with self._store.write("") as unit:
+            session, meeting, today = unit.session, _lock_short_meeting(unit, meeting_id), self._today(unit)
+            unit.label(N_("Notes of “{title}” added to the register"), title=meeting.title)
+            unit.is_undoable = False
+            page = queries.load_page(session, meeting)
+            if page.is_finished:
+                raise ShortMinutesError(N_("These notes are already finished."))
+            if meeting.held_on > today:
+                raise ShortMinutesError(N_("This meeting has not taken place yet. Check its date."))
+            if not any(person.is_present for person in page.content.people):
+                raise ShortMinutesError(N_("Tick at least one person who was present."))
+            _store_content(unit, meeting, page.content, page.content)
+            facts = queries.build_signed_facts(session, meeting)
+            meeting.minutes_state = MinutesState.SEALED
+            if page.versions and facts == json.loads(load_signed_records(session, meeting_id)[-1].content)["facts"]:
+                return
+            get_or_create_minutes(unit, meeting).signed_on = today
+            meeting.statutes = meeting_queries.load_meeting_statutes(session, meeting).to_json()
+            _replace_roll(unit, meeting, page.content, today)
+            party_ids = [row.party_id for row in meeting_queries.load_attendance_records(session, meeting_id)]
+            values = {"facts": facts, "party_ids": party_ids}
+            document = build_short_minutes_document(session, page, today)
+            signed = append_signed_document(unit, meeting, SealKind.SHORT, today, values, document)
+            seal_document(unit, meeting, signed, today)
+        record_latest_fingerprint(self._store)
+
+    def discard(self, meeting_id: int) -> None:
+        """Give up a correction, or delete a draft with its decisions, its tasks and, unless planned, its meeting."""
+        with self._store.write("") as unit:
+            meeting = _lock_short_meeting(unit, meeting_id)
+            page = queries.load_page(unit.session, meeting)
+            if page.is_finished:
+                raise ShortMinutesError(N_("These notes are already finished."))
+            if page.versions:
+                unit.label(N_("Correction of “{title}” abandoned"), title=meeting.title)
+                unit.is_undoable = False
+                _store_content(unit, meeting, page.content, _load_last_version(unit, meeting, page.content.body))
+                meeting.minutes_state = MinutesState.SEALED
+                return
+            unit.label(N_("Notes of “{title}” deleted"), title=meeting.title)
+            _store_content(unit, meeting, page.content, replace(page.content, text="", people=()))
+            unit.delete(get_or_create_minutes(unit, meeting))
+            if page.is_planned or meeting_queries.load_document_records(unit.session, meeting_id):
+                meeting.minutes_state = MinutesState.NONE
+                meeting.state = MeetingState.CONVENED if meeting.convened_on else MeetingState.DRAFT
+            else:
+                unit.delete(meeting)
+
+    def choose_formal(self, meeting_id: int, *, is_formal: bool = True) -> None:
+        """Choose the kind of minutes of a meeting and of its committee's next ones. Text already typed is kept."""
+        with self._store.write("") as unit:
+            meeting = lock_meeting(unit, meeting_id)
+            unit.label(N_("Kind of minutes of “{title}” changed"), title=meeting.title)
+            if load_signed_records(unit.session, meeting_id):
+                raise ShortMinutesError(N_("These notes are already finished."))
+            unit.get(Committee, meeting.body_id).has_formal_minutes = is_formal
+            if not is_formal and not meeting_queries.has_short_minutes(unit.session, meeting):
+                raise ShortMinutesError(
+                    N_("This meeting has a sitting or votes on record. It keeps its formal minutes.")
+                )
+            minutes = meeting_queries.load_minutes_record(unit.session, meeting_id)
+            if minutes is not None and minutes.is_short and is_formal:
+                minutes.is_short = False
+                if not minutes.body.strip():
+                    unit.delete(minutes)
+                    meeting.minutes_state = MinutesState.NONE
+
+    def build_letters(self, meeting_id: int) -> MinutesLetters:
+        """Build the e-mail to the committee with the PDF: a request to read a draft, or the finished minutes."""
+        with self._store.read() as unit:
+            meeting = unit.get(Meeting, meeting_id)
+            page = queries.load_page(unit.session, meeting)
+            readers = [
+                copy_fields(MemberAddressee, row, party_id=row.id, channel=Channel.EMAIL if row.email else row.channel)
+                for row in load_minutes_recipients(unit.session, meeting, self._today(unit))
+            ]
+            name = format_file_stem(page)
+            file = MailAttachment(name=safe_file_name(f"{name}.pdf"), content=self._get_minutes_pdf(unit, meeting))
+            fields = self._load_letter_fields(
+                unit,
+                SHORT_MINUTES if page.is_finished else SHORT_MINUTES_DRAFT,
+                readers,
+                attach_letter=False,
+                annexes=[Enclosure(key="document", label=_("Meeting notes"), is_personal=False)],
+            )
+            letter, *annexes = fields["enclosures"]
+            fields["enclosures"] = (replace(letter, label=_("This message as a letter")), *annexes)
+            if writer := fields["stationery"].actor:  # a note between colleagues is signed by whoever writes it
+                signer = SignatoryRow(
+                    id=0, version=0, name=writer, title="", position=0, is_default=True, signature=None
+                )
+                others = (
+                    replace(row, is_default=False) for row in fields["stationery"].signatories if row.name != writer
+                )
+                fields["stationery"] = replace(fields["stationery"], signatories=(signer, *others))
+            return MinutesLetters(
+                **fields,
+                title=_("Send the notes") if page.is_finished else _("Send for review"),
+                called=name.partition(" ")[2],
+                subtitle=meeting.title,
+                about_table=Meeting.__tablename__,
+                about_id=meeting_id,
+                addressees=tuple(map(build_addressee, readers)),
+                detail=self._load_detail(unit, meeting_id),
+                marks=(),
+                documents={"document": file},
+            )
+
+
+def _lock_short_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:
+    meeting = lock_meeting(unit, meeting_id)
+    if not meeting_queries.has_short_minutes(unit.session, meeting):
+        raise ShortMinutesError(N_("“{title}” has formal minutes. Open the meeting again."), title=meeting.title)
+    return meeting
+
+
+def _resolve_body(unit: WriteUnit, body: MinutesBody) -> tuple[int, str]:
+    """Return the committee's id, creating it if needed, and the title of its meetings."""
+    body_id = body.id or ensure_committee_id(unit, body.kind)
+    is_commission = body.kind is MeetingKind.COMMISSION
+    return body_id, unit.get(Committee, body_id).name if is_commission else _(body.kind.label)
+
+
+def _create_meeting(unit: WriteUnit, content: ShortMinutes) -> Meeting:
+    body_id, title = _resolve_body(unit, content.body)
+    command = SaveMeeting(kind=content.body.kind, held_on=content.held_on, starts=content.starts)
+    return add_meeting(unit, command, title=title, body_id=body_id)
+
+
+def _store_content(unit: WriteUnit, meeting: Meeting, old: ShortMinutes, new: ShortMinutes) -> None:
+    """Write the content as a draft, which also records that the meeting was held."""
+    if new.body != old.body:
+        meeting.kind, (meeting.body_id, meeting.title) = new.body.kind, _resolve_body(unit, new.body)
+        meeting.statutes = None
+    meeting.held_on, meeting.starts = new.held_on, new.starts
+    if new.place != queries.format_place(meeting):
+        meeting.room, meeting.street, meeting.postcode, meeting.city = new.place, "", "", ""
+    series = f"{new.held_on.year}-{SERIES[meeting.kind]}"
+    if not meeting.reference.startswith(series) and not load_signed_records(unit.session, meeting.id):
+        meeting.reference = format_meeting_reference(
+            meeting.kind, new.held_on.year, unit.take_number(f"meeting-{series}")
+        )
+    meeting.state, meeting.minutes_state = MeetingState.CLOSED, MinutesState.DRAFT
+    minutes = get_or_create_minutes(unit, meeting)
+    minutes.is_short, minutes.body, minutes.saved_at = True, new.text, unit.now
+    _store_attendance(unit, meeting, new.people)
+    sync_linked_rows(unit, meeting, minutes, old, new)
+    unit.session.flush()
+
+
+def _store_attendance(unit: WriteUnit, meeting: Meeting, people: tuple[ListedPerson, ...]) -> None:
+    """Write one row per person, reusing the rows in order, since their ids give the printed order."""
+    rows = meeting_queries.load_attendance_records(unit.session, meeting.id)
+    for index, person in enumerate(people):
+        row = rows[index] if index < len(rows) else Attendance(meeting_id=meeting.id)
+        row.party_id, row.name, row.title, row.votes = (
+            person.party_id,
+            person.name,
+            person.title,
+            int(not person.is_guest),
+        )
+        row.presence, row.represented_by = person.presence, person.represented_by
+        unit.add(row)
+    for row in rows[len(people) :]:
+        unit.delete(row)
+
+
+def _replace_roll(unit: WriteUnit, meeting: Meeting, content: ShortMinutes, today: date) -> None:
+    """Store who sat on the committee, from which absences and attendance rates are computed."""
+    session = unit.session
+    if (roll := meeting_queries.load_roll_record(session, meeting.id)) is not None:
+        for line in session.scalars(select(RollLine).where(RollLine.roll_id == roll.id)).all():
+            unit.delete(line)
+        unit.delete(roll)
+    if entries := tuple(queries.build_roll_entries(content.people)):
+        detail = load_roll_detail(session, meeting, meeting_queries.load_meeting_statutes(session, meeting), today)
+        save_frozen_roll(unit, meeting, replace(detail, entries=entries))
+
+
+def _load_last_version(unit: ReadUnit, meeting: Meeting, body: MinutesBody) -> ShortMinutes:
+    signed = json.loads(load_signed_records(unit.session, meeting.id)[-1].content)
+    facts = signed["facts"]
+    return ShortMinutes(
+        body=body,
+        held_on=date.fromisoformat(facts["held_on"]),
+        starts=time.fromisoformat(facts["starts"]) if facts["starts"] else None,
+        place=facts["place"],
+        people=tuple(
+            ListedPerson(
+                name=name,
+                party_id=id_,
+                title=title,
+                is_guest=is_guest,
+                presence=AttendanceStatus(presence),
+                represented_by=holder,
+            )
+            for id_, (name, title, is_guest, presence, holder) in zip(signed["party_ids"], facts["people"], strict=True)
+        ),
+        followed=tuple(
+            FollowedTask(id=id_, text=text, since=date.fromisoformat(since), is_done=is_done)
+            for id_, text, since, is_done in facts["followed"]
+        ),
+        text=facts["minutes"]["body"],
+    )

@@ -1,0 +1,1 @@
+"""Show the one-page « compte rendu »."""

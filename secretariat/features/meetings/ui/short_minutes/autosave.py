@@ -1,0 +1,142 @@
+"""Save short minutes at each typing pause, and merge the edits of other workstations."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QObject, Signal
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import merge_texts
+from secretariat.features.meetings.short_minutes.rows import SavedShortMinutes, ShortMinutes, ShortMinutesPage
+from secretariat.features.meetings.short_minutes.rules import merge_short_minutes
+from secretariat.features.meetings.ui.minutes.autosave_and_merge import PAUSE_MS
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
+
+
+class ShortMinutesAutosaver(QObject):
+    """Hold the stored ``page`` of one meeting and its edited ``content``, and save the difference.
+
+    Text that cannot be saved is kept as a local draft. ``problem`` is a warning to show, or empty.
+    """
+
+    changed = Signal()
+
+    def __init__(self, context: UiContext, page: ShortMinutesPage, parent: QObject) -> None:
+        super().__init__(parent)
+        self._context, self._service = context, context.opened.short_minutes
+        self.page, self.content = page, page.content
+        self.is_correcting, self.problem = False, ""
+        self._job: Job | None = None
+        self._request_id = 0
+        self._when_saved: Callable[[int], object] | None = None
+        self._timer = make_debounce_timer(self, PAUSE_MS, self.save_now)
+        self._restore_draft()
+
+    @property
+    def is_busy(self) -> bool:
+        """Return whether something entered is not saved yet."""
+        return self._job is not None or self.content != self.page.content
+
+    @property
+    def _draft_name(self) -> str:
+        return f"notes:{self.page.meeting_id or 'unsaved'}"
+
+    def edit(self, **values: Any) -> None:
+        if (content := replace(self.content, **values)) != self.content:
+            self.content = content
+            self._timer.start()
+            self.changed.emit()
+
+    def receive(self, page: ShortMinutesPage) -> None:
+        """Merge what was read from the database. It is ignored during a save, whose result is newer."""
+        if self._job is None:
+            self._merge(self.page.content, page)
+
+    def save_then(self, call: Callable[[int], object]) -> None:
+        """Save even what was only proposed, then call a function with the meeting's id."""
+        self._when_saved = call
+        self.save_now()
+
+    def save_now(self) -> None:
+        self._timer.stop()
+        if self._job is not None:
+            return
+        page, sent, is_correction = self.page, self.content, self.is_correcting
+        is_written = sent.text.strip() or sent.followed != page.content.followed or sent.people != page.content.people
+        is_due = (self.is_busy and (page.meeting_id or is_written)) or (self._when_saved and not page.is_started)
+        if not is_due:
+            call, self._when_saved = self._when_saved, None
+            if call is not None and page.meeting_id is not None:
+                call(page.meeting_id)
+            return
+        request_id = self._request_id = self._request_id + 1
+
+        def work(_progress: object) -> SavedShortMinutes | None:
+            if request_id != self._request_id:  # « Try again » on an older request would restore an older text
+                return None
+            return self._service.save(page.meeting_id, page.content, sent, is_correction=is_correction)
+
+        self._job = act(
+            self._context, work, on_done=partial(self._on_saved, sent), on_refused=self._on_refused, owner=self
+        )
+        self._job.ended.connect(self._on_job_ended)
+
+    def keep_draft(self) -> None:
+        """Store unsaved text locally, so that it survives an exit, and start saving it."""
+        self._store_draft()
+        self.save_now()
+
+    def forget_edits(self) -> None:
+        self._timer.stop()
+        self.content, self.is_correcting, self.problem = self.page.content, False, ""
+        self._context.drafts.discard(self._draft_name)
+
+    def _store_draft(self) -> None:
+        if self.content.text != self.page.content.text:
+            draft = {"text": self.content.text, ORIGINAL_VALUES_KEY: {"text": self.page.content.text}}
+            self._context.drafts.save(self._draft_name, draft)
+
+    def _restore_draft(self) -> None:
+        if (draft := self._context.drafts.get(self._draft_name)) is None:
+            return
+        text = merge_texts(draft[ORIGINAL_VALUES_KEY]["text"], draft["text"], self.content.text).text
+        # A new meeting may have been saved after all while the program was closing.
+        if text == self.content.text or (self.page.meeting_id is None and text == self.page.previous_text):
+            self._context.drafts.discard(self._draft_name)
+        else:
+            self.edit(text=text)
+
+    def _merge(self, base: ShortMinutes, page: ShortMinutesPage, *, has_conflict: bool = False) -> None:
+        self.content, is_conflict = merge_short_minutes(base, self.content, page.content)
+        self.page = page
+        if has_conflict or is_conflict:
+            self.problem = _("Somebody changed the same passage on another computer. Both texts are kept: check them.")
+        self.changed.emit()
+
+    def _on_saved(self, sent: ShortMinutes, saved: SavedShortMinutes | None) -> None:
+        if saved is None:
+            return
+        self._job, self.problem = None, ""
+        self._context.drafts.discard(self._draft_name)
+        self._merge(sent, saved.page, has_conflict=saved.has_conflict)
+        if self._when_saved or not self._timer.isActive():
+            self.save_now()
+
+    def _on_refused(self, error: UserError) -> None:
+        self.problem = str(error)
+
+    def _on_job_ended(self) -> None:
+        if self._job is not None and self._job is self.sender():  # the job ended without a result
+            self._job, self._when_saved = None, None
+            self.problem = self.problem or _("These notes could not be saved. Your text is kept on this computer.")
+            self._store_draft()
+            self.changed.emit()

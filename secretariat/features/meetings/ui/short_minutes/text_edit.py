@@ -1,0 +1,121 @@
+"""Provide the text editor of short minutes, which recognises topics, decisions and to-dos."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from PySide6.QtCore import QMimeData
+from PySide6.QtGui import QKeyEvent, QTextBlock, QTextCursor
+
+from secretariat.core.i18n import _
+from secretariat.core.rich_text import MarkdownRun
+from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, find_line_mark, read_topic_number
+from secretariat.ui.widgets.rich_text_blocks import get_block_format, get_char_format, get_list_depth, get_list_number
+from secretariat.ui.widgets.rich_text_edit import RichTextEdit
+
+_TYPED_NUMBER = re.compile(r"(\d{1,2})[.)]")
+
+
+class ShortMinutesEdit(RichTextEdit):
+    """Turn « 1. Concert » into a heading, and mark the lines that start with « Décision : » or « À faire : »."""
+
+    def add_topic(self) -> None:
+        """Make the selected paragraph a topic, or else start the next one."""
+        if not self.textCursor().hasSelection():
+            self._start_paragraph()
+        self._make_topic(self.textCursor().block(), self._find_topic_above(self.textCursor().block()) + 1)
+        self.setFocus()
+
+    def add_marked_line(self, mark: str) -> None:
+        """Make the selected paragraph a decision or a to-do, or else start one."""
+        if not self.textCursor().hasSelection() or self.textCursor().blockFormat().headingLevel():
+            self._start_paragraph()
+        block = self.textCursor().block()
+        if not find_line_mark(block.text()):
+            label = _("Decision:") if mark == DECISION_MARK else _("To do:")
+            QTextCursor(block).insertText(f"{label} ", get_char_format())
+            self._mark_line(block)
+        self.moveCursor(QTextCursor.MoveOperation.EndOfBlock)
+        self.setFocus()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        cursor = self.textCursor()
+        block, is_editable = cursor.block(), not self.isReadOnly() and cursor.currentTable() is None
+        if is_editable and event.text() == " " and not cursor.currentList() and not cursor.hasSelection():
+            match = _TYPED_NUMBER.fullmatch(block.text()[: cursor.positionInBlock()])
+            # Under a topic, « 1. » starts a numbered list.
+            if match and (int(match[1]) > 1 or not self._find_topic_above(block)):
+                self.set_heading(2)
+        super().keyPressEvent(event)
+        if is_editable and event.text() == ":":
+            self._mark_line(self.textCursor().block())
+
+    def insertFromMimeData(self, source: QMimeData) -> None:
+        """Paste, then mark the topics, decisions and to-dos of the pasted text, all as one undo step."""
+        start, edit = self.textCursor().selectionStart(), self.textCursor()
+        edit.beginEditBlock()
+        super().insertFromMimeData(source)
+        end = self.textCursor()
+        blocks = list(self._iter_blocks(start, end.position()))
+        for block, number in self._find_topics(blocks):
+            self._make_topic(block, number)
+        for block in blocks:
+            self._mark_line(block)
+        edit.endEditBlock()
+        self.setTextCursor(end)
+
+    def _iter_blocks(self, start: int, end: int) -> Iterator[QTextBlock]:
+        block = self.document().findBlock(start)
+        while block.isValid() and block.position() <= end:
+            if QTextCursor(block).currentTable() is None:
+                yield block
+            block = block.next()
+
+    def _find_topics(self, blocks: list[QTextBlock]) -> list[tuple[QTextBlock, int]]:
+        """Find the short numbered lines whose numbers rise, leaving alone a list that starts again under a topic."""
+        topics, last, list_number = [], self._find_topic_above(blocks[0]) if blocks else 0, 0
+        for block in blocks:
+            item = get_list_number(block)
+            if item is not None and get_list_depth(block):
+                continue
+            number = read_topic_number(f"{item}. {block.text()}" if item else block.text()) or 0
+            if number > last and not (list_number and item == list_number + 1):
+                topics.append((block, number))
+                last, list_number = number, 0
+            else:
+                list_number = item or 0
+        return topics
+
+    def _find_topic_above(self, block: QTextBlock) -> int:
+        """Return the number of the nearest numbered heading above a paragraph, or 0."""
+        while (block := block.previous()).isValid():
+            if block.blockFormat().headingLevel() and (match := _TYPED_NUMBER.match(block.text())):
+                return int(match[1])
+        return 0
+
+    def _make_topic(self, block: QTextBlock, number: int) -> None:
+        self.setTextCursor(QTextCursor(block))
+        self.set_heading(2)
+        if not re.match(r"\d{1,2}\s?[.)/–-]\s", block.text()):
+            QTextCursor(block).insertText(f"{number}. ", get_char_format(heading=2))
+        self.moveCursor(QTextCursor.MoveOperation.EndOfBlock)
+
+    def _start_paragraph(self) -> None:
+        self.moveCursor(QTextCursor.MoveOperation.EndOfBlock)
+        cursor = self.textCursor()
+        if (table := cursor.currentTable()) is not None:
+            cursor.setPosition(table.lastPosition() + 1)
+            cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
+        if cursor.block().text():
+            cursor.insertBlock(get_block_format(), get_char_format())
+        self.setTextCursor(cursor)
+
+    def _mark_line(self, block: QTextBlock) -> None:
+        text = block.text()
+        if (mark := find_line_mark(text)) and text[0].isalpha() and not block.blockFormat().headingLevel():
+            label, cursor = text[: text.index(":") + 1], QTextCursor(block)
+            cursor.setPosition(block.position() + len(label), QTextCursor.MoveMode.KeepAnchor)
+            cursor.insertText(f"{mark} {label}", get_char_format(MarkdownRun("", is_bold=True)))
+            if self.textCursor().position() == cursor.position():
+                self.setCurrentCharFormat(get_char_format())

@@ -1,0 +1,186 @@
+"""Show the tick boxes of short minutes: who attended, and the earlier to-dos."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QCheckBox, QWidget
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.committees.rows import CommitteePersonChoice
+from secretariat.features.committees.ui.shared.person_field import OfficerField
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.short_minutes.documents import format_followed_heading, format_office
+from secretariat.features.meetings.short_minutes.rows import FollowedTask, ListedPerson, ShortMinutes
+from secretariat.ui import theme
+from secretariat.ui.widgets.basic_controls import button, clear_layout, label, row, with_accessible_name
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+
+_MAX_BOX_TEXT = 70
+
+
+def _make_heading(text: str) -> QWidget:
+    heading = label(text, "strong")
+    heading.setMinimumHeight(theme.current().px(28))  # that of a tick box, since a flow aligns its items at the top
+    return heading
+
+
+def _make_box(text: str) -> QCheckBox:
+    box = QCheckBox((text if len(text) <= _MAX_BOX_TEXT else f"{text[:_MAX_BOX_TEXT]}…").replace("&", "&&"))
+    box.setToolTip(text if len(text) > _MAX_BOX_TEXT else "")
+    return box
+
+
+class PersonTick(QWidget):
+    """Tick one person as present. An unticked member is absent, unless marked as excused or represented."""
+
+    edited = Signal(object)
+
+    def __init__(self, person: ListedPerson, holders: Sequence[str]) -> None:
+        super().__init__()
+        self._person, self._has_holders = person, bool(holders) and not person.is_guest
+        detail = pgettext("attendance", "guest") if person.is_guest else format_office(person)
+        self.present = _make_box(", ".join(filter(None, (person.name, detail))))
+        self.excused = _make_box(pgettext("attendance", "excused"))
+        self.excused.setAccessibleName(f"{person.name}, {self.excused.text()}")
+        options = [(name, _("proxy to {name}", name=name)) for name in holders if name != person.name]
+        self.holder = with_accessible_name(ComboField([("", _("no proxy")), *options]), _("Represented by"))
+        self.setLayout(row(self.present, self.excused, self.holder, spacing=6, margins=(0, 0, 10, 0)))
+        self.present.clicked.connect(self._emit)
+        self.excused.clicked.connect(self._emit)
+        self.holder.activated.connect(self._emit)
+
+    def show_person(self, person: ListedPerson) -> None:
+        self._person = person
+        self.present.setChecked(person.is_present)
+        self.excused.setChecked(person.presence is AttendanceStatus.EXCUSED)
+        self.excused.setHidden(person.is_present or bool(person.represented_by))
+        self.holder.set_value(person.represented_by)
+        self.holder.setHidden(person.is_present or not self._has_holders)
+
+    def _emit(self) -> None:
+        holder = "" if self.present.isChecked() else self.holder.value() or ""
+        away = AttendanceStatus.EXCUSED if self.excused.isChecked() else AttendanceStatus.ABSENT
+        presence = AttendanceStatus.PRESENT if self.present.isChecked() else away
+        self.edited.emit(
+            replace(self._person, presence=AttendanceStatus.REPRESENTED if holder else presence, represented_by=holder)
+        )
+
+
+class _GuestField(OfficerField):
+    cancelled = Signal()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if event.key() == Qt.Key.Key_Escape:
+            self.cancelled.emit()
+        else:
+            super().keyPressEvent(event)
+
+
+class AttendanceTicks(QWidget):
+    """List the people of a meeting. ``edited`` emits all of them; unticking a guest removes the guest."""
+
+    edited = Signal(object)
+    choices_requested = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._people: tuple[ListedPerson, ...] = ()
+        self._shape: object = None
+        self.ticks: list[PersonTick] = []
+        self._flow = FlowLayout(self, spacing=6)
+        self.add_guest = button(pgettext("attendance", "Guest"), "link", icon="plus", compact=True, on=self._ask_guest)
+        self.guest = with_accessible_name(_GuestField(), _("Guest’s name"), width=220)
+        for widget in (_make_heading(_("People present:")), self.add_guest, self.guest):
+            self._flow.addWidget(widget)
+        self.guest.hide()
+        self.guest.editingFinished.connect(self._add_guest)
+        self.guest.cancelled.connect(self._close_guest)
+
+    def show_people(self, people: tuple[ListedPerson, ...], *, allows_proxies: bool) -> None:
+        self._people = people
+        holders = [person.name for person in people if not person.is_guest] if allows_proxies else []
+        shape = ([(person.key, person.name, person.title, person.is_guest) for person in people], holders)
+        if shape != self._shape:
+            for tick in self.ticks:
+                self._flow.removeWidget(tick)
+                tick.hide()
+                tick.deleteLater()
+            self._shape, self.ticks = shape, [PersonTick(person, holders) for person in people]
+            previous = self.add_guest.previousInFocusChain()
+            for index, tick in enumerate(self.ticks, start=1):
+                self._flow.insert_widget(index, tick)
+                tick.edited.connect(self._on_tick)
+                tick.show()
+                for control in (tick.present, tick.excused, tick.holder):
+                    QWidget.setTabOrder(previous, control)
+                    previous = control
+        for tick, person in zip(self.ticks, people, strict=True):
+            tick.show_person(person)
+
+    def _on_tick(self, edited: ListedPerson) -> None:
+        others = (person for person in self._people if person.key != edited.key)
+        people = (edited if person.key == edited.key else person for person in self._people)
+        self.edited.emit(tuple(others if edited.is_guest and not edited.is_present else people))
+
+    def _ask_guest(self) -> None:
+        self.guest.show()
+        self.guest.setFocus()
+        self.add_guest.hide()
+        self.choices_requested.emit()
+
+    def _close_guest(self) -> None:
+        self.guest.clear()
+        self.add_guest.show()
+        if self.guest.hasFocus():
+            self.add_guest.setFocus()
+        self.guest.hide()
+
+    def _add_guest(self) -> None:
+        choice, name = self.guest.value(), collapse_spaces(self.guest.text())
+        if not name:
+            return
+        guest = ListedPerson(name=name, is_guest=True)
+        if isinstance(choice, CommitteePersonChoice) and " " in name:  # a first name alone may be anybody's
+            guest = replace(guest, name=choice.name, party_id=choice.person_id)
+        self._close_guest()
+        if all(person.key != guest.key for person in self._people):
+            self.edited.emit((*self._people, guest))
+
+
+class FollowedTaskTicks(QWidget):
+    """List the to-dos of earlier meetings, or hide if there are none. ``edited`` emits all of them."""
+
+    edited = Signal(object)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._tasks: tuple[FollowedTask, ...] = ()
+        self.boxes: list[QCheckBox] = []
+        self._flow = FlowLayout(self, spacing=10)
+
+    def show_tasks(self, content: ShortMinutes) -> None:
+        tasks = content.followed
+        if [task.text for task in tasks] != [task.text for task in self._tasks]:
+            clear_layout(self._flow)
+            self.boxes = [_make_box(task.text) for task in tasks]
+            for widget in (_make_heading(format_followed_heading(content)), *self.boxes) if tasks else ():
+                self._flow.addWidget(widget)
+                widget.show()
+            for index, box in enumerate(self.boxes):
+                box.clicked.connect(partial(self._on_tick, index))
+        self._tasks = tasks
+        for box, task in zip(self.boxes, tasks, strict=True):
+            box.setChecked(task.is_done)
+        self.setVisible(bool(tasks))
+
+    def _on_tick(self, index: int, _checked: bool = False) -> None:
+        tasks = list(self._tasks)
+        tasks[index] = replace(tasks[index], is_done=self.boxes[index].isChecked())
+        self.edited.emit(tuple(tasks))

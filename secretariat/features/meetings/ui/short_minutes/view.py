@@ -1,0 +1,394 @@
+"""Show the page on which short minutes are written, sent and finished."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import Signal
+from PySide6.QtGui import QHideEvent, QTextCursor
+from PySide6.QtWidgets import QMenu
+
+from secretariat.application import Application
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date, format_short_date, join_details
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, format_members_question
+from secretariat.features.meetings.routes import MinuteBookRoute, SendShortMinutesRoute
+from secretariat.features.meetings.short_minutes.documents import format_document_title, format_file_stem
+from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
+from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, TODO_MARK, TodoLine, read_todos
+from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
+from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
+from secretariat.features.meetings.ui.short_minutes.tick_lists import AttendanceTicks, FollowedTaskTicks
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.save_file import save_word_document
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    make_placeholder_edit,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.rich_text_edit import RichTextToolbar
+
+_COMMITTEE_KINDS = {MeetingKind.BUREAU: CommitteeKind.BUREAU, MeetingKind.BOARD: CommitteeKind.BOARD}
+_MAX_TODO_TEXT = 32
+
+
+class ShortMinutesView(Page):
+    """Edit the « compte rendu » of one meeting, which is created at the first save.
+
+    ``created`` and ``formal_chosen`` emit the meeting's id. ``left`` asks for the meeting's overview.
+    """
+
+    created = Signal(int)
+    formal_chosen = Signal(int)
+    left = Signal()
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self.context, self._app = context, context.opened
+        self.saver: ShortMinutesAutosaver | None = None
+        self.meeting_id: int | None = None
+        self._shown: dict[str, Any] = {}
+        self._field_error = ""
+        self._query = LiveQuery(self, context)
+        self._build_controls()
+        self._lay_out()
+        self._connect_signals()
+
+    def _build_controls(self) -> None:
+        self.body = with_accessible_name(ComboField(), _("Body"), min_width=170, max_width=280)
+        self.day = with_accessible_name(DateEdit(DateTense.PAST, today=self.context.today), _("Date"), max_width=150)
+        self.hour = with_accessible_name(TimeEdit(), _("Hour"), width=84)
+        self.hour.setPlaceholderText(_("Hour"))
+        self.place = make_placeholder_edit(_("Place"))
+        self.more = icon_button("more", _("Other actions"), on=self._open_menu, kind="secondary")
+        self.question, self.warning = ResultStrip("info"), ResultStrip("warn")
+        self.name_members = button(_("Enter their names"), on=self._ask_members)
+        self.question.add_action(self.name_members)
+        self.people, self.followed = AttendanceTicks(), FollowedTaskTicks()
+        self.quorum, self.todos = label("", "small", wrap=True), label("", "small", wrap=True)
+        self.text = with_accessible_name(ShortMinutesEdit(), _("Meeting notes"))
+        self.text.setPlaceholderText(_("Type “1. Concert” to start a topic, or paste your notes."))
+        self.topic = button(pgettext("notes", "Topic"), icon="plus", compact=True, on=self.text.add_topic)
+        self.decision, self.todo = (
+            button(f"{mark} {name}", compact=True, on=lambda mark=mark: self.text.add_marked_line(mark))
+            for mark, name in ((DECISION_MARK, _("Decision")), (TODO_MARK, _("To do")))
+        )
+        self.status = ElidedLabel("", "muted")
+        self.send = button(_("Send for review"), icon="send", on=lambda: self._when_saved(self._compose))
+        self.pdf = button(_("PDF"), on=self.export)
+        self.word = button(_("Word"), on=lambda: self._when_saved(self._export_word))
+        self.finish = button(
+            pgettext("notes", "Finish"), "primary", icon="check", on=lambda: self._when_saved(self._finish)
+        )
+        self.finish.setToolTip(_("Sign the notes and add them to the register"))
+        self.correct = button(pgettext("notes", "Correct"), icon="edit", on=self._start_correction)
+
+    def _lay_out(self) -> None:
+        self._tools = wrap_layout(row(self.topic, self.decision, self.todo, (RichTextToolbar(self.text), 1), spacing=4))
+        sheet = Panel("surface", margins=(16, 12, 16, 8), spacing=8)
+        sheet.add(row(self.body, self.day, self.hour, (self.place, 1), self.more), self.warning, self.question)
+        sheet.add(self.people, self.quorum, divider_line(), self.followed, self._tools, (self.text, 1), self.todos)
+        foot = Panel("surface", margins=(16, 8, 16, 8))
+        foot.add(row(self.send, self.pdf, self.word, (self.status, 1), self.correct, self.finish))
+        self.setLayout(column((sheet, 1), divider_line(), foot, spacing=0))
+
+    def _connect_signals(self) -> None:
+        self.body.activated.connect(self._on_body_chosen)
+        self.day.editingFinished.connect(self._read_day_and_hour)
+        self.hour.editingFinished.connect(self._read_day_and_hour)
+        self.place.textEdited.connect(lambda text: self._edit(place=collapse_spaces(text)))
+        self.text.edited.connect(lambda: self._edit(text=self.text.markdown()))
+        self.people.edited.connect(lambda people: self._edit(people=people))
+        self.followed.edited.connect(lambda tasks: self._edit(followed=tasks))
+        self.people.choices_requested.connect(
+            lambda: act(
+                self.context, lambda _p: self._app.committees.person_choices(), on_done=self.people.guest.set_choices
+            )
+        )
+
+    # Loading
+
+    def open_page(self, page: ShortMinutesPage) -> None:
+        """Show another meeting, or a proposed one."""
+        if self.saver is not None:
+            self.saver.save_now()
+            self.saver.changed.disconnect(self._refresh)
+            if not self.saver.is_busy:
+                self.saver.deleteLater()
+        self.saver, self.meeting_id = ShortMinutesAutosaver(self.context, page, self), page.meeting_id
+        self.saver.changed.connect(self._refresh)
+        self._shown, self._field_error = {}, ""
+        self._refresh()
+        self._watch()
+
+    def _watch(self) -> None:
+        assert self.saver is not None
+        saver = self.saver
+
+        def read(app: Application) -> ShortMinutesPage:
+            page = saver.page
+            if page.meeting_id is not None:
+                return app.short_minutes.page(page.meeting_id)
+            return app.short_minutes.propose(page.content.body, page.content.held_on)
+
+        def show(page: ShortMinutesPage) -> None:
+            if page.meeting_id == saver.page.meeting_id:
+                saver.receive(page)
+
+        self._query.set_query(read, show, on_refused=lambda _error: self.left.emit())
+
+    def _refresh(self) -> None:
+        assert self.saver is not None
+        saver, page, content = self.saver, self.saver.page, self.saver.content
+        if self.meeting_id is None and page.meeting_id is not None:
+            self.meeting_id = page.meeting_id
+            self.created.emit(page.meeting_id)
+        if self._shown.get("bodies") != page.bodies:
+            self.body.set_options([(index, title) for index, (_body, title) in enumerate(page.bodies)])
+        bodies = [body for body, _title in page.bodies]
+        self.body.set_value(bodies.index(content.body) if content.body in bodies else 0)
+        setters: dict[str, Callable[[Any], object]] = {
+            "held_on": self.day.set_value,
+            "starts": self.hour.set_value,
+            "place": self.place.setText,
+            "text": self._set_text,
+        }
+        for name, set_value in setters.items():
+            if name not in self._shown or self._shown[name] != getattr(content, name):
+                set_value(getattr(content, name))
+        self._shown = {name: getattr(content, name) for name in setters} | {"bodies": page.bodies}
+        self.people.show_people(content.people, allows_proxies=page.allows_proxies)
+        self.followed.show_tasks(content)
+        is_locked = page.is_finished and not saver.is_correcting
+        has_members = any(not person.is_guest for person in content.people)
+        question = format_members_question(self._get_committee_kind())
+        self.question.set_result("info", "" if has_members or page.versions else question)
+        self.warning.set_result("warn", self._field_error or saver.problem)
+        todos = [] if is_locked else read_todos(content)
+        for widget, text in ((self.quorum, page.quorum), (self.todos, "   ".join(map(_format_todo, todos)))):
+            widget.setText(text)
+            widget.setVisible(bool(text))
+        self._show_state(page, is_locked=is_locked)
+
+    def _show_state(self, page: ShortMinutesPage, *, is_locked: bool) -> None:
+        for field in (self.day, self.hour, self.place, self.text):
+            field.setReadOnly(is_locked)
+        self.people.setEnabled(not is_locked)
+        self.followed.setEnabled(not is_locked)
+        self.body.setEnabled(not page.versions and not (page.is_planned and page.is_started))
+        self._tools.setVisible(not is_locked)
+        self.finish.setVisible(not is_locked)
+        self.correct.setVisible(is_locked)
+        self.send.setText(_("Send") if page.is_finished else _("Send for review"))
+        if is_locked:
+            last = page.versions[-1]
+            status = _(
+                "Finished on {date}, no. {number} of the register", date=format_date(last.signed_on), number=last.number
+            )
+        elif page.versions:
+            status = _("This correction will be version {number}.", number=len(page.versions) + 1)
+        else:
+            status = _("Saved automatically") if page.is_started else ""
+        self.status.setText(status)
+
+    def _set_text(self, text: str) -> None:
+        position = self.text.textCursor().position() if self._shown else 0
+        self.text.set_markdown(text)
+        cursor = self.text.textCursor()
+        cursor.setPosition(min(position, self.text.document().characterCount() - 1))
+        if not self._shown:
+            cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
+        self.text.setTextCursor(cursor)
+
+    # Editing
+
+    def _edit(self, **values: Any) -> None:
+        if self.saver is not None:
+            self._shown |= values
+            self.saver.edit(**values)
+
+    def _read_day_and_hour(self) -> bool:
+        """Take the typed date and hour, or show what is wrong with them and return False."""
+        assert self.saver is not None
+        try:
+            day, hour = self.day.checked_value(), self.hour.checked_value()
+            self._field_error = "" if day else _("Give the day of the meeting.")
+        except UserError as error:
+            day, hour, self._field_error = None, None, str(error)
+        if day is not None:
+            is_other_day = day != self.saver.content.held_on
+            self._edit(held_on=day, starts=hour)
+            if is_other_day and not self.saver.page.versions:
+                self._propose_again(self.saver.content.body)
+        self._refresh()
+        return day is not None
+
+    def _on_body_chosen(self, index: int) -> None:
+        assert self.saver is not None
+        body = self.saver.page.bodies[index][0]
+        if self.saver.is_busy or self.saver.page.is_started:
+            self._propose_again(body)
+        else:
+            act(self.context, lambda _p: self._app.short_minutes.start(body), on_done=self.open_page)
+
+    def _propose_again(self, body: MinutesBody) -> None:
+        """List the people who sit on a committee on the date shown, keeping the ticks and the guests."""
+        assert self.saver is not None
+        saver, day = self.saver, self.saver.content.held_on
+
+        def apply(page: ShortMinutesPage) -> None:
+            content, proposed = saver.content, page.content
+            known = {person.key: person for person in content.people}
+            members = {person.key: person for person in proposed.people if not person.is_guest}
+            for key in members.keys() & known.keys():
+                members[key] = replace(
+                    members[key], presence=known[key].presence, represented_by=known[key].represented_by
+                )
+            guests = (person for person in content.people if person.is_guest and person.key not in members)
+            people = (*members.values(), *guests) if members or body != content.body else content.people
+            is_untouched = (
+                content.people == saver.page.content.people and content.followed == saver.page.content.followed
+            )
+            saver.edit(body=proposed.body, people=people)
+            if saver.page.meeting_id is None and is_untouched:
+                saver.receive(page)
+
+        act(self.context, lambda _p: self._app.short_minutes.propose(body, day), on_done=apply, owner=saver)
+
+    def _get_committee_kind(self) -> CommitteeKind:
+        assert self.saver is not None
+        return _COMMITTEE_KINDS.get(self.saver.content.body.kind, CommitteeKind.COMMISSION)
+
+    def _ask_members(self) -> None:
+        assert self.saver is not None
+        ask_officers(self, self.take_focus, kind=self._get_committee_kind(), body_id=self.saver.content.body.id)
+
+    def _start_correction(self) -> None:
+        assert self.saver is not None
+        self.saver.is_correcting = True
+        self.saver.save_now()
+        self._refresh()
+        self.take_focus()
+
+    def take_focus(self) -> None:
+        self.text.setFocus()
+
+    def keep_draft(self) -> None:
+        """Store unsaved text as a local draft, so that it survives an exit, and start saving it."""
+        if self.saver is not None:
+            self.saver.keep_draft()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        if self.saver is not None and self.context.app is self._app:
+            self.saver.save_now()
+        super().hideEvent(event)
+
+    # Actions
+
+    def _when_saved(self, call: Callable[[int], object]) -> None:
+        if self.saver is not None and self._read_day_and_hour():
+            self.saver.save_then(call)
+
+    def export(self) -> None:
+        """Preview the PDF, from where it can be saved or printed."""
+        self._when_saved(self._preview)
+
+    def _preview(self, meeting_id: int) -> None:
+        assert self.saver is not None
+        page, book = self.saver.page, self._app.minute_book
+        preview_print(
+            self.context,
+            self,
+            lambda target, progress: book.print_minutes(meeting_id, target, progress),
+            title=format_document_title(page),
+            file_name=f"{format_file_stem(page)}.pdf",
+        )
+
+    def _export_word(self, meeting_id: int) -> None:
+        assert self.saver is not None
+        write = partial(self._app.minute_book.export_minutes_docx, meeting_id)
+        save_word_document(self.context, self, format_file_stem(self.saver.page), write)
+
+    def _compose(self, meeting_id: int) -> None:
+        assert self.saver is not None
+        self.context.go_to(SendShortMinutesRoute(meeting_id, self.saver.page.is_finished))
+
+    def _finish(self, meeting_id: int) -> None:
+        assert self.saver is not None
+        saver, service = self.saver, self._app.short_minutes
+
+        def offer_sending(_result: object) -> None:
+            send = partial(self.context.go_to, SendShortMinutesRoute(meeting_id, is_finished=True))
+            self.context.notify(_("The notes are in the register."), action=_("Send them"), on_action=send)
+
+        saver.is_correcting = False
+        if saver.page.is_finished:  # nothing was corrected
+            self._refresh()
+        else:
+            act(self.context, lambda _p: service.finish(meeting_id), on_done=offer_sending, owner=self, is_quiet=True)
+
+    def build_menu(self) -> QMenu:
+        """Build the menu of the rarer actions."""
+        assert self.saver is not None
+        page, menu = self.saver.page, PlainMenu(self)
+        if page.versions:
+            menu.addAction(_("See the versions in the register"), lambda: self.context.go_to(MinuteBookRoute()))
+        else:
+            menu.addAction(_("Write formal minutes"), lambda: self._when_saved(self._choose_formal))
+        if page.meeting_id is not None:
+            menu.addAction(_("See the meeting’s details"), self.left.emit)
+        if page.is_started and not page.is_finished:
+            name = _("Abandon the correction") if page.versions else _("Delete these notes")
+            menu.addAction(name, partial(self._discard, name))
+        return menu
+
+    def _open_menu(self) -> None:
+        self.build_menu().popup(self.more.mapToGlobal(self.more.rect().bottomLeft()))
+
+    def _choose_formal(self, meeting_id: int) -> None:
+        act(
+            self.context,
+            lambda _p: self._app.short_minutes.choose_formal(meeting_id),
+            on_done=lambda _result: self.formal_chosen.emit(meeting_id),
+            owner=self,
+        )
+
+    def _discard(self, name: str) -> None:
+        saver, meeting_id = self.saver, self.meeting_id
+        assert saver is not None
+        assert meeting_id is not None
+        if saver.page.versions and not self.context.ask(self, name, _("Your changes will be lost."), verb=name):
+            return
+        saver.forget_edits()
+        act(self.context, lambda _p: self._app.short_minutes.discard(meeting_id), owner=self)
+
+
+def _format_todo(todo: TodoLine) -> str:
+    text = todo.text if len(todo.text) <= _MAX_TODO_TEXT else f"{todo.text[:_MAX_TODO_TEXT]}…"
+    person = _("for {name}", name=todo.person) if todo.person else _("nobody named")
+    due = _("before {date}", date=format_short_date(todo.due_on)) if todo.due_on else _("no date")
+    return f"{TODO_MARK} " + _("Task “{text}”: {details}", text=text, details=join_details(person, due))

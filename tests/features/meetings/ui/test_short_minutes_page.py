@@ -1,0 +1,168 @@
+"""Write a « compte rendu » in the main window, counting the clicks and command keys."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QMimeData
+from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
+
+from secretariat import bootstrap
+from secretariat.features.meetings.routes import NewShortMinutesRoute
+from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.features.meetings.ui.short_minutes.view import ShortMinutesView
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+NAMES = ("Françoise Allain", "Michel Barbier", "Catherine Bertin", "Yves Briand", "Denise Caron")
+LINES = (
+    "1. Concert",
+    "Décision : louer le piano.",
+    "À faire : Catherine demande le devis, avant le 15/01.",
+    "2. Comptes",
+    "Tout va bien.",
+    "3. Divers",
+)
+
+
+@dataclass
+class CountingUser:
+    """Count clicks and command keys. Text, with its line breaks, is free."""
+
+    hands: SimulatedUser
+    count: int = 0
+
+    def click(self, target: QWidget | str) -> None:
+        if isinstance(target, str):
+            top = QApplication.activeModalWidget() or QApplication.activeWindow()
+            buttons = (button for button in top.findChildren(QAbstractButton) if button.isVisible())
+            target = next(button for button in buttons if button.text().strip().startswith(target))
+        self.count += 1
+        self.hands.click(target)
+        self.hands.wait(600)
+
+    def press(self, *keys: str) -> None:
+        self.count += len(keys)
+        self.hands.press(*keys)
+
+    def write(self, *lines: str) -> None:
+        for line in lines:
+            self.hands.type(line)
+            self.hands.press("Return")
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path) -> MainWindow:
+    app = bootstrap.new_association(home / "club.secretariat", window.settings)
+    create_club(app)
+    for index, name in enumerate(NAMES):
+        add_person(app, name, email=f"membre{index}@example.org", civility="M." if index % 2 else "Mme")
+    app.close()
+    window.settings.ui["sender"] = "drafts"
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    return window
+
+
+def get_view(window: MainWindow) -> ShortMinutesView:
+    page = window.current_page()
+    assert isinstance(page, MeetingsPage)
+    assert page.right.currentWidget() is page.short_minutes
+    return page.short_minutes
+
+
+def write_and_send(window: MainWindow, user: CountingUser) -> None:
+    view = get_view(window)
+    user.write(*LINES)
+    user.click(view.people.ticks[3].present)
+    user.click(view.people.ticks[3].excused)
+    user.click(view.day)
+    user.hands.type("hier")
+    user.click(view.send)
+    user.click(window.current_page().foot.send)
+
+
+@pytest.mark.smoke
+def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(club: MainWindow, hands: SimulatedUser) -> None:
+    app, user = club.context.opened, CountingUser(hands)
+    user.click("Réunions")
+    user.click("Nouveau compte rendu")
+    user.click(get_view(club).name_members)
+    for name, tab_count in zip(NAMES, (1, 1, 1, 2, 0), strict=True):
+        hands.type(name)
+        user.press(*["Tab"] * tab_count)
+    user.click("Enregistrer")
+    assert app.meetings.meetings() == ()
+    write_and_send(club, user)
+    assert user.count <= 25
+
+    club.show_page("home")
+    user = CountingUser(hands)
+    user.click("Réunions")
+    user.click("Nouveau compte rendu")
+    write_and_send(club, user)
+    assert user.count <= 15
+
+    latest = app.short_minutes.page(app.meetings.meetings()[0].id).content
+    assert [line for line in latest.text.replace("\\", "").splitlines() if line.startswith("#")] == [
+        "## 1. Concert",
+        "## 2. Comptes",
+        "## 3. Divers",
+    ]
+    assert [person.presence for person in latest.people].count(AttendanceStatus.EXCUSED) == 1
+    assert (len(latest.people), len(latest.followed), len(app.decisions.decisions())) == (5, 1, 2)
+    assert [(task.assignee, task.due_on.day) for task in app.notes.tasks()] == [("Catherine Bertin", 15)] * 2
+    assert [mailing.reader_count for mailing in app.outbox.mailings()] == [5, 5]
+
+
+def test_pasted_notes_give_topics_and_can_be_finished_then_corrected(club: MainWindow, hands: SimulatedUser) -> None:
+    app, user = club.context.opened, CountingUser(hands)
+    club.go_to(NewShortMinutesRoute())
+    hands.wait(100)
+    view, notes = get_view(club), QMimeData()
+    notes.setText("1. Concert\nDeux choix :\n1. piano\n2. orgue\nDécision : le piano.\n2. Comptes\nRien.")
+    view.text.insertFromMimeData(notes)
+    user.click(view.todo)
+    hands.type("ranger")
+    user.click(view.topic)
+    hands.type("Divers")
+    user.click(view.people.add_guest)
+    user.write("Paul Durand")
+    assert view.text.markdown().replace("\\", "").replace("\u00a0", " ").split("\n\n") == [
+        "## 1. Concert",
+        "Deux choix :",
+        "1. piano",
+        "2. orgue",
+        "**✓ Décision :** le piano.",
+        "## 2. Comptes",
+        "Rien.",
+        "**→ À faire :** ranger",
+        "## 3. Divers",
+    ]
+    assert_accessible(view)
+    assert_no_cut_text(view)
+    user.click(view.finish)
+    assert view.text.isReadOnly()
+    user.click(view.correct)
+    hands.type(" et fin")
+    user.click(view.finish)
+    assert [entry.title for entry in app.minute_book.entries()] == ["Bureau", "Bureau (version 2)"]
+    assert app.minute_book.verify() is None
+
+
+def test_choosing_formal_minutes_keeps_the_text(club: MainWindow, hands: SimulatedUser) -> None:
+    club.go_to(NewShortMinutesRoute())
+    hands.wait(100)
+    hands.type("Bonjour")
+    get_view(club).build_menu().actions()[0].trigger()
+    hands.wait(1000)
+    page = club.current_page()
+    assert page.right.currentWidget() is page.minutes
+    assert "Bonjour" in page.minutes.text.toPlainText()
