@@ -27,6 +27,7 @@ import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.meetings.ui.minutes.signing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
+from secretariat.features.meetings.ui.office_election_dialog import OfficeElectionForm
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.accounting.ui.export_and_lock_page import PeriodField
@@ -80,6 +81,7 @@ ELSEWHERE = {
     DraftsFolderForm: "test_composer_drafts.py: kept by this computer, in no association",
     ExtractDialog: "below: gives a paper, and records nothing",
     LabelSheetDialog: "below: gives a paper, and records nothing",
+    OfficeElectionForm: "test_office_election_dialog.py: it needs a meeting that was held and is not signed",
     OfficersForm: "test_first_assembly.py: the demonstration has its officers",
     ask_missing_sender: "test_first_assembly.py: the demonstration has its address",
     WorkstationSection: "no button: each field holds as soon as it is chosen",

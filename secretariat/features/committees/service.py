@@ -84,7 +84,7 @@ def resolve_planned_end(
         return command.planned_end_on
     if command.origin is MandateOrigin.CO_OPTED and predecessor is not None and predecessor.planned_end_on is not None:
         return predecessor.planned_end_on
-    if command.origin is MandateOrigin.BY_RIGHT:
+    if command.origin is MandateOrigin.BY_RIGHT or command.starts_on == SINCE_ALWAYS:
         return None
     return compute_planned_end(command.starts_on, body.term_months)
 

@@ -113,10 +113,10 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 @BEFORE_COMMIT.implement(FEATURE)
 def _before_commit(unit: WriteUnit) -> None:
     from secretariat.features.meetings.minute_book.approval_sync import sync_minutes_approvals
-    from secretariat.features.meetings.offices.mandate_sync import follow_moved_meetings
+    from secretariat.features.meetings.offices.mandate_sync import sync_office_elections
 
     sync_minutes_approvals(unit)
-    follow_moved_meetings(unit)
+    sync_office_elections(unit)
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)

@@ -147,6 +147,19 @@ def test_figures_that_elect_nobody_are_refused(club, fields):
         club.elect((Office.PRESIDENT, club.alice), **fields)
 
 
+def test_the_minutes_await_the_election_then_state_it_and_the_voters_stay_on_the_list(club):
+    club.name_first_officers()
+    meeting_id = club.add_meeting(club.day + timedelta(days=1), MeetingKind.BUREAU)
+    club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du trésorier"))
+    assert [item.awaited.fills_offices for item in club.app.minutes.facts(meeting_id).items] == [True]
+    club.elect((Office.TREASURER, club.denise), (Office.SECRETARY, club.denise), meeting_id=meeting_id)
+    page = club.app.minutes.page(meeting_id)
+    assert page.facts.items[0].awaited is None
+    assert any("comme trésorière et secrétaire" in block for entry in page.entries for block in entry.blocks)
+    assert {row.name for row in club.app.meetings.attendance(meeting_id)} == {"Alice Zola", "Bruno Caron"}
+    assert page.usual_officers == {"chaired_by": "Alice Zola", "secretary": "Bruno Caron"}
+
+
 def test_titles_that_elect_officers_are_recognised():
     assert all(map(is_office_election_title, ("Élection du bureau", "Désignation de la trésorière")))
     assert not any(map(is_office_election_title, ("Désignation du secrétaire de séance", "Rapport du trésorier")))

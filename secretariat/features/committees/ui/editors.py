@@ -42,6 +42,7 @@ class MandateEditor(RecordEditor):
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
         self._mandate: MandateRow | None = None
         self._today = date.today()
+        self._dated_body_ids: set[int] = set()
         self.person = CommitteePersonField()
         self._kinds: dict[int, CommitteeKind] = {}
         self.body, self.function = (
@@ -59,7 +60,8 @@ class MandateEditor(RecordEditor):
         signature = form.add(
             "signature", _("Signature"), signatures, help=_("How the statutes let the person bind the association.")
         )
-        form.add("starts_on", _("Since"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6, required=True)
+        self._start = DateEdit(DateTense.EITHER, today=lambda: self._today)
+        form.add("starts_on", _("Since"), self._start, 6, required=True)
         planned_end = DateEdit(DateTense.COMING, today=lambda: self._today)
         form.add("planned_end_on", _("Until (planned)"), planned_end, 6, help=_("Empty: the term of the body"))
         form.add("ended_on", _("Ended on"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6)
@@ -88,13 +90,15 @@ class MandateEditor(RecordEditor):
     ) -> None:
         """Open the form for a mandate or, if ``mandate`` is None, for a new one in the committee ``body_id``."""
         self._mandate, self._today = mandate, today
+        self._dated_body_ids = {
+            other.body_id for other in mandates if other.starts_on != SINCE_ALWAYS or other.ended_on
+        }
         self._kinds = {body.id: body.kind for body in committees}
         self.body.set_options([(body.id, body.name) for body in committees])
         self.person.set_choices(people)
         values = dict.fromkeys(self.form.fields) | {
             "body_id": body_id or (committees[0].id if committees else None),
             "function": MandateFunction.MEMBER,
-            "starts_on": today,
             "origin": MandateOrigin.ELECTED,
         }
         if mandate is not None:
@@ -136,7 +140,6 @@ class MandateEditor(RecordEditor):
                 ),
             ]
         )
-        self.form.set_required("starts_on", not self._has_no_start)
         if self._has_no_start:
             values["starts_on"] = None
         name = f"mandate:{mandate.id}" if mandate else "mandate:new"
@@ -145,7 +148,10 @@ class MandateEditor(RecordEditor):
 
     @property
     def _has_no_start(self) -> bool:
-        return self._mandate is not None and self._mandate.starts_on == SINCE_ALWAYS
+        """Return whether an empty start means since always, as for the first mandates of a committee."""
+        if self._mandate is not None:
+            return self._mandate.starts_on == SINCE_ALWAYS
+        return self.body.value() not in self._dated_body_ids
 
     @property
     def _kind(self) -> CommitteeKind:
@@ -153,6 +159,8 @@ class MandateEditor(RecordEditor):
 
     def _on_committee_changed(self) -> None:
         """Adapt the function titles, and hide the election and signature fields for clubs and commissions."""
+        self.form.set_required("starts_on", not self._has_no_start)
+        self._start.setPlaceholderText(_("Already in office") if self._has_no_start else "")
         self.function.set_options(
             [(function, format_mandate_title(function, kind=self._kind)) for function in MandateFunction]
         )

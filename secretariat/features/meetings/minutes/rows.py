@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheckContext
@@ -20,6 +21,7 @@ class MinutesEditorData:
     check_context: MinutesCheckContext
     speakers: SpeakerIndex
     live_meeting: LiveMeetingDetail
+    usual_officers: Mapping[str, str] = field(default_factory=dict)  # chair and secretary, from the mandates
 
 
 def get_opening_values(facts: MeetingFacts, detail: LiveMeetingDetail) -> dict[str, object]:

@@ -10,11 +10,14 @@ from sqlalchemy import select
 
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.officer_changes import seat_officers, unseat_officers
-from secretariat.features.committees.rules import MandateFunction
+from secretariat.features.committees.rules import SINCE_ALWAYS, MandateFunction
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState
+
+_NEW_MANDATE = (Mandate.__tablename__, "insert")
 
 
 @contextmanager
@@ -29,11 +32,18 @@ def reapply_office_elections(unit: WriteUnit, since: date) -> Iterator[None]:
         .where(Meeting.held_on >= since, Meeting.minutes_state.not_in(LOCKED_MINUTES))
         .order_by(Meeting.held_on, OfficeElection.id)
     )
+    if unit.session.info.get("reapplies_offices"):  # An enclosing block applies them at its end.
+        yield
+        return
     applied = [(changes["day"], row.id, row) for row in unit.session.scalars(query) if (changes := row.mandate_changes)]
     for _day, _id, election in sorted(applied, reverse=True):
         unseat_officers(unit, election.mandate_changes or {})
         election.mandate_changes = None
-    yield
+    unit.session.info["reapplies_offices"] = True
+    try:
+        yield
+    finally:
+        del unit.session.info["reapplies_offices"]
     for election, meeting in unit.session.execute(query.where(Meeting.state != MeetingState.CANCELLED)).all():
         officers = load_records_by(unit.session, ElectedOfficer.office_election_id, election.id)
         elected: dict[int, list[MandateFunction]] = {}
@@ -44,9 +54,17 @@ def reapply_office_elections(unit: WriteUnit, since: date) -> Iterator[None]:
     unit.session.flush()
 
 
-def follow_moved_meetings(unit: WriteUnit) -> None:
-    """Move the offices given by a meeting whose date was corrected, and take them back if it was cancelled."""
-    for meeting_id in unit.find_changed_rows(Meeting, "held_on", "state") if unit.kind == "do" else ():
+def sync_office_elections(unit: WriteUnit) -> None:
+    """Apply elections again after their meeting was moved or cancelled, or the former officers were entered."""
+    if unit.kind != "do":
+        return
+    entered = [change.first_id for change in unit.row_changes if (change.table, change.operation) == _NEW_MANDATE]
+    if entered and unit.session.scalar(
+        select(Mandate.id).where(Mandate.id.in_(entered), Mandate.starts_on == SINCE_ALWAYS).limit(1)
+    ):
+        with reapply_office_elections(unit, SINCE_ALWAYS):
+            pass
+    for meeting_id in unit.find_changed_rows(Meeting, "held_on", "state"):
         if (election := find_record_by(unit.session, OfficeElection.meeting_id, meeting_id)) is None:
             continue
         meeting, changes = unit.get(Meeting, meeting_id), election.mandate_changes

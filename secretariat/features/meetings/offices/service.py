@@ -12,7 +12,11 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.officer_changes import resolve_officers
 from secretariat.features.meetings import queries as meeting_queries
-from secretariat.features.meetings.minutes.service.save_text_and_annexes import lock_unsigned_meeting
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
+from secretariat.features.meetings.minutes.service.save_text_and_annexes import (
+    lock_unsigned_meeting,
+    replace_awaited_reference,
+)
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices import queries
 from secretariat.features.meetings.offices.commands import SaveOfficeElection
@@ -64,6 +68,9 @@ class OfficeElectionsService(BaseService):
             item = election.agenda_item_id and unit.get(MeetingAgendaItem, election.agenda_item_id)
             if item and is_office_election_title(item.title):
                 delete_placeholder_resolutions(unit, meeting.id, item.id)
+            if meeting_queries.load_minutes_record(unit.session, meeting.id):
+                key = build_entry_key(MinutesEntryKind.OFFICES, election.id)
+                replace_awaited_reference(unit, meeting, election.agenda_item_id, key)
             return election.id
 
     def remove(self, election_id: int) -> None:

@@ -23,6 +23,7 @@ from secretariat.features.meetings.queries.members_to_convene import load_meetin
 from secretariat.features.meetings.rows import AbsenceRow, MeetingAttendanceRow, RollDetail
 from secretariat.features.meetings.rules import AttendanceStatus, MeetingState, Reason, RollEntry, find_guardian_note
 from secretariat.features.meetings.text import format_reasons
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
 def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -> tuple[MeetingAttendanceRow, ...]:
@@ -36,7 +37,7 @@ def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -
             recorded[attendance.party_id] = attendance
     is_assembly = meeting.kind in ASSEMBLIES
     rows = [_build_roll_row(entry, recorded.pop(entry.party_id, None), is_assembly) for entry in roll.entries]
-    for attendance in (*recorded.values(), *guests):
+    for attendance in sorted((*recorded.values(), *guests), key=lambda row: build_name_sort_key(row.name)):
         rows.append(
             copy_fields(
                 MeetingAttendanceRow,
@@ -44,7 +45,7 @@ def load_attendance_rows(session: Session, meeting: Meeting, roll: RollDetail) -
                 key=f"a{attendance.id}",
                 attendance_id=attendance.id,
                 number="",
-                sort_key=attendance.name.casefold(),
+                sort_key=build_name_sort_key(attendance.name),
             )
         )
     return tuple(rows)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
@@ -14,6 +15,7 @@ from secretariat.features.committees.rules import select_in_office
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import SENT_STATES
 from secretariat.features.meetings.models import Meeting, Roll, RollLine
+from secretariat.features.meetings.offices.models import OfficeElection
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.members.models import Membership, Party
@@ -30,8 +32,24 @@ def load_meeting_mandates(session: Session, meeting: Meeting) -> list[MandateRow
     """
     day = meeting.held_on
     mandates = load_mandate_rows(session, day, meeting.body_id)
+    mandates = _ignore_own_election(session, meeting, mandates) or mandates
     is_renewed = any(mandate.starts_on == day for mandate in mandates)
     return select_in_office(mandates, day, before_renewal=is_renewed and _precedes_renewal(session, meeting))
+
+
+def _ignore_own_election(
+    session: Session, meeting: Meeting, mandates: tuple[MandateRow, ...]
+) -> tuple[MandateRow, ...]:
+    """Return the mandates as they were before the meeting elected officers: those who voted stay on its list."""
+    query = select(OfficeElection.mandate_changes).where(OfficeElection.meeting_id == meeting.id)
+    applied = [changes for changes in session.scalars(query) if changes]
+    added = {mandate_id for changes in applied for mandate_id in changes["added"]}
+    ended = {update[0] for changes in applied for update in changes["updated"] if update[1] == "ended_on"}
+    return tuple(
+        replace(row, ended_on=None, planned_end_on=None) if row.id in ended else row
+        for row in mandates
+        if row.id not in added
+    )
 
 
 def _precedes_renewal(session: Session, meeting: Meeting) -> bool:

@@ -112,6 +112,12 @@ def split_full_name(text: str, *, family_first: bool = False, organisation: str 
     return FullName(civility, parts[0], " ".join(parts[1:]), suffix)
 
 
+def build_name_sort_key(full_name: str) -> str:
+    """Return the sort key of a person known only by name, like that of a party: family name first, no accents."""
+    name = split_full_name(full_name)
+    return normalize(f"{name.last_name} {name.first_name}")
+
+
 def is_column_family_first(texts: Iterable[str], *, default: bool) -> bool:
     """Return whether most names in a column begin with the family name, or ``default`` if none shows it."""
     orders = [order for text in texts if (order := _detect_family_first(_split_civility(text)[1])) is not None]

@@ -330,7 +330,8 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         elections = [
             election for item in facts.all_items for election in item.elections if election.rounds and with_elections
         ]
-        if not resolutions and not elections:
+        offices = [election for item in facts.all_items for election in item.offices if with_elections]
+        if not resolutions and not elections and not offices:
             return None
         secretary = facts.signing_secretary
         signatory = next((row for row in draft.signatories if row.is_default), None)
@@ -339,6 +340,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             facts,
             resolutions,
             elections=elections,
+            offices=offices,
             notes=build_extract_source_notes(draft, queries.load_signed_document_rows(unit.session, meeting)),
             rewordings=minutes.rewordings if (minutes := load_minutes_record(unit.session, meeting.id)) else "",
             signed_on=draft.meeting.today,

@@ -11,13 +11,21 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import format_registered_address
-from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import resolve_statutes, select_rules_in_force
 from secretariat.features.committees.models import Committee
-from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.rules import (
+    GOVERNING_KINDS,
+    PRESIDENCY,
+    CommitteeKind,
+    MandateFunction,
+    list_held_offices,
+)
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.decisions import queries as decision_queries
@@ -29,7 +37,6 @@ from secretariat.features.meetings.live_meeting.rules import ParticipationMode, 
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline, load_speakers
 from secretariat.features.meetings.minutes.queries.participant_names import (
     ParticipantNames,
-    build_surname_sort_key,
     format_presenter,
 )
 from secretariat.features.meetings.minutes.queries.resolutions_and_elections import VoteFactsLoader
@@ -52,6 +59,9 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import build_
 from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName, prefix_with_to
 from secretariat.features.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.features.meetings.models import Annex, Attendance, Meeting, MeetingAgendaItem, MeetingMinutes
+from secretariat.features.meetings.offices.queries import load_office_elections
+from secretariat.features.meetings.offices.rows import OfficeElectionRow
+from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.features.meetings.queries.quorum import count_listed_quorum, rewind_to_opening
 from secretariat.features.meetings.rows import AgendaRow
@@ -80,6 +90,7 @@ from secretariat.features.meetings.voting.queries.imported_ballots import (
 )
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
 def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:
@@ -106,7 +117,18 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             if note.agenda_item_id == item_id and note.text
         )
 
+    offices = load_office_elections(session, meeting.id)
+
+    def select_offices(item_id: int | None) -> tuple[OfficeElectionRow, ...]:
+        return tuple(election for election in offices if election.agenda_item_id == item_id)
+
     def find_awaited(row: AgendaRow) -> AwaitedFact | None:
+        if select_offices(row.id):
+            return None
+        has_vote = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
+        is_due = row.ballot is not Ballot.NONE and (meeting.held_on <= today or detail.opened_at is not None)
+        if is_due and not has_vote and is_office_election_title(row.title):
+            return AwaitedFact(item_id=row.id, title=row.title, is_election=True, fills_offices=True)
         is_typed_up = detail.opened_at is None and meeting.held_on <= today
         has_record = votes.get_item_resolutions(row.id) or votes.get_item_elections(row.id)
         if not is_typed_up or has_record or row.ballot is Ballot.NONE:
@@ -126,6 +148,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             notes=build_notes(row.id),
             resolutions=votes.get_item_resolutions(row.id),
             elections=votes.get_item_elections(row.id),
+            offices=select_offices(row.id),
             awaited=find_awaited(row),
         )
         for row, part in zip(
@@ -176,7 +199,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         has_failed=has_failed,
         notes=build_notes(None),
         items=items,
-        off_agenda_item=_build_off_agenda_item(votes),
+        off_agenda_item=_build_off_agenda_item(votes, select_offices(None)),
         pauses=tuple(
             PauseFact(
                 id=pause.id,
@@ -206,12 +229,14 @@ def load_annexes(session: Session, meeting_id: int) -> tuple[AnnexFact, ...]:
     return tuple(copy_fields(AnnexFact, annex, number=number) for number, annex in enumerate(records, start=1))
 
 
-def _build_off_agenda_item(votes: VoteFactsLoader) -> ItemFact | None:
+def _build_off_agenda_item(votes: VoteFactsLoader, offices: tuple[OfficeElectionRow, ...]) -> ItemFact | None:
     """Group the votes that belong to no agenda item into a last item; None if there are none."""
     resolutions, elections = votes.get_item_resolutions(None), votes.get_item_elections(None)
     if not resolutions and not elections:
-        return None
-    return ItemFact(number=0, title=votes.get_off_agenda_title(), resolutions=resolutions, elections=elections)
+        return ItemFact(number=0, title=_("Election of officers"), offices=offices) if offices else None
+    return ItemFact(
+        number=0, title=votes.get_off_agenda_title(), resolutions=resolutions, elections=elections, offices=offices
+    )
 
 
 def _is_no_quorum_confirmed(session: Session, meeting: Meeting) -> bool:
@@ -341,7 +366,7 @@ def _group_listed_proxies(rows: Iterable[Attendance], names: ParticipantNames) -
         HeldProxiesFact(
             holder=names.format_typed_name(holder) or FormattedName(text=holder), givers=names.format_parties(givers)
         )
-        for holder, givers in sorted(givers_by_holder.items(), key=lambda pair: build_surname_sort_key(pair[0]))
+        for holder, givers in sorted(givers_by_holder.items(), key=lambda pair: build_name_sort_key(pair[0]))
     )
 
 
@@ -386,7 +411,32 @@ def load_minutes_page(session: Session, meeting: Meeting, *, now: datetime, toda
         check_context=_load_check_context(session, meeting, today),
         speakers=SpeakerIndex(load_speakers(session, live_meeting, ParticipantNames(session, live_meeting))),
         live_meeting=live_meeting,
+        usual_officers=_propose_chair_and_secretary(session, meeting),
     )
+
+
+def _propose_chair_and_secretary(session: Session, meeting: Meeting) -> dict[str, str]:
+    """Return the president and the secretary in office when a meeting opened, unless they are marked as away."""
+    away = {
+        row.party_id
+        for row in meeting_queries.load_attendance_records(session, meeting.id)
+        if row.presence not in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE)
+    }
+    mandates = [
+        row
+        for row in load_mandate_rows(session, meeting.held_on - timedelta(days=1))
+        if row.is_sitting and row.person_id not in away
+        if (
+            row.body_id == meeting.body_id
+            if meeting.kind is MeetingKind.COMMISSION
+            else row.body_kind in GOVERNING_KINDS
+        )
+    ]
+    wanted = {"chaired_by": {*PRESIDENCY, MandateFunction.LEADER}, "secretary": {MandateFunction.SECRETARY}}
+    return {
+        key: next((row.person for row in mandates if offices & {*list_held_offices(row.function, row.given_title)}), "")
+        for key, offices in wanted.items()
+    }
 
 
 def load_rendered_minutes(session: Session, meeting: Meeting, *, now: datetime, today: date) -> str:

@@ -17,7 +17,7 @@ from secretariat.features.association.rules import QuorumBase
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MovementRow
 from secretariat.features.meetings.live_meeting.rules import MovementKind, ParticipationMode, PresenceSnapshot
-from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames, build_surname_sort_key
+from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.rules.meeting_facts import MovementFact, MovementFactKind, QuorumFact
 from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName
@@ -29,6 +29,7 @@ from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.voting.models import Resolution
 from secretariat.features.meetings.voting.queries import load_attendance_at
 from secretariat.features.meetings.voting.rules.result_snapshots import QuorumSnapshot
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _MICROSECOND = timedelta(microseconds=1)
 _DEPARTURE_PROXY_WINDOW = timedelta(minutes=2)
@@ -375,7 +376,7 @@ def load_speakers(session: Session, detail: LiveMeetingDetail, names: Participan
     all_speakers = [
         Speaker(name=name, short_name=names.format_with_title(name), organisation=organisation, stays=tuple(spans))
         for name, organisation, spans in sorted(
-            people_by_key.values(), key=lambda person: build_surname_sort_key(person[0])
+            people_by_key.values(), key=lambda person: build_name_sort_key(person[0])
         )
         if name
     ]

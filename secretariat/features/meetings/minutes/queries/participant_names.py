@@ -27,6 +27,7 @@ from secretariat.features.meetings.rules import find_guardian_note
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Gender, PartyKind, infer_gender
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _TITLES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
 
@@ -128,7 +129,10 @@ class ParticipantNames:
     def sort_ids(self, party_ids: Iterable[int]) -> list[int]:
         """Sort party ids by surname or organisation name."""
         order = {party_id: elector.sort_key for party_id, elector in self._electors.items()}
-        return sorted(party_ids, key=lambda party_id: (order.get(party_id, ""), party_id))
+        return sorted(
+            party_ids,
+            key=lambda party_id: (order.get(party_id) or build_name_sort_key(self._get_party(party_id)[0]), party_id),
+        )
 
     def format_chair(self, officers: MeetingOfficers) -> FormattedName | None:
         """Format the chair's name from the typed name, else from the linked voter; None if unknown."""
@@ -170,11 +174,6 @@ class ParticipantNames:
             )
             for party_id, name, civility, kind in self._session.execute(query):
                 self._parties[party_id] = (name, civility, kind)
-
-
-def build_surname_sort_key(name: str) -> str:
-    """Build a sort key for a typed name, taking its last word as the surname."""
-    return normalize(f"{name.split(' ')[-1]} {name}")
 
 
 def format_presenter(names: ParticipantNames, presenter: str, *, was_live: bool) -> str:

@@ -9,6 +9,7 @@ from fractions import Fraction
 
 from secretariat.features.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.features.meetings.minutes.rules.names_and_numbers import FormattedName
+from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.rules import AssemblyPart
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
@@ -293,6 +294,7 @@ class AwaitedFact:
     item_id: int
     title: str
     is_election: bool
+    fills_offices: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -315,6 +317,7 @@ class ItemFact:
     notes: tuple[NoteFact, ...] = ()
     resolutions: tuple[ResolutionFact, ...] = ()
     elections: tuple[ElectionFact, ...] = ()
+    offices: tuple[OfficeElectionRow, ...] = ()
     awaited: AwaitedFact | None = None
 
 

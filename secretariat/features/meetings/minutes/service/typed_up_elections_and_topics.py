@@ -21,6 +21,8 @@ from secretariat.features.meetings.minutes.service.save_text_and_annexes import 
     replace_awaited_reference,
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.offices.mandate_sync import reapply_office_elections
+from secretariat.features.meetings.offices.models import OfficeElection
 from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus, Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import guess_subject
 from secretariat.features.meetings.service.agenda_and_documents import check_agenda_not_fixed, renumber_agenda_items
@@ -56,11 +58,12 @@ class TypedUpActions(MinutesTextActions):
             if meeting.state in _NOT_HELD or meeting.held_on > self._today(unit):
                 raise VoteStateError(N_("A vote is added here only to a meeting that was held to its end."))
             _check_counts(unit, meeting, command)
-            election = _save_election(unit, meeting, command)
-            unit.label(N_("Result of “{title}” recorded"), title=election.title)
-            candidates = _save_candidates(unit, meeting, election, command)
-            _save_rounds(unit, election, candidates, command)
-            end_election(unit, meeting, election)
+            with reapply_office_elections(unit, meeting.held_on):
+                election = _save_election(unit, meeting, command)
+                unit.label(N_("Result of “{title}” recorded"), title=election.title)
+                candidates = _save_candidates(unit, meeting, election, command)
+                _save_rounds(unit, election, candidates, command)
+                end_election(unit, meeting, election)
             key = build_entry_key(MinutesEntryKind.ELECTION, election.id)
             replace_awaited_reference(unit, meeting, election.agenda_item_id, key)
             self._touch_minutes(unit, meeting, key, command.spot)
@@ -150,6 +153,8 @@ def _clear_item(unit: WriteUnit, item_id: int, label: str) -> tuple[Meeting, Mee
     item = unit.get(MeetingAgendaItem, item_id)
     meeting = lock_unsigned_meeting(unit, item.meeting_id)
     unit.label(label, title=item.title)
+    if load_records_by(unit.session, OfficeElection.agenda_item_id, item_id):
+        raise VoteStateError(N_("Officers were elected under this item. Remove that election first."))
     resolutions, elections = _load_item_votes(unit, item_id)
     for resolution in resolutions:
         if resolution.election_id is None:
@@ -173,9 +178,10 @@ def _delete_election(unit: WriteUnit, meeting: Meeting, election: Election) -> N
     _clear_rounds(unit, election)
     for resolution in load_records_by(unit.session, Resolution.election_id, election.id):
         _delete_resolution(unit, resolution)
-    for candidate in election_queries.load_candidates(unit.session, election.id):
-        _take_back_mandate(unit, meeting, candidate)
-        unit.delete(candidate)
+    with reapply_office_elections(unit, meeting.held_on):
+        for candidate in election_queries.load_candidates(unit.session, election.id):
+            _take_back_mandate(unit, meeting, candidate)
+            unit.delete(candidate)
     unit.delete(election)
 
 

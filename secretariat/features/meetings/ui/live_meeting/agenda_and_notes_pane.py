@@ -212,13 +212,17 @@ class AgendaColumn(Panel):
 
     chosen = Signal(str)
     add_requested = Signal()
+    offices_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("surface", margins=(0,), spacing=0, parent=parent)
         self.setFixedWidth(WIDTH)
         self.count = label("", "small")
         self.add_button = icon_button("plus", _("Add a resolution"), on=self.add_requested.emit, key="F7")
-        head = row(label(_("Agenda"), "sub"), None, self.count, self.add_button, margins=(20, 8, 12, 4))
+        self.offices_button = icon_button("usercheck", _("Election of officers…"), on=self.offices_requested.emit)
+        head = row(
+            label(_("Agenda"), "sub"), None, self.count, self.offices_button, self.add_button, margins=(20, 8, 12, 4)
+        )
         self._holder = Panel("surface", margins=(12, 0, 12, 8), spacing=3)
         self.notes = NotesCard()
         foot = Panel("surface", margins=(12, 8, 12, 12), spacing=0)

@@ -293,6 +293,6 @@ def _build_heading(text: str) -> QLabel:
 def _find_list_leaders(candidates: list[CandidateRow]) -> list[CandidateRow]:
     """Return the first candidate of each list, who carries the list's votes."""
     leaders: dict[str, CandidateRow] = {}
-    for candidate in sorted(candidates, key=lambda candidate: (candidate.list_name, candidate.position, candidate.id)):
+    for candidate in sorted(candidates, key=lambda candidate: (candidate.list_name, candidate.position)):
         leaders.setdefault(candidate.list_name, candidate)
     return list(leaders.values())

@@ -14,6 +14,7 @@ from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import GOVERNING_KINDS
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail, MeetingCheckInResult, MovementRow
 from secretariat.features.meetings.live_meeting.rules import Elector, MovementKind, PresenceSnapshot, QuorumCount
+from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.rows import AgendaRow
 from secretariat.features.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail, VoterRow
 from secretariat.features.meetings.voting.rules.election_winners import RoundOutcome
@@ -214,6 +215,7 @@ class LiveMeetingData:
     vote: VoteDetail | None
     preview: ElectionRoundPreview | None
     round_voters: tuple[VoterRow, ...] = ()
+    offices: tuple[OfficeElectionRow, ...] = ()
     in_office: tuple[MandateRow, ...] = ()  # until the opening
     advance_polls: dict[int, set[str]] = field(default_factory=dict)
     doubt: AdvanceVoteIssue | None = None  # first doubt about the current vote
@@ -243,6 +245,7 @@ def load_live_meeting_data(app: Application, meeting_id: int, point_key: str) ->
         association=app.association.detail().name,
         detail=detail,
         in_office=() if detail.opened_at is not None else _load_current_mandates(app, detail),
+        offices=app.office_elections.elections(meeting_id),
         resolutions=resolutions,
         elections=elections,
         current=current,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
@@ -14,6 +14,8 @@ from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.rows import MandateRow
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.offices.rows import OfficeElectionRow
+from secretariat.features.meetings.offices.text import format_office_election, is_office_election_title
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.ui.labels_and_status_pills import format_truncated_names
 from secretariat.features.meetings.ui.live_meeting import attendance_and_results_text as live_meeting_text
@@ -401,6 +403,8 @@ class DiscussionCard(CardPanel):
 
     next_requested = Signal()
     close_requested = Signal()
+    offices_requested = Signal()
+    candidates_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(20, 16, 20, 16), spacing=10, parent=parent)
@@ -410,15 +414,32 @@ class DiscussionCard(CardPanel):
         self.text = label("", "lead", wrap=True)
         self.next = button("", "primary", icon="right", large=True, on=self.act)
         self.key = KeyCap(pgettext("key", "Enter"))
-        self.add(row(self.number_pill, self.kind, None), self.title, self.text, row(self.next, self.key, None))
+        self.offices = button(
+            _("Enter the officers elected…"), icon="people", large=True, on=self.offices_requested.emit
+        )
+        self.candidates = button(_("Enter the candidates…"), "quiet", on=self.candidates_requested.emit)
+        self._election_buttons = wrap_layout(row(self.offices, self.candidates, None))
+        self._election_buttons.hide()
+        self.add(
+            row(self.number_pill, self.kind, None),
+            self.title,
+            self.text,
+            self._election_buttons,
+            row(self.next, self.key, None),
+        )
 
-    def show_point(self, point: AgendaPoint, *, following: str) -> None:
-        """Show an agenda item without a vote; ``following`` names the next point."""
+    def show_point(self, point: AgendaPoint, *, following: str, offices: Sequence[OfficeElectionRow] = ()) -> None:
+        """Show an agenda item without a counted vote; ``following`` names the next point."""
+        results = [format_office_election(election) for election in offices if election.agenda_item_id == point.item_id]
+        fills_offices = bool(results) or is_office_election_title(point.title)
+        self._election_buttons.setVisible(fills_offices)
+        self.candidates.setVisible(not results)
         self.number_pill.set_state(_("Point {number}", number=point.number), "info")
-        self.kind.set_state(_("No vote"), "neutral")
+        self.kind.set_state(_("Election") if fills_offices else _("No vote"), "neutral")
         self.title.setText(point.title)
         item = point.item
         lines = [item.presenter, strip_markdown_marks(item.details)] if item is not None else []
+        lines += results
         self.text.setText("\n".join(part for part in lines if part))
         self.text.setVisible(any(lines))
         self._set_next_action(_("Go to {number}", number=following) if following else "")
@@ -426,6 +447,7 @@ class DiscussionCard(CardPanel):
     def show_end(self) -> None:
         """Show that the agenda is finished and offer to close the meeting."""
         self.number_pill.set_state("")
+        self._election_buttons.hide()
         self.kind.set_state(_("Agenda done"), "ok", "done")
         self.title.setText(_("Every point has been dealt with"))
         self.text.setText(_("Close the sitting (F9) when nobody asks to speak any more. Notes may still be taken."))

@@ -113,6 +113,8 @@ def _connect_signals(page: LiveMeetingPage) -> None:
     actions.connect_election(page.election)
     page.election.next_requested.connect(page.go_next)
     method_actions = page.method_actions
+    page.discussion.offices_requested.connect(method_actions.elect_officers)
+    page.agenda.offices_requested.connect(method_actions.elect_officers)
     for part in (vote.card, page.election):
         part.voting_method_pressed.connect(method_actions.show_methods)
         part.print_requested.connect(method_actions.print_ballots)
@@ -125,6 +127,7 @@ def _connect_signals(page: LiveMeetingPage) -> None:
         page.election.candidates_requested,
         vote.card.candidates_requested,
         page.centre.no_candidates.candidates_requested,
+        page.discussion.candidates_requested,
     ):
         signal.connect(method_actions.edit_candidates)
 

@@ -18,6 +18,7 @@ from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDia
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
 from secretariat.features.meetings.voting.rows import CandidateRow, ResolutionRow, VoteDetail
 from secretariat.features.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.autocomplete import make_completer
@@ -222,7 +223,7 @@ def ask_amendment(
         help=_("The minutes keep the text that was presented."),
     )
     author = QLineEdit()
-    author.setCompleter(make_completer(sorted(known_names), author, _("Proposals")))
+    author.setCompleter(make_completer(sorted(known_names, key=build_name_sort_key), author, _("Proposals")))
     author.editingFinished.connect(lambda: author.setText(complete_names(author.text(), known_names)))
 
     def validate_author(typed: str) -> tuple[str, str] | None:

@@ -9,9 +9,12 @@ from functools import cached_property, partial
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.features.meetings.offices.text import is_office_election_title
+from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.ui.live_meeting.meeting_state import AgendaPoint
 from secretariat.features.meetings.ui.live_meeting.view import LiveMeetingView
 from secretariat.features.meetings.ui.live_meeting.voting_method_popup import VotingMethodPopup
+from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
 from secretariat.features.meetings.ui.resolution_editor import VotingMethodEditor
 from secretariat.features.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, ResolutionState, VotingMethod
@@ -122,6 +125,16 @@ class LiveVotingMethodActions:
             dialog = ElectionSetupDialog(self._context, page, page.live.detail.meeting, point.item, kind)
             dialog.finished.connect(lambda _result: self._go_to_election(point))
             dialog.open()
+
+    def elect_officers(self) -> None:
+        """Open the form of the election to offices, under the current item if that is an election."""
+        page, point = self._page, self._page.current_point()
+        item = point.item if point is not None else None
+        is_election = item is not None and (
+            item.subject is AgendaSubject.ELECTION or is_office_election_title(item.title)
+        )
+        if page.live is not None:
+            open_office_election_dialog(page, page.live.detail.meeting.id, item.id if item and is_election else None)
 
     def settle_tie(self) -> None:
         """Draw lots among equal proposals, or ask which one the chair prefers."""

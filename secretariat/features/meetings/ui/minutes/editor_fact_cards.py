@@ -31,6 +31,7 @@ _ICONS = {
     MinutesEntryKind.ANNEX: "file",
     MinutesEntryKind.PROXY: "sign",
     MinutesEntryKind.OFFICERS: "usercheck",
+    MinutesEntryKind.OFFICES: "usercheck",
     MinutesEntryKind.ROLL: "usercheck",
 }
 
@@ -78,7 +79,9 @@ def _build_empty_boxes_card(entry: MinutesEntry, fact: AwaitedFact | ResolutionF
     inside, box = RichLineStyle(entry.key, left=18, right=14, bottom=3), "[      ]".replace(" ", "\u00a0")
     election = fact.election if isinstance(fact, ResolutionFact) else fact if isinstance(fact, ElectionFact) else None
     is_election = election is not None or (isinstance(fact, AwaitedFact) and fact.is_election)
-    if is_election:
+    if isinstance(fact, AwaitedFact) and fact.fills_offices:
+        labels = [_("President"), _("Treasurer"), _("Secretary")]
+    elif is_election:
         names = [candidate.text for candidate in election.candidates] if election else []
         labels = names or [_("Candidates"), _("Votes")]
     else:

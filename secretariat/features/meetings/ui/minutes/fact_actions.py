@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import N_, _
+from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.commands import WriteResolution
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
 from secretariat.features.meetings.minutes.rules.completeness_checks import (
@@ -32,6 +33,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import (
     PauseFact,
     ResolutionFact,
 )
+from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
@@ -90,6 +92,7 @@ class MinutesFactActions(QObject):
         is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
         has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
         is_after = is_linked_to_facts and is_held
+        may_elect = is_after and page.facts.kind is not MeetingKind.COMMISSION
         add_movement = facts.open_movement_dialog if is_closed else self._write_movement
         add_pause = facts.open_pause_dialog if is_closed else self._write_pause
         additions = [
@@ -98,6 +101,7 @@ class MinutesFactActions(QObject):
                 ("N", _("New item"), "plus", typed_up.open_topic_dialog, is_after),
                 ("V", _("Vote"), "vote", self._add_vote, is_after),
                 ("E", _("Election"), "usercheck", typed_up.open_election_dialog, is_after),
+                ("B", _("Election of officers"), "people", typed_up.open_offices_dialog, may_elect),
                 ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),
                 ("M", _("Text changed in the sitting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
                 ("P", _("Arrival or departure"), "user", add_movement, is_after or (is_linked_to_facts and is_closed)),
@@ -248,7 +252,7 @@ class MinutesFactActions(QObject):
         self, entry: MinutesEntry, page: MinutesEditorData
     ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
         fact, is_open = entry.fact, page.live_meeting.meeting.state is MeetingState.OPEN
-        if is_result_missing(fact):
+        if is_result_missing(fact) or isinstance(fact, OfficeElectionRow):
             return [("", partial(typed_up.open_result_dialog, fact=fact))]
         if isinstance(fact, ItemFact) and fact.id and not is_open:
             return [("", partial(typed_up.open_topic_dialog, item_id=fact.id))]

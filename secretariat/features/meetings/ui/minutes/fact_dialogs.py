@@ -252,9 +252,10 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
         )
 
     call = location.context.opened.minutes.correct_opening
+    proposed = {key: name for key, name in location.page.usual_officers.items() if not initial_values[key]}
     return dialog.open_with(
         location.build_draft_name("opening"),
-        initial_values,
+        initial_values if initial_values["chaired_by"] else initial_values | proposed,
         build_command,
         call,
         focus_key if focus_key in form.fields else "",

@@ -19,6 +19,7 @@ from secretariat.features.committees.ui.shared.person_field import OfficerField
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.minutes.commands import StatedBallots, StatedCandidate, TypeUpElection, WriteTopic
 from secretariat.features.meetings.minutes.rules.meeting_facts import AwaitedFact, ElectionFact, ResolutionFact
+from secretariat.features.meetings.offices.rows import OfficeElectionRow
 from secretariat.features.meetings.ui.minutes.fact_dialogs import MinutesLocation
 from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.minutes.vote_dialogs import (
@@ -28,6 +29,7 @@ from secretariat.features.meetings.ui.minutes.vote_dialogs import (
     open_vote_count_dialog,
     read_stated_result,
 )
+from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
 from secretariat.features.meetings.voting.rows import ElectionRow
 from secretariat.features.meetings.voting.rules.stated_result import StatedResult
 from secretariat.ui.actions import act
@@ -40,9 +42,13 @@ _ROUNDS = (0, 1)
 _BALLOT_LABELS = {"ballot_count": N_("Voters"), "blank_count": N_("Blank"), "null_count": N_("Null")}
 
 
-def open_result_dialog(location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact) -> None:
-    """Open the boxes of a vote or an election that has no result yet."""
-    if isinstance(fact, AwaitedFact):
+def open_result_dialog(
+    location: MinutesLocation, fact: AwaitedFact | ResolutionFact | ElectionFact | OfficeElectionRow
+) -> None:
+    """Open the boxes of a vote or an election that has no result yet, or an election to offices."""
+    if isinstance(fact, OfficeElectionRow) or (isinstance(fact, AwaitedFact) and fact.fills_offices):
+        open_offices_dialog(location)
+    elif isinstance(fact, AwaitedFact):
         (open_election_dialog if fact.is_election else open_vote_count_dialog)(location)
     elif isinstance(fact, ElectionFact):
         open_election_dialog(location, fact.id)
@@ -52,6 +58,11 @@ def open_result_dialog(location: MinutesLocation, fact: AwaitedFact | Resolution
         open_proposal_counts_dialog(location, fact, fact.stage.number)
     else:
         open_vote_count_dialog(location, fact)
+
+
+def open_offices_dialog(location: MinutesLocation) -> None:
+    """Open the form of the election to offices of the agenda item under the cursor."""
+    open_office_election_dialog(location.parent, location.meeting_id, location.item_id)
 
 
 def open_election_dialog(location: MinutesLocation, election_id: int | None = None) -> None:

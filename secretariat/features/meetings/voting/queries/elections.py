@@ -46,6 +46,7 @@ from secretariat.features.meetings.voting.rules.enums import ElectionKind, Round
 from secretariat.features.meetings.voting.rules.imported_ballots import build_round_count
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import Gender, State, infer_gender
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _OUTGOING_MONTHS = 6  # Such a mandate ends closer to this annual assembly than to the next.
 _MAX_MANDATE_GAP_DAYS = 62
@@ -98,9 +99,13 @@ def needs_another_round(election: Election, candidates: Sequence[Candidate], rou
 
 
 def load_candidates(session: Session, election_id: int) -> list[Candidate]:
-    """Load an election's candidates, sorted by list, position and name."""
-    order = Candidate.list_name, Candidate.position, Candidate.name
-    return load_records_by(session, Candidate.election_id, election_id, *order)
+    """Load an election's candidates, sorted by list, position and family name."""
+    query = select(Candidate, Party.sort_key).outerjoin(Party, Party.id == Candidate.person_id)
+    keys = {
+        row: (row.list_name, row.position, sort_key or build_name_sort_key(row.name), row.id)
+        for row, sort_key in session.execute(query.where(Candidate.election_id == election_id))
+    }
+    return sorted(keys, key=keys.__getitem__)
 
 
 def load_candidate_rows(

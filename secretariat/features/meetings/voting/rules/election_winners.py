@@ -12,6 +12,7 @@ from secretariat.core.i18n import N_
 from secretariat.features.association.rules import TieBreak
 from secretariat.features.meetings.voting.rules.enums import ElectionKind, VoteChannel
 from secretariat.features.meetings.voting.rules.result_snapshots import ChannelTurnout, QuorumSnapshot
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 
 class InconsistentCountsError(UserError):
@@ -218,7 +219,9 @@ def _select_winners(
     qualified: Sequence[Contender], votes: Mapping[int, int], seat_count: int, tie_break: TieBreak
 ) -> tuple[tuple[Contender, ...], tuple[Contender, ...], ElectionTie | None]:
     """Return (winners, those of them chosen by tie-break, tie that still needs a lot or None)."""
-    ranked = sorted(qualified, key=lambda contender: (-votes[contender.id], contender.name, contender.id))
+    ranked = sorted(
+        qualified, key=lambda contender: (-votes[contender.id], build_name_sort_key(contender.name), contender.id)
+    )
     if len(ranked) <= seat_count:
         return tuple(ranked), (), None
     if seat_count <= 0:

@@ -13,6 +13,7 @@ from secretariat.features.committees import queries as committee_queries
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import MandateOrigin
 from secretariat.features.meetings.models import Meeting
+from secretariat.features.meetings.offices.mandate_sync import reapply_office_elections
 from secretariat.features.meetings.text import format_reasons
 from secretariat.features.meetings.voting import queries
 from secretariat.features.meetings.voting.models import Candidate, Election, Resolution
@@ -45,6 +46,11 @@ def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
 
 def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
     """Close an election, create the winners' mandates from the meeting's date and return their ids."""
+    with reapply_office_elections(unit, meeting.held_on):
+        return _grant_mandates(unit, meeting, election)
+
+
+def _grant_mandates(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
     body = unit.get(Committee, election.body_id)
     end = election_queries.compute_mandate_end(election, meeting, body)
     mandate_ids = []

@@ -17,6 +17,7 @@ from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.features.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.rules import AssemblyPart, Ballot, MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.meetings.voting import queries
@@ -78,7 +79,9 @@ class ResolutionSetupActions(VotingServiceBase):
             items = [
                 item
                 for item in meeting_queries.load_agenda_records(unit.session, meeting_id)
-                if item.ballot is not Ballot.NONE and item.id not in covered
+                if item.ballot is not Ballot.NONE
+                and item.id not in covered
+                and not is_office_election_title(item.title)
             ]
             created = []
             for item in items:
