@@ -27,7 +27,6 @@ import secretariat.features.events.ui.registration_and_ticket_forms
 import secretariat.features.meetings.ui.minutes.signing
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
-from secretariat.features.meetings.ui.office_election_dialog import OfficeElectionForm
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.accounting.ui.export_and_lock_page import PeriodField
@@ -39,6 +38,7 @@ from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
 from secretariat.features.dues.ui.scale_amounts_editor import BracketRow
 from secretariat.features.dues.ui.shared.rates_editor import RateLine
 from secretariat.features.mail.ui.account_dialog import DraftsFolderForm, MailAccountDialog
+from secretariat.features.meetings.ui.office_election_dialog import OfficeElectionForm
 from secretariat.features.meetings.ui.print_dialogs import ExtractDialog
 from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
 from secretariat.features.meetings.ui.statutes.advanced_rule_settings import StatuteRuleCard

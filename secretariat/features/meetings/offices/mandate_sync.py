@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import date
 
@@ -52,6 +52,19 @@ def reapply_office_elections(unit: WriteUnit, since: date) -> Iterator[None]:
         newcomer_ids = {officer.person_id for officer in officers if officer.is_newcomer}
         election.mandate_changes = seat_officers(unit, meeting.held_on, elected, newcomer_ids=newcomer_ids)
     unit.session.flush()
+
+
+def delete_office_elections(unit: WriteUnit, meeting: Meeting, elections: Sequence[OfficeElection]) -> None:
+    """Delete elections of an unsigned meeting, and give the offices back to their former holders."""
+    with reapply_office_elections(unit, meeting.held_on):
+        for election in elections:
+            delete_elected_officers(unit, election)
+            unit.delete(election)
+
+
+def delete_elected_officers(unit: WriteUnit, election: OfficeElection) -> None:
+    for officer in load_records_by(unit.session, ElectedOfficer.office_election_id, election.id):
+        unit.delete(officer)
 
 
 def sync_office_elections(unit: WriteUnit) -> None:

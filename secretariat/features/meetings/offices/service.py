@@ -6,7 +6,6 @@ from sqlalchemy import select
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
@@ -20,7 +19,11 @@ from secretariat.features.meetings.minutes.service.save_text_and_annexes import 
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.offices import queries
 from secretariat.features.meetings.offices.commands import SaveOfficeElection
-from secretariat.features.meetings.offices.mandate_sync import reapply_office_elections
+from secretariat.features.meetings.offices.mandate_sync import (
+    delete_elected_officers,
+    delete_office_elections,
+    reapply_office_elections,
+)
 from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.offices.text import is_office_election_title
 from secretariat.features.meetings.rules import MeetingState
@@ -53,7 +56,7 @@ class OfficeElectionsService(BaseService):
             with reapply_office_elections(unit, meeting.held_on):
                 for name, value in values.items():
                     setattr(election, name, value)
-                _delete_officers(unit, unit.add(election))
+                delete_elected_officers(unit, unit.add(election))
                 for person_id, offices in resolve_officers(unit, command.officers).items():
                     for office in offices:
                         unit.add(
@@ -77,9 +80,7 @@ class OfficeElectionsService(BaseService):
         """Remove an election and give the offices back to their former holders."""
         with self._store.write(N_("Election of officers removed")) as unit:
             election = unit.get(OfficeElection, election_id)
-            with reapply_office_elections(unit, self._lock_meeting(unit, election.meeting_id).held_on):
-                _delete_officers(unit, election)
-                unit.delete(election)
+            delete_office_elections(unit, self._lock_meeting(unit, election.meeting_id), [election])
 
     def _lock_meeting(self, unit: WriteUnit, meeting_id: int) -> Meeting:
         """Lock a meeting, and mark its minutes as changed so that nobody signs what they have not read."""
@@ -103,8 +104,3 @@ def _find_waiting_item(unit: WriteUnit, meeting: Meeting) -> int | None:
     )
     items = meeting_queries.load_agenda_records(unit.session, meeting.id)
     return next((item.id for item in items if item.id not in done and is_office_election_title(item.title)), None)
-
-
-def _delete_officers(unit: WriteUnit, election: OfficeElection) -> None:
-    for officer in load_records_by(unit.session, ElectedOfficer.office_election_id, election.id):
-        unit.delete(officer)

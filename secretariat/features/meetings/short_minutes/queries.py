@@ -21,6 +21,8 @@ from secretariat.features.meetings.live_meeting.rules import ParticipationMode, 
 from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
+from secretariat.features.meetings.offices.queries import load_office_elections
+from secretariat.features.meetings.offices.text import format_office_election
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rules import (
     AttendanceStatus,
@@ -120,6 +122,7 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         is_planned=bool(agenda) or meeting.convened_on is not None,
         is_finished=meeting.minutes_state is MinutesState.SEALED,
         versions=versions,
+        elections=tuple(map(format_office_election, load_office_elections(session, meeting.id))),
         previous_text=last_minutes.body if last_minutes else "",
     )
 

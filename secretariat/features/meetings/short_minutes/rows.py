@@ -82,6 +82,7 @@ class ShortMinutesPage:
     is_finished: bool
     versions: tuple[SignedDocumentRow, ...]
     previous_text: str
+    elections: tuple[str, ...] = ()  # a sentence for each election to offices
 
 
 @dataclass(frozen=True, slots=True)

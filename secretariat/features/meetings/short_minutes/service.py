@@ -12,6 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.association.rules import MeetingKind
@@ -28,6 +29,8 @@ from secretariat.features.meetings.minute_book.service import append_signed_docu
 from secretariat.features.meetings.minute_book.service.generate_official_documents import MinutesOutputActions
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.features.meetings.models import Attendance, Meeting, RollLine
+from secretariat.features.meetings.offices.mandate_sync import delete_office_elections
+from secretariat.features.meetings.offices.models import OfficeElection
 from secretariat.features.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.features.meetings.rules import (
     SERIES,
@@ -149,6 +152,7 @@ class ShortMinutesService(MinutesOutputActions):
                 return
             unit.label(N_("Notes of “{title}” deleted"), title=meeting.title)
             _store_content(unit, meeting, page.content, replace(page.content, text="", people=()))
+            delete_office_elections(unit, meeting, load_records_by(unit.session, OfficeElection.meeting_id, meeting_id))
             unit.delete(get_or_create_minutes(unit, meeting))
             if page.is_planned or meeting_queries.load_document_records(unit.session, meeting_id):
                 meeting.minutes_state = MinutesState.NONE

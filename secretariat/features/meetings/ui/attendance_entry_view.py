@@ -14,6 +14,9 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import is_name_prefix, search_key
+from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.ui.shared.officers_dialog import ask_officers, find_page, format_members_question
 from secretariat.features.meetings.commands import RecordPresence
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail
 from secretariat.features.meetings.rules import LOCKED_MINUTES, PRESENCE_LABELS, AttendanceStatus, MeetingState
@@ -158,7 +161,10 @@ class AttendanceView(MeetingSubview, ScanHandler):
         for action in (self.admit_ticked, self.admit_all):
             self.no_vote_strip.add_action(action)
         tools = row((self.search, 9), 8, self.chips, None, self.tick_all)
-        fill_layout(self.body, tools, self.no_vote_strip, (card, 1), marks, guest)
+        self._committee: tuple[CommitteeKind, int] | None = None
+        self.members_question = ResultStrip("info", "")
+        self.members_question.add_action(button(_("Enter their names"), "primary", compact=True, on=self._ask_members))
+        fill_layout(self.body, tools, self.members_question, self.no_vote_strip, (card, 1), marks, guest)
         self.table.ticked.connect(self._tick)
         self.search.searched.connect(self.model.set_search)
         self.search.list_focus_requested.connect(self._leave_search)
@@ -177,6 +183,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
         is_to_write = detail.held_on <= detail.today and detail.minutes_state not in LOCKED_MINUTES
         self._may_admit = is_to_write and detail.state is not MeetingState.OPEN
         self.next_button.setVisible(is_to_write)
+        is_committee = detail.kind not in ASSEMBLIES and detail.minutes_state not in LOCKED_MINUTES
+        self._committee = (CommitteeKind(detail.kind.value), detail.body_id) if is_committee else None
         self.header.set_texts(_("Attendance"), detail.title)
         self._live.set_query(lambda app: app.meetings.attendance(detail.id), self._show_attendance)
 
@@ -287,7 +295,13 @@ class AttendanceView(MeetingSubview, ScanHandler):
             act(self._context, lambda _p: self._app.meetings.record_presence(command), owner=self)
             self.guest.clear()
 
+    def _ask_members(self) -> None:
+        if self._committee is not None:
+            ask_officers(find_page(self), kind=self._committee[0], body_id=self._committee[1])
+
     def _show_attendance(self, rows: Any) -> None:
+        committee = None if any(attendee.party_id for attendee in rows) else self._committee
+        self.members_question.set_result("info", format_members_question(committee[0]) if committee else "")
         lines = [
             _AttendanceTableRow(
                 id=attendee.key,

@@ -24,6 +24,7 @@ from secretariat.features.meetings.routes import MinuteBookRoute, SendShortMinut
 from secretariat.features.meetings.short_minutes.documents import format_document_title, format_file_stem
 from secretariat.features.meetings.short_minutes.rows import MinutesBody, ShortMinutesPage
 from secretariat.features.meetings.short_minutes.rules import DECISION_MARK, TODO_MARK, TodoLine, read_todos
+from secretariat.features.meetings.ui.office_election_dialog import open_office_election_dialog
 from secretariat.features.meetings.ui.short_minutes.autosave import ShortMinutesAutosaver
 from secretariat.features.meetings.ui.short_minutes.text_edit import ShortMinutesEdit
 from secretariat.features.meetings.ui.short_minutes.tick_lists import AttendanceTicks, FollowedTaskTicks
@@ -189,7 +190,10 @@ class ShortMinutesView(Page):
         self.question.set_result("info", "" if has_members or page.versions else question)
         self.warning.set_result("warn", self._field_error or saver.problem)
         todos = [] if is_locked else read_todos(content)
-        for widget, text in ((self.quorum, page.quorum), (self.todos, "   ".join(map(_format_todo, todos)))):
+        for widget, text in (
+            (self.quorum, " ".join((page.quorum, *page.elections)).strip()),
+            (self.todos, "   ".join(map(_format_todo, todos))),
+        ):
             widget.setText(text)
             widget.setVisible(bool(text))
         self._show_state(page, is_locked=is_locked)
@@ -359,6 +363,10 @@ class ShortMinutesView(Page):
             menu.addAction(_("See the versions in the register"), lambda: self.context.go_to(MinuteBookRoute()))
         else:
             menu.addAction(_("Write formal minutes"), lambda: self._when_saved(self._choose_formal))
+        if not page.is_finished and page.content.body.kind is not MeetingKind.COMMISSION:
+            menu.addAction(
+                _("Election of officers…"), lambda: self._when_saved(partial(open_office_election_dialog, self))
+            )
         if page.meeting_id is not None:
             menu.addAction(_("See the meeting’s details"), self.left.emit)
         if page.is_started and not page.is_finished:
