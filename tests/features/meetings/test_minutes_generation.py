@@ -15,12 +15,12 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.meetings.commands import RecordPresence, SaveAgendaItem, SaveMinutes
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting, TakeNote
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode
-from secretariat.features.meetings.minutes.queries.participant_names import build_surname_sort_key
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.voting.commands import RecordCounts
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.result_snapshots import GroupTally
+from secretariat.features.members.rules.name_parsing import build_name_sort_key
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
 from tests.helpers.services.meetings_sample import build_assembly, prepare
@@ -242,13 +242,13 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
     """PAPERS-08: neither « M. » before « Mme » nor Étienne last."""
     people = ("Étienne Abel", "Anne Zola", "Marc Élan")
     typed = ("M. Marc Élan", "Mme Anne Abel", "M. Étienne Zola", "Mme Zoé Brun")
-    assert sorted(typed, key=build_surname_sort_key) == [
+    assert sorted(typed, key=build_name_sort_key) == [
         "Mme Anne Abel",
         "Mme Zoé Brun",
         "M. Marc Élan",
         "M. Étienne Zola",
     ]
-    assert sorted(people, key=build_surname_sort_key) == ["Étienne Abel", "Marc Élan", "Anne Zola"]
+    assert sorted(people, key=build_name_sort_key) == ["Étienne Abel", "Marc Élan", "Anne Zola"]
     sample = prepare(app)
     meeting, members = sample.meeting_id, sample.members
     for giver, holder in (("Perdue", "Tramontane"), ("Doyenne", "Abeille")):

@@ -328,7 +328,10 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         draft, facts = load_minutes_draft(unit.session, meeting, self._today(unit)), self._load_facts(unit, meeting)
         resolutions = select_resolutions(facts, numbers)
         elections = [
-            election for item in facts.all_items for election in item.elections if election.rounds and with_elections
+            election
+            for item in facts.all_items
+            for election in item.elections
+            if (election.rounds or election.is_typed_up) and with_elections
         ]
         offices = [election for item in facts.all_items for election in item.offices if with_elections]
         if not resolutions and not elections and not offices:
