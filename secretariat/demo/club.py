@@ -17,6 +17,7 @@ from secretariat.demo import sample_names
 from secretariat.demo.event_and_assembly_dates import compute_next_assembly_date
 from secretariat.features.association.commands import CreateAssociation, SetStatute
 from secretariat.features.association.rules import MeetingKind, MembershipPeriod, MembershipYearKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
@@ -248,11 +249,11 @@ class _ClubBuilder:
 
     def add_assemblies(self) -> None:
         """Hold last year's general assembly with its minutes, and prepare the next one."""
-        app, founded_on = self.app, date(self.last_season.year - 5, 9, 1)
-        for rule in iter_customary_statutes(founded_on):
+        app = self.app
+        for rule in iter_customary_statutes(SINCE_ALWAYS):
             if rule.meeting_kind is MeetingKind.ORDINARY and "remote" not in rule.name:
                 app.association.set_statute(rule)
-        quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4", effective_on=founded_on)
+        quorum = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/4")
         app.association.set_statute(replace(quorum, article="art. 9"))
 
         coming_on = compute_next_assembly_date(self.today) + timedelta(days=1)

@@ -85,8 +85,8 @@ class ElectionSetupDialog(ModalDialog):
         self.form = FormWidget()
         seats = QLineEdit()
         seats.setValidator(QIntValidator(1, _MAX_SEATS, seats))
-        self.form.add("body_id", _("Body"), body := ComboField(), 8)
         self.form.add("seats", _("Seats to fill"), seats, 4, required=True, check=self._check_seat_count)
+        self.form.add("body_id", _("Body"), body := ComboField(), 8)
         kinds = [(election_kind, _(ELECTION_KIND_LABELS[election_kind])) for election_kind in ElectionKind]
         self.form.add("kind", _("Way of voting"), method_field := ComboField(kinds), 5)
         self.form.add("rounds", _("Rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 2)

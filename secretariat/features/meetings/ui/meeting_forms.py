@@ -156,6 +156,7 @@ class MeetingForm(FormWidget):
         kinds = (CommitteeKind.ASSEMBLY,) if is_assembly else _COMMITTEE_KINDS[kind]
         options = [(body.id, body.name) for body in self._committees if body.kind in kinds]
         self.body.set_options(options or [(None, _("Made on recording"))])
+        self.body.setCurrentIndex(max(0, self.body.currentIndex()))
         self._propose_last_venue()
         self.typical_agenda_checkbox.setVisible(self.typical_agenda_checkbox.property("offered") is not False)
 

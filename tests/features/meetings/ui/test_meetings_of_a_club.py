@@ -73,6 +73,7 @@ def test_a_convocation_needs_the_hour(club: MainWindow) -> None:
 
 
 def test_the_form_is_short_and_proposes_the_last_place_of_the_same_body(club: MainWindow) -> None:
+    show_new_meeting(club, AGO, 60)
     page = show_new_meeting(club, BUREAU, -30, starts=time(20), room="Chez Anne", city="Niort")
     page.new_record()
     settle(club)
