@@ -38,7 +38,7 @@ def main() -> int:
 
 
 def write_demo_documents(folder: Path) -> list[Path]:
-    """Write cards, convocations and the documents of every meeting with votes; return the PDF paths."""
+    """Write cards, convocations, the report and the documents of every meeting with votes; return the PDF paths."""
     file = folder / "demonstration.secretariat"
     os.environ["SECRETARIAT_HOME"] = str(folder)
     secretariat(["demo", str(file), "--no-window", "--members", "40"])
@@ -47,6 +47,7 @@ def write_demo_documents(folder: Path) -> list[Path]:
         app.print_cards(folder / "cards.pdf")
         print_convocations(app, app.meetings.next_assembly_reference(), folder / "convocations.pdf")
         app.print_attendance_sheet(app.meetings.next_assembly_reference(), folder / "attendance-to-sign.pdf")
+        _write_report_with_photo(app, folder)
         for meeting in app.meetings.meetings():
             numbers = [resolution.number for resolution in app.voting.resolutions(meeting.id) if resolution.figures]
             if numbers and app.minute_book.approval(meeting.id).next_step is MinutesState.SIGNED:
@@ -71,8 +72,16 @@ def write_demo_documents(folder: Path) -> list[Path]:
         app.store.close()
     documents = sorted(folder.glob("*.pdf"))
     kinds = {document.stem.partition("-")[0] for document in documents}
-    assert kinds == {"cards", "convocations", "attendance", "minutes", "extract", "signed", "notes"}, kinds
+    assert kinds == {"cards", "convocations", "attendance", "minutes", "extract", "signed", "notes", "report"}, kinds
     return documents
+
+
+def _write_report_with_photo(app: Application, folder: Path) -> None:
+    from PIL import Image
+
+    Image.new("RGB", (900, 600), "teal").save(photo := folder / "photo.png")
+    app.reports.set_photo_caption(app.reports.add_photo(app.today.year, "president", photo), "Le salon")
+    app.reports.write_pdf(app.reports.report(app.today.year), folder / "report.pdf")
 
 
 def _find_or_install_verapdf() -> str | None:

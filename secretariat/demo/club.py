@@ -40,6 +40,7 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.reports.demo import write_demo_report
 from secretariat.features.tasks.commands import SaveTask
 
 if TYPE_CHECKING:
@@ -81,6 +82,25 @@ _BUREAU_NOTES = (
 )
 _LONE_CHILD = ("M.", "Samuel", "Vasseur", 15)  # his guardian is no member
 _SINGLE_COUNT, _NEWCOMER_COUNT, _LEAVER_COUNT = 38, 6, 2
+_PRESIDENT_WORD = (
+    "Chères marcheuses, chers marcheurs,\n\n"
+    "Sous le soleil ou sous la pluie, nous nous sommes retrouvés un dimanche sur trois place de l’Église. Ce qui me "
+    "réjouit le plus, c’est de voir les enfants marcher à côté de leurs grands-parents.\n\n"
+    "Merci à celles et ceux qui reconnaissent les parcours, et à la commune de Coulon qui nous prête la salle des "
+    "fêtes.\n\nHélène Barreau"
+)
+_REPORT_CHAPTERS = (
+    (
+        "Marcher à son rythme",
+        "Chaque sortie propose trois allures\u00a0: balade, randonnée et marche sportive. Les groupes partent ensemble "
+        "et se retrouvent à l’arrivée. Les familles et les personnes qui reprennent une activité nous rejoignent ainsi "
+        "plus facilement.",
+    ),
+    (
+        "Nos projets",
+        "- Former deux accompagnateurs aux premiers secours.\n- Organiser un week-end de marche sur l’île de Ré.",
+    ),
+)
 
 
 def build_club_demo(app: Application, random: Random, progress: Progress) -> None:
@@ -110,6 +130,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
         club.add_assemblies,
         club.add_bureau_meetings,
         club.add_tasks,
+        club.add_report,
     )
     for done, step in enumerate(steps):
         progress.update(done, len(steps))
@@ -335,6 +356,9 @@ class _ClubBuilder:
     def add_tasks(self) -> None:
         for text, days in (("Réserver la salle pour le repas de juin", 12), ("Renouveler l’assurance du club", 25)):
             self.app.notes.save_task(SaveTask(text=text, due_on=self.today + timedelta(days=days)))
+
+    def add_report(self) -> None:
+        write_demo_report(self.app, self.app.reports.reporting_year(), _PRESIDENT_WORD, _REPORT_CHAPTERS)
 
 
 def _build_event(title: str, kind: EventKind, day: date, hour: int) -> BulkEvent:

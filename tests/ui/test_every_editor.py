@@ -173,7 +173,7 @@ from secretariat.features.projects.commands import NameRapporteurs, SaveFollowUp
 from secretariat.features.projects.models import Project
 from secretariat.features.projects.ui.workflow_step_forms import ProjectForms
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
-from secretariat.features.reports.commands import SaveReportSentence
+from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence
 from secretariat.features.tasks.commands import AddNote, SaveTask
 from secretariat.features.volunteering.commands import SetHourRate
 from secretariat.features.volunteering.models import VolunteerHours
@@ -898,6 +898,7 @@ EXPECTED_STATE_FIELDS = (
     lambda: NameRapporteurs.over,
     lambda: SetAccountNumbers.over,
     lambda: SaveFollowUp.over,
+    lambda: SaveReportChapter.over,
     lambda: SaveReportSentence.over,
     lambda: SaveRetentionYears.over,
     lambda: SetBlock.over,

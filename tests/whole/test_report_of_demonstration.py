@@ -210,4 +210,4 @@ def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: A
     assert (head["events"].before, 3500 < (head["participations"].before or 0) < 6000) == (104, True)
     approved = app.reports.detail(report.year - 1)
     assert (approved.report.approved_on is not None, approved.changed) == (True, ())
-    assert app.reports.write_pdf(report, io.BytesIO()) == 6
+    assert app.reports.write_pdf(report, io.BytesIO()) == 4

@@ -1,15 +1,15 @@
-"""Count the signatories of charters in the annual report."""
+"""List the charters and count their signatories in the annual report."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, ngettext
 from secretariat.core.text_normalization import name_key
 from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.charters.queries import load_signatory_organisations
+from secretariat.features.charters.queries import load_charter_detail, load_charters, load_signatory_organisations
 from secretariat.features.charters.routes import ChartersRoute
-from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -17,6 +17,7 @@ from secretariat.features.reports.queries.figure_builders import (
     group_by_key,
 )
 from secretariat.features.reports.rules import FigureSourceLine, Indicator, ReportCard
+from secretariat.features.reports.text import format_bullets, format_entry
 
 
 def count_signatories(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -31,6 +32,17 @@ def count_signatories(context: ReportContext, span: AccountingPeriod) -> Iterato
     )
 
 
+def list_charters(context: ReportContext, span: AccountingPeriod) -> str:
+    """List the charters and manifestos in force at the period's end, with their numbers of signatories."""
+    entries = []
+    for charter in load_charters(context.session):
+        if charter.editions[0].dated_on <= span.last_on:
+            count = len(load_charter_detail(context.session, charter.id, span.last_on).signatories)
+            signatories = ngettext("{count} signatory", "{count} signatories", count) if count else ""
+            entries.append(format_entry(charter.title, signatories))
+    return format_bullets(entries)
+
+
 REPORT_CONTRIBUTION = ReportContribution(
     indicators={
         "signatories": Indicator(
@@ -41,4 +53,5 @@ REPORT_CONTRIBUTION = ReportContribution(
     },
     sources=(count_signatories,),
     links={"pledge": (N_("See the signatories"), ChartersRoute)},
+    chapters=(ChapterSource("charters", N_("Charters and manifestos"), list_charters, order=50),),
 )

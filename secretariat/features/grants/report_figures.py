@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
+from decimal import Decimal
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_list, format_short_money
 from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.association.queries import load_association
 from secretariat.features.grants.models import Expense, Grant
 from secretariat.features.grants.queries import load_received_instalments
 from secretariat.features.grants.routes import GrantsRoute
-from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     load_held_events,
     load_membership_periods,
@@ -32,6 +35,7 @@ from secretariat.features.reports.queries.figure_builders import (
 from secretariat.features.reports.queries.figures import count_dues
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
 from secretariat.features.reports.service import load_frozen_headlines
+from secretariat.features.reports.text import format_bullets, format_entry
 
 
 def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:
@@ -95,6 +99,24 @@ def count_budget(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
             yield build_sum_figure("budget", lines)
 
 
+def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
+    """List the funders who paid in a period, the largest first, with the amounts received and what they were for."""
+    received = [receipt for receipt in load_received_instalments(context.session, *span) if receipt.aid.is_counted]
+    by_funder, currency = (
+        group_by_key(received, lambda receipt: receipt.funder),
+        load_association(context.session).currency,
+    )
+    totals = {funder: sum((receipt.amount for receipt in paid), Decimal(0)) for funder, paid in by_funder.items()}
+    return format_bullets(
+        format_entry(
+            funder,
+            format_short_money(totals[funder], currency),
+            note=format_list(list(dict.fromkeys(receipt.title for receipt in by_funder[funder]))),
+        )
+        for funder in sorted(totals, key=totals.__getitem__, reverse=True)
+    )
+
+
 _RECEIVED = N_("Subsidies received: the instalments that came in the period, whatever year they were granted for.")
 REPORT_CONTRIBUTION = ReportContribution(
     indicators={
@@ -119,4 +141,5 @@ REPORT_CONTRIBUTION = ReportContribution(
     },
     sources=(count_grants, count_budget),
     links={"subsidy": (N_("See the subsidy"), GrantsRoute)},
+    chapters=(ChapterSource("grants", N_("Subsidies received"), list_funders, order=55, card=ReportCard.FUNDERS),),
 )

@@ -1,14 +1,19 @@
-"""Count the projects examined and labelled for the activity report."""
+"""Count the projects examined and labelled for the activity report, and name those that were labelled."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-from secretariat.core.i18n import N_
+from sqlalchemy import select
+
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_day_month
 from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.projects.models import Project
 from secretariat.features.projects.queries import load_aids_between, load_opinions_between
 from secretariat.features.projects.routes import ProjectRoute
-from secretariat.features.reports.hookspecs import ReportContribution
+from secretariat.features.projects.rules import ProjectStopReason
+from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
 from secretariat.features.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
@@ -17,6 +22,7 @@ from secretariat.features.reports.queries.figure_builders import (
     to_hundredths,
 )
 from secretariat.features.reports.rules import FigureSourceLine, FigureUnit, Indicator, ReportCard
+from secretariat.features.reports.text import format_bullets, format_entry
 
 
 def count_projects(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
@@ -38,6 +44,34 @@ def count_projects(context: ReportContext, span: AccountingPeriod) -> Iterator[C
         "aids",
         (FigureSourceLine(aid.title, "project", aid.id, aid.aid_on, to_hundredths(aid.aid)) for aid in aids),
     )
+
+
+def list_labelled_projects(context: ReportContext, span: AccountingPeriod) -> str:
+    """List the projects that hold a label given in a period.
+
+    The others are confidential, as is the content of every application: they are only counted (NET-35, NET-36).
+    """
+    opinions = load_opinions_between(context.session, *span)
+    withdrawn_ids = set(context.session.scalars(select(Project.id).where(Project.stop == ProjectStopReason.WITHDRAWN)))
+    labelled = [opinion for opinion in opinions if opinion.is_label]
+    entries = [
+        format_entry(
+            opinion.title,
+            "" if opinion.carrier_id in context.unpublished_ids else _("project led by {name}", name=opinion.carrier),
+            note=_("labelled on {day}", day=format_day_month(opinion.given_on)),
+        )
+        for opinion in labelled
+        if opinion.project_id not in withdrawn_ids
+    ]
+    if not entries:
+        return ""
+    summary = ngettext(
+        "{count} project received the label, out of {total} examined.",
+        "{count} projects received the label, out of {total} examined.",
+        len(labelled),
+        total=len(opinions),
+    )
+    return "\n\n".join(([summary] if len(opinions) > len(labelled) else []) + [format_bullets(entries)])
 
 
 REPORT_CONTRIBUTION = ReportContribution(
@@ -67,4 +101,5 @@ REPORT_CONTRIBUTION = ReportContribution(
     },
     sources=(count_projects,),
     links={"project": (N_("See the project"), ProjectRoute)},
+    chapters=(ChapterSource("projects", N_("Labelled projects"), list_labelled_projects, order=20),),
 )

@@ -32,6 +32,7 @@ def add_commands(commands: Any) -> None:
     parser.add_argument("--number", type=parse_positive_int, metavar="N", help=_("this version, and not the latest"))
     parser.add_argument("--lines", metavar="KEY", help=_("what stands behind the figure of this key"))
     parser.add_argument("--pdf", metavar="FILE", help=_("write the report for the assembly"))
+    parser.add_argument("--docx", metavar="FILE", help=_("write the report as a Word document"))
     parser.add_argument("--portrait", metavar="FILE", help=_("write the one page for the press and the region"))
     parser.add_argument("--xlsx", metavar="FILE", help=_("write the figures for a spreadsheet"))
     exclusive_group = parser.add_mutually_exclusive_group()
@@ -47,7 +48,7 @@ def run_report_command(context: CommandContext, arguments: Any) -> None:
     service = context.app.reports
     outputs = [
         (name, check_document_path(target, ending=ending))
-        for name, ending in (("pdf", ".pdf"), ("portrait", ".pdf"), ("xlsx", ".xlsx"))
+        for name, ending in (("pdf", ".pdf"), ("docx", ".docx"), ("portrait", ".pdf"), ("xlsx", ".xlsx"))
         if (target := getattr(arguments, name))
     ]
     year = arguments.year or service.reporting_year()
@@ -58,6 +59,8 @@ def run_report_command(context: CommandContext, arguments: Any) -> None:
     for name, target in outputs:
         if name == "xlsx":
             service.write_workbook(detail.report, target, ConsoleProgress())
+        elif name == "docx":
+            service.write_docx(detail.report, target)
         else:
             (service.write_pdf if name == "pdf" else service.write_portrait)(detail.report, target)
     if arguments.lines:

@@ -28,3 +28,14 @@ class SaveReportSentence:
                 most=LONGEST_SENTENCE,
             )
         check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveReportChapter:
+    """Set the title and Markdown text of a chapter of a year's draft report; no title keeps the standard one."""
+
+    year: int
+    key: str
+    title: str = ""
+    text: str
+    over: tuple[str, str] | None = None  # the title and text that the edit started from

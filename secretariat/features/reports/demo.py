@@ -1,12 +1,76 @@
-"""Adjust the activity report that the last demo assembly approved."""
+"""Write the activity reports of the demonstrations, and date the one that the last assembly approved."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import UTC, datetime, time
+from typing import TYPE_CHECKING
 
 from secretariat.demo.context import DemoContext
 from secretariat.demo.event_and_assembly_dates import compute_past_assembly_date, compute_report_year
+from secretariat.features.reports.commands import SaveReportChapter
+from secretariat.features.reports.queries.attendance_and_membership_sql import load_held_events, load_year_span
 from secretariat.features.reports.queries.draft_and_frozen_reports import load_report_versions
+from secretariat.features.reports.rules import PRESIDENT_CHAPTER
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_APPROVED_WORD = (
+    "Chers adhérents,\n\n"
+    "Cette année, nous avons voulu que chacun trouve près de chez lui une occasion de rencontrer ses confrères. "
+    "Petits-déjeuners, ateliers et webinaires ont rythmé chaque mois, et de nouvelles entreprises nous ont rejoints.\n\n"
+    "Merci à celles et ceux qui ont ouvert leurs portes ou animé une rencontre, et aux partenaires qui nous soutiennent."
+)
+_APPROVED_CHAPTERS = (
+    (
+        "Se protéger ensemble",
+        "Le Club Cybersécurité est devenu le rendez-vous mensuel des responsables informatiques. On y parle sans "
+        "détour des incidents vécus et des parades qui ont fonctionné. Les plus petites entreprises y trouvent des "
+        "conseils qu’elles ne pourraient pas s’offrir seules.",
+    ),
+)
+_CURRENT_WORD = (
+    "Chers adhérents, chers partenaires,\n\n"
+    "Un réseau vaut par ce que ses membres font ensemble. Cette année, vous avez partagé vos méthodes en atelier, "
+    "ouvert vos locaux à vos confrères et présenté des projets communs. Dans une conjoncture hésitante, cette "
+    "entraide a compté, surtout pour les plus petites entreprises.\n\n"
+    "Nous remercions l’équipe, les administrateurs et les collectivités qui nous font confiance. Ce rapport vous montre "
+    "ce que leur engagement a permis."
+)
+_CURRENT_CHAPTERS = (
+    (
+        "Les faits marquants",
+        "- **Les afterworks** se tiennent dans deux lieux, pour être plus proches des entreprises.\n"
+        "- **La commission Label** accompagne les porteurs de projet avant le dépôt de leur dossier.\n"
+        "- **L’annuaire des compétences** aide chacun à trouver un partenaire dans le réseau.",
+    ),
+    (
+        "Nos priorités pour l’an prochain",
+        "Le recrutement reste la première difficulté de nos adhérents. Nous préparons un forum des stages avec les "
+        "écoles du territoire. Nous aiderons aussi les petites entreprises à répondre ensemble aux marchés publics.",
+    ),
+)
+
+
+def write_demo_report(app: Application, year: int, word: str, chapters: Sequence[tuple[str, str]]) -> None:
+    """Write the president's word and one or two (title, text) chapters in a draft report whose year had events."""
+    with app.store.read() as unit:
+        is_frozen = any(version.frozen_at for version in load_report_versions(unit.session, year))
+        if is_frozen or not load_held_events(unit.session, load_year_span(unit.session, year), app.clock.now()):
+            return
+    app.reports.save_chapter(SaveReportChapter(year=year, key=PRESIDENT_CHAPTER, text=word))
+    for (title, text), after in zip(chapters, (PRESIDENT_CHAPTER, "bodies"), strict=False):
+        key = app.reports.add_chapter(year, after=after)
+        app.reports.save_chapter(SaveReportChapter(year=year, key=key, title=title, text=text))
+
+
+def write_report_to_approve(demo: DemoContext) -> None:
+    write_demo_report(demo.app, compute_report_year(demo.today) - 1, _APPROVED_WORD, _APPROVED_CHAPTERS)
+
+
+def write_current_report(demo: DemoContext) -> None:
+    write_demo_report(demo.app, compute_report_year(demo.today), _CURRENT_WORD, _CURRENT_CHAPTERS)
 
 
 def backdate_approved_report(demo: DemoContext) -> None:

@@ -67,11 +67,19 @@ def _add_commands(commands: Any) -> None:
 CLI_COMMANDS.add(FEATURE, CliCommands(("report",), _add_commands))
 
 
+@DEMO_STEPS.implement(FEATURE, order=73)  # before the assembly that approves and freezes it
+def _write_demo_report_to_approve(demo: DemoContext) -> None:
+    from secretariat.features.reports.demo import write_report_to_approve
+
+    write_report_to_approve(demo)
+
+
 @DEMO_STEPS.implement(FEATURE, order=76)
-def _backdate_demo_report(demo: DemoContext) -> None:
-    from secretariat.features.reports.demo import backdate_approved_report
+def _finish_demo_reports(demo: DemoContext) -> None:
+    from secretariat.features.reports.demo import backdate_approved_report, write_current_report
 
     backdate_approved_report(demo)
+    write_current_report(demo)
 
 
 def _load_page() -> Callable[[UiContext], Page]:

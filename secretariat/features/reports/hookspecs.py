@@ -12,8 +12,27 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.core.routes import Route
-    from secretariat.features.reports.queries.figure_builders import FigureSource
-    from secretariat.features.reports.rules import Indicator, TimeGiven
+    from secretariat.features.accounting.rules.periods import AccountingPeriod
+    from secretariat.features.reports.queries.figure_builders import FigureSource, ReportContext
+    from secretariat.features.reports.rules import Indicator, ReportCard, TimeGiven
+
+
+class ChapterSource(NamedTuple):
+    """Describe a standard chapter of the activity report.
+
+    Attributes:
+        key: Stored with the report: never rename one.
+        title: Untranslated.
+        write_list: Returns the list of a period as Markdown, or "" if there is nothing to list.
+        order: Default rank, between the president's word (0) and the figures (100).
+        card: Figures that the list already gives, and that the last part does not repeat.
+    """
+
+    key: str
+    title: str
+    write_list: Callable[[ReportContext, AccountingPeriod], str] | None
+    order: int
+    card: ReportCard | None = None
 
 
 class ReportContribution(NamedTuple):
@@ -23,15 +42,17 @@ class ReportContribution(NamedTuple):
         indicators: Definitions by figure key. Frozen reports store these keys: never rename one.
         sources: Functions that count the figures of a period.
         links: For each ``lead`` of its source lines, an untranslated button label and the route to a ``lead_id``.
+        chapters: Automatic chapters of the printed report.
     """
 
     indicators: Mapping[str, Indicator]
     sources: tuple[FigureSource, ...]
     links: Mapping[str, tuple[str, Callable[[int], Route]]]
+    chapters: tuple[ChapterSource, ...] = ()
 
 
 REPORT_FIGURES: Hook[Callable[[], ReportContribution]] = Hook()
-"""Add figures to the report. A feature that is off counts nothing, but still defines the figures of frozen reports."""
+"""Add figures and chapters to the report. A feature that is off adds none, but still defines frozen figures."""
 
 TIME_GIVEN: Hook[Callable[[Session, date, date], Iterable[TimeGiven]]] = Hook()
 """List the time given between two dates inclusive, for which each member's yearly summary gives thanks."""

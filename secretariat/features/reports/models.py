@@ -1,4 +1,4 @@
-"""Define the tables of report versions, their sentences and their frozen figures."""
+"""Define the tables of report versions, their chapters, photos and sentences, and their frozen figures."""
 
 from datetime import date, datetime
 
@@ -9,6 +9,7 @@ from secretariat.core.i18n import N_
 from secretariat.db.column_types import EnumType, Identifier, UtcDateTime
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
+    PersonalDataSpec,
     ownerless_tables,
 )
 from secretariat.features.reports.rules import ReportCard
@@ -64,4 +65,37 @@ class ReportText(Record):
     is_typed: Mapped[bool] = mapped_column(default=True)
 
 
-PERSONAL_DATA_SPECS = (*ownerless_tables(N_("Activity report"), ReportVersion, ReportFigure, ReportText),)
+class ReportChapter(Record):
+    """Store a chapter of a report; ``key`` names a standard chapter, or begins with ``own:``.
+
+    An empty ``title`` keeps the standard one. Freezing stores that standard title and the automatic list; the list
+    stays None for a feature that was switched off. Texts are Markdown.
+    """
+
+    __tablename__ = "report_chapter"
+    __extra__ = (UniqueConstraint("report_id", "key"),)
+
+    report_id: Mapped[int] = mapped_column(ForeignKey("report.id"))
+    key: Mapped[str]
+    position: Mapped[int]
+    title: Mapped[str] = mapped_column(default="")
+    text: Mapped[str] = mapped_column(Text, default="")
+    is_included: Mapped[bool] = mapped_column(default=True)
+    frozen_title: Mapped[str] = mapped_column(default="")
+    frozen_listing: Mapped[str | None] = mapped_column(Text, default=None)
+
+
+class ReportPhoto(Record):
+    """Link a chapter to a photo, the attachment ``digest``."""
+
+    __tablename__ = "report_photo"
+
+    chapter_id: Mapped[int] = mapped_column(ForeignKey("report_chapter.id"), index=True)
+    digest: Mapped[str]
+    caption: Mapped[str] = mapped_column(default="")
+
+
+PERSONAL_DATA_SPECS = (
+    *ownerless_tables(N_("Activity report"), ReportVersion, ReportFigure, ReportText, ReportChapter),
+    PersonalDataSpec(ReportPhoto, N_("Activity report"), file=ReportPhoto.digest),
+)

@@ -6,13 +6,13 @@ from dataclasses import asdict
 
 from sqlalchemy import select
 
-from secretariat.core.errors import UserError
+from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_year_starting_in
-from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
-from secretariat.features.reports.queries import draft_and_frozen_reports
+from secretariat.features.reports.models import ReportChapter, ReportFigure, ReportPhoto, ReportText, ReportVersion
+from secretariat.features.reports.queries import chapters, draft_and_frozen_reports
 from secretariat.features.reports.rules import ReportCard
 
 
@@ -38,12 +38,16 @@ def get_or_create_report_version(unit: WriteUnit, year: int) -> ReportVersion:
 def require_draft_version(unit: WriteUnit, year: int) -> ReportVersion:
     """Return a year's report version for editing. Raises ``ReportFrozenError`` if it is frozen."""
     version = get_or_create_report_version(unit, year)
+    _refuse_if_frozen(unit, version)
+    return version
+
+
+def _refuse_if_frozen(unit: WriteUnit, version: ReportVersion) -> None:
     if version.frozen_at is not None:
         raise ReportFrozenError(
             N_("The report of {year} is frozen. Choose “Make the report again” to change it."),
-            year=load_year_starting_in(unit.session, year).label,
+            year=load_year_starting_in(unit.session, version.year).label,
         )
-    return version
 
 
 def load_version_texts(unit: WriteUnit, version: ReportVersion) -> dict[ReportCard, ReportText]:
@@ -52,8 +56,40 @@ def load_version_texts(unit: WriteUnit, version: ReportVersion) -> dict[ReportCa
     return {record.card: record for record in records}
 
 
+def store_chapters(unit: WriteUnit, version: ReportVersion) -> list[ReportChapter]:
+    """Return a draft's chapters in order, after adding the standard ones that are not stored yet."""
+    records = chapters.load_chapter_records(unit.session, version)
+    stored_keys, position = {record.key for record in records}, max((row.position for row in records), default=0)
+    missing_keys = [key for key in chapters.list_chapter_sources() if key not in stored_keys]
+    return records + [
+        unit.add(ReportChapter(report_id=version.id, key=key, position=rank))
+        for rank, key in enumerate(missing_keys, start=position + 1)
+    ]
+
+
+def require_draft_chapter(unit: WriteUnit, year: int, key: str) -> ReportChapter:
+    """Return a chapter of a year's report for editing. Raises ``ReportFrozenError`` or ``NotFoundError``."""
+    for record in store_chapters(unit, require_draft_version(unit, year)):
+        if record.key == key:
+            return record
+    raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+
+
+def require_draft_photo(unit: WriteUnit, photo_id: int) -> ReportPhoto:
+    """Return a photo for editing. Raises ``ReportFrozenError`` or ``NotFoundError``."""
+    photo = unit.get(ReportPhoto, photo_id)
+    version = unit.get(ReportVersion, unit.get(ReportChapter, photo.chapter_id).report_id)
+    _refuse_if_frozen(unit, version)
+    return photo
+
+
+def renumber_chapters(records: list[ReportChapter]) -> None:
+    for position, record in enumerate(records, start=1):
+        record.position = position
+
+
 def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
-    """Add a draft after a frozen version, copying its options and hand-typed sentences."""
+    """Add a draft after a frozen version, copying its options, chapters, photos and hand-typed sentences."""
     version = unit.add(
         ReportVersion(
             year=last.year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
@@ -62,6 +98,11 @@ def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
     for record in load_version_texts(unit, last).values():
         if record.is_typed:
             unit.add(ReportText(report_id=version.id, card=record.card, text=record.text))
+    for chapter in chapters.load_chapter_records(unit.session, last):
+        kept = {name: getattr(chapter, name) for name in ("key", "position", "title", "text", "is_included")}
+        copy = unit.add(ReportChapter(report_id=version.id, **kept))
+        for photo in chapters.load_chapter_photos(unit.session, chapter):
+            unit.add(ReportPhoto(chapter_id=copy.id, digest=photo.digest, caption=photo.caption))
     return version
 
 
@@ -78,7 +119,7 @@ def is_outdated_partial_version(unit: WriteUnit, version: ReportVersion) -> bool
 
 
 def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:
-    """Store the current figures and sentences of a draft report and mark it as frozen."""
+    """Store the current figures, sentences and lists of a draft report and mark it as frozen."""
     report, _lines = draft_and_frozen_reports.compute_report(
         unit.session, unit.now, version.year, compared_year, version
     )
@@ -94,6 +135,9 @@ def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = 
         for card, sentence in report.sentences.items()
         if not sentence.is_typed
     )
+    records = {record.key: record for record in store_chapters(unit, version)}
+    for chapter in chapters.load_chapters(unit.session, unit.now, version, report.span):
+        records[chapter.key].frozen_title, records[chapter.key].frozen_listing = chapter.default_title, chapter.listing
     version.frozen_at, version.compared_year = unit.now, report.compared_year
     version.first_on, version.last_on = report.span
     unit.session.flush()

@@ -100,6 +100,40 @@ class AnnualReport:
         return figure.value if (figure := self.get(key)) else 0
 
 
+class ReportPhotoRow(NamedTuple):
+    """Hold a photo of a chapter, as a JPEG."""
+
+    id: int
+    caption: str
+    content: bytes
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportChapterRow:
+    """Hold a chapter of a report: the typed ``text``, then the automatic ``listing``, both in Markdown.
+
+    ``title`` is empty unless one was typed. ``card`` holds the figures that the listing already gives.
+    """
+
+    key: str
+    default_title: str
+    title: str = ""
+    text: str = ""
+    listing: str = ""
+    card: ReportCard | None = None
+    is_included: bool = True
+    photos: tuple[ReportPhotoRow, ...] = ()
+
+    @property
+    def heading(self) -> str:
+        return self.title or self.default_title
+
+    @property
+    def is_written(self) -> bool:
+        """Return whether somebody added a text or a photo."""
+        return bool(self.text or self.photos)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReportAssembly:
     """Describe the coming general assembly to which a year's report is presented.

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import N_, TextChoices
 
 LONGEST_SENTENCE = 600
+PRESIDENT_CHAPTER, FIGURES_CHAPTER, OWN_CHAPTER_PREFIX = "president", "figures", "own:"
 FULL_TIME_HOURS = 1607
 ATTENDANCE_BRACKETS = (0, 1, 6, 51)
 """Lower bounds, in participations, of the brackets of « Qui vient ? »."""
@@ -89,6 +90,11 @@ class TimeGiven(NamedTuple):
     organisation_id: int | None
     body: str
     minutes: int
+
+
+def is_own_chapter(key: str) -> bool:
+    """Return whether a chapter was added by the user, as opposed to a standard one."""
+    return key.startswith(OWN_CHAPTER_PREFIX)
 
 
 def compute_percent_change(value: int, before: int | None) -> int | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 from io import BytesIO
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
@@ -12,22 +13,28 @@ from sqlalchemy.orm import Session
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
-from secretariat.db.attachments import store_attachment
+from secretariat.core.sandbox import WorkerDiedError
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.attachments import read_attachment_file, store_attachment
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.meetings.models import Meeting, MeetingDocument
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES, DocumentState
 from secretariat.features.reports import mutations
-from secretariat.features.reports.commands import SaveReportSentence
-from secretariat.features.reports.models import ReportText, ReportVersion
-from secretariat.features.reports.queries import draft_and_frozen_reports
+from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence
+from secretariat.features.reports.models import ReportChapter, ReportPhoto, ReportText, ReportVersion
+from secretariat.features.reports.queries import chapters, draft_and_frozen_reports
 from secretariat.features.reports.queries.attendance_and_membership_sql import load_participations
 from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.figures import count_events, count_members
-from secretariat.features.reports.rows import AnnualReport, ReportDetail
-from secretariat.features.reports.rules import ReportCard
+from secretariat.features.reports.rows import AnnualReport, ReportChapterRow, ReportDetail
+from secretariat.features.reports.rules import OWN_CHAPTER_PREFIX, PRESIDENT_CHAPTER, ReportCard, is_own_chapter
 from secretariat.features.reports.text import NO_FIGURES, format_report_file_name
 from secretariat.pdf.atomic_file_output import Target
+from secretariat.pdf.image_sanitizing import reduce_photo
+
+if TYPE_CHECKING:
+    from secretariat.features.reports.documents import AnnualReportDocument
 
 HEADLINES = (
     "members",
@@ -60,36 +67,42 @@ def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]
 
 def load_frozen_headlines(session: Session, year: int) -> dict[str, int] | None:
     """Return the known headline figures of a year's frozen full-year report, or None without one."""
-    report = _load_official_report(session, year)
-    return None if report is None else {key: report.value(key) for key in HEADLINES if report.get(key)}
+    if (version := draft_and_frozen_reports.find_official_version(session, year)) is None:
+        return None
+    report = draft_and_frozen_reports.load_frozen_report(session, version)
+    return {key: report.value(key) for key in HEADLINES if report.get(key)}
 
 
 def render_frozen_report(session: Session, year: int) -> tuple[str, bytes] | None:
     """Return the file name and PDF of a year's frozen full-year report, or None without one."""
-    if (report := _load_official_report(session, year)) is None:
-        return None
-    pdf = BytesIO()
-    write_report_pdf(session, report, pdf)
-    return format_report_file_name(report), pdf.getvalue()
-
-
-def write_report_pdf(session: Session, report: AnnualReport, target: Target, *, is_portrait: bool = False) -> int:
-    """Write a report, or its one-page portrait, as a PDF and return the page count."""
-    from secretariat.features.reports.documents import build_full_report, build_portrait, write_annual_report
-
-    build_document = build_portrait if is_portrait else build_full_report
-    return write_annual_report(
-        target, build_document(report, association.load_association_detail(session), association.load_logo(session))
-    )
-
-
-def _load_official_report(session: Session, year: int) -> AnnualReport | None:
     version = draft_and_frozen_reports.find_official_version(session, year)
-    return None if version is None else draft_and_frozen_reports.load_frozen_report(session, version)
+    if version is None or version.frozen_at is None:
+        return None
+    report = draft_and_frozen_reports.load_frozen_report(session, version)
+    return format_report_file_name(report), _render_pdf(_build_document(session, version.frozen_at, report))
+
+
+def _load_chapters(session: Session, now: datetime, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
+    version = draft_and_frozen_reports.find_report_version(session, report)
+    return chapters.load_chapters(session, now, version, report.span)
+
+
+def _build_document(session: Session, now: datetime, report: AnnualReport) -> AnnualReportDocument:
+    from secretariat.features.reports.documents import build_report_document
+
+    detail, logo = association.load_association_detail(session), association.load_logo(session)
+    return build_report_document(report, _load_chapters(session, now, report), detail, logo)
+
+
+def _render_pdf(document: AnnualReportDocument) -> bytes:
+    from secretariat.features.reports.documents import write_report_pdf
+
+    write_report_pdf(pdf := BytesIO(), document)
+    return pdf.getvalue()
 
 
 class ReportsService(BaseService):
-    """Compute, annotate, freeze and export annual reports (decision 058)."""
+    """Compute, write, freeze and export annual reports (decision 058)."""
 
     def _format_year(self, year: int) -> str:
         with self._store.read() as unit:
@@ -121,6 +134,84 @@ class ReportsService(BaseService):
             if meeting_id is not None:
                 return draft_and_frozen_reports.find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
             return draft_and_frozen_reports.find_reporting_year(unit.session, self._today(unit))
+
+    def chapters(self, report: AnnualReport) -> tuple[ReportChapterRow, ...]:
+        """Return the chapters of a report in order, including those that are empty or left out."""
+        with self._store.read() as unit:
+            return _load_chapters(unit.session, self._store.clock.now(), report)
+
+    def add_chapter(self, year: int, *, after: str = PRESIDENT_CHAPTER) -> str:
+        """Add an empty chapter below the chapter ``after`` and return its key. Raises ``ReportFrozenError``."""
+        with self._store.write(N_("Chapter added to the report of {year}"), year=self._format_year(year)) as unit:
+            version = mutations.require_draft_version(unit, year)
+            records = mutations.store_chapters(unit, version)
+            keys = [record.key for record in records]
+            numbers = (int(key.removeprefix(OWN_CHAPTER_PREFIX)) for key in keys if is_own_chapter(key))
+            key = f"{OWN_CHAPTER_PREFIX}{max(numbers, default=0) + 1}"
+            index = keys.index(after) + 1 if after in keys else len(keys)
+            records.insert(index, unit.add(ReportChapter(report_id=version.id, key=key, position=0)))
+            mutations.renumber_chapters(records)
+            return key
+
+    def save_chapter(self, command: SaveReportChapter) -> None:
+        """Save a chapter's title and text; continuous typing is one undo step.
+
+        Raises ``ReportFrozenError``, or ``StaleRecordError`` if a colleague changed the chapter.
+        """
+        with self._store.write(N_("Report of {year} edited"), year=self._format_year(command.year)) as unit:
+            record, typed = (
+                mutations.require_draft_chapter(unit, command.year, command.key),
+                (command.title, command.text),
+            )
+            if command.over is not None and (record.title, record.text) not in (command.over, typed):
+                raise StaleRecordError(N_("Somebody else has changed this chapter."))
+            record.title, record.text = typed
+            unit.coalesce_autosave()
+
+    def set_chapter_included(self, year: int, key: str, is_included: bool) -> None:
+        """Print a chapter or leave it out; its text is kept either way."""
+        message = (
+            N_("Chapter included in the report of {year}")
+            if is_included
+            else N_("Chapter left out of the report of {year}")
+        )
+        with self._store.write(message, year=self._format_year(year)) as unit:
+            mutations.require_draft_chapter(unit, year, key).is_included = is_included
+
+    def swap_chapters(self, year: int, key: str, other_key: str) -> None:
+        """Exchange the places of two chapters."""
+        with self._store.write(N_("Chapter moved in the report of {year}"), year=self._format_year(year)) as unit:
+            first, second = (mutations.require_draft_chapter(unit, year, name) for name in (key, other_key))
+            first.position, second.position = second.position, first.position
+
+    def delete_chapter(self, year: int, key: str) -> None:
+        """Delete an added chapter with its photos. Raises ``UserError`` for a standard one."""
+        if not is_own_chapter(key):
+            raise UserError(N_("This chapter cannot be deleted. You can leave it out of the report."))
+        with self._store.write(N_("Chapter deleted from the report of {year}"), year=self._format_year(year)) as unit:
+            record = mutations.require_draft_chapter(unit, year, key)
+            for photo in chapters.load_chapter_photos(unit.session, record):
+                unit.delete(photo)
+            unit.delete(record)
+
+    def add_photo(self, year: int, key: str, file: Path) -> int:
+        """Add a reduced copy of a PNG or JPEG to a chapter. Raises ``UserError`` for any other file."""
+        try:
+            content = reduce_photo(read_attachment_file(file))
+        except WorkerDiedError:
+            raise UserError(N_("This picture cannot be read. Choose a PNG or JPEG picture.")) from None
+        with self._store.write(N_("Photo added to the report of {year}"), year=self._format_year(year)) as unit:
+            chapter = mutations.require_draft_chapter(unit, year, key)
+            digest = store_attachment(unit.session, content, file_name="photo.jpg", media_type="image/jpeg")
+            return unit.add(ReportPhoto(chapter_id=chapter.id, digest=digest)).id
+
+    def set_photo_caption(self, photo_id: int, caption: str) -> None:
+        with self._store.write(N_("Caption of a photo changed")) as unit:
+            mutations.require_draft_photo(unit, photo_id).caption = collapse_spaces(caption)
+
+    def delete_photo(self, photo_id: int) -> None:
+        with self._store.write(N_("Photo removed from the report")) as unit:
+            unit.delete(mutations.require_draft_photo(unit, photo_id))
 
     def save_sentence(self, command: SaveReportSentence) -> None:
         """Save the sentence of a report card.
@@ -164,7 +255,7 @@ class ReportsService(BaseService):
                 version.counts_managers = counts_managers
 
     def freeze(self, year: int, *, compared_year: int | None = None) -> None:
-        """Store a draft's figures and sentences permanently. Raises ``ReportFrozenError``."""
+        """Store a draft's figures, sentences and chapters permanently. Raises ``ReportFrozenError``."""
         with self._store.write(N_("Report of {year} frozen"), year=self._format_year(year)) as unit:
             mutations.freeze(unit, mutations.require_draft_version(unit, year), compared_year)
 
@@ -207,16 +298,16 @@ class ReportsService(BaseService):
             for other in session.scalars(select(ReportVersion).where(ReportVersion.meeting_id == meeting.id)).all():
                 other.meeting_id = None
             version.meeting_id, version.assembly_on = meeting.id, meeting.held_on
-            report, pdf = draft_and_frozen_reports.load_frozen_report(session, version), BytesIO()
-            if not report.figures:
+            report = draft_and_frozen_reports.load_frozen_report(session, version)
+            if not (report.figures or any(row.is_written for row in _load_chapters(session, unit.now, report))):
                 raise UserError(NO_FIGURES, year=report.label)
-            write_report_pdf(session, report, pdf)
+            pdf = _render_pdf(_build_document(session, unit.now, report))
             last = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
             document = draft_and_frozen_reports.find_report_document(session, meeting.id) or MeetingDocument(
                 meeting_id=meeting.id, position=(session.scalar(last) or 0) + 1, title=_("Activity report")
             )
             digest = store_attachment(
-                session, pdf.getvalue(), file_name=format_report_file_name(report), media_type="application/pdf"
+                session, pdf, file_name=format_report_file_name(report), media_type="application/pdf"
             )
             document.digest, document.file_name, document.state = (
                 digest,
@@ -226,7 +317,7 @@ class ReportsService(BaseService):
             unit.add(document)
 
     def start_new_version(self, year: int) -> int:
-        """Start a draft after a frozen report, copying its typed sentences; return the version number."""
+        """Start a draft after a frozen report, copying what was written; return the version number."""
         with self._store.write("") as unit:
             last = mutations.get_or_create_report_version(unit, year)
             label = association.load_year_starting_in(unit.session, year).label
@@ -236,14 +327,28 @@ class ReportsService(BaseService):
             return mutations.add_next_version(unit, last).number
 
     def write_pdf(self, report: AnnualReport, target: Target) -> int:
-        """Write the full report as a PDF and return the page count. Raises ``PdfWriteError``."""
+        """Write the report as a PDF and return the page count. Raises ``PdfWriteError``."""
+        from secretariat.features.reports.documents import write_report_pdf
+
         with self._store.read() as unit:
-            return write_report_pdf(unit.session, report, target)
+            document = _build_document(unit.session, self._store.clock.now(), report)
+        return write_report_pdf(target, document)
+
+    def write_docx(self, report: AnnualReport, target: Path) -> None:
+        """Write the report as a Word document."""
+        from secretariat.features.reports.documents import write_report_docx
+
+        with self._store.read() as unit:
+            document = _build_document(unit.session, self._store.clock.now(), report)
+        write_report_docx(target, document)
 
     def write_portrait(self, report: AnnualReport, target: Target) -> int:
         """Write the one-page PDF profile for the press and the region; return the page count."""
+        from secretariat.features.reports.portrait import build_portrait, write_portrait
+
         with self._store.read() as unit:
-            return write_report_pdf(unit.session, report, target, is_portrait=True)
+            detail, logo = association.load_association_detail(unit.session), association.load_logo(unit.session)
+        return write_portrait(target, build_portrait(report, detail, logo))
 
     def write_workbook(self, report: AnnualReport, target: Path, progress: Progress | None = None) -> None:
         """Write a workbook with a sheet per card and a sheet of all participations as known today."""

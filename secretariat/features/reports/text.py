@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
 from itertools import pairwise
 
 from secretariat.core import locale_formatting
-from secretariat.core.i18n import N_, _, get_language, ngettext
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING, format_number
 from secretariat.features.events.rules import PLURALS, format_kind_plural
+from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.reports.rows import AnnualReport, IndicatorFigure
 from secretariat.features.reports.rules import (
     ATTENDANCE_BRACKETS,
@@ -39,7 +40,6 @@ _CLUB_TEXTS = {
     ReportCard.CATEGORIES.label: N_("Members by rate"),
     ReportCard.DUES.label: N_("Dues collected by rate"),
     ReportCard.NETWORK.label: N_("What the association did"),
-    N_("The bodies and the network"): N_("The life of the association"),
     N_("The network in {year}"): N_("The association in {year}"),
     N_("In {year}, the network gathered {members}"): N_("In {year}, the association had {members}"),
     N_("A firm counts the participations of its people while it is a member."): N_(
@@ -290,6 +290,13 @@ def format_report_status(report: AnnualReport) -> str:
     return text
 
 
+def format_figures_note(report: AnnualReport) -> str:
+    """State the period of the printed figures, what they are compared with, and whether they are frozen."""
+    is_compared_in_part = report.has_comparison and not report.is_whole
+    same_days = _("Compared with the same days of {year}.", year=report.compared_label) if is_compared_in_part else ""
+    return " ".join(filter(None, (f"{format_report_period(report)}.", same_days, format_report_status(report))))
+
+
 def format_report_file_name(report: AnnualReport, suffix: str = ".pdf") -> str:
     """Return a report's file name: « Rapport d'activité 2026.pdf »."""
     return format_report_version_name(report.span.first_on, report.number) + suffix
@@ -300,21 +307,34 @@ def format_report_version_name(first_on: date, number: int) -> str:
     return _("Activity report {year}", year=format_report_year(first_on)) + (f" v{number}" if number > 1 else "")
 
 
+def format_entry(name: str, details: str = "", *, note: str = "") -> str:
+    """Format plain texts as an entry of a Markdown list: « **name** : details (note) »."""
+    text = f"**{escape_markdown_inline(name.strip())}**"
+    if details:
+        text = _("{name}: {value}", name=text, value=escape_markdown_inline(details))
+    return f"{text} ({escape_markdown_inline(note)})" if note else text
+
+
+def format_bullets(entries: Iterable[str]) -> str:
+    """Join Markdown entries as a list. Its « + » marker keeps it apart from a typed list just above."""
+    return "\n".join(f"+ {entry}" for entry in entries)
+
+
 def _format_signed(value: int) -> str:
     return f"{'+' if value > 0 else MINUS}{NO_BREAK}{locale_formatting.format_number(abs(value))}" if value else "0"
 
 
 _NON_AREA_SUFFIXES = (":guests", ":outside", ":unknown")
 _NUMBER = re.compile(r"\d+(?:[ ,.]\d+)*(?: h(?: \d\d)?\b)?")
-_TOP_MEMBER_COUNT, _MAX_TIED = 10, 3
+_TOP_MEMBER_COUNT = 10
 
 
 def suggest_card_sentence(report: AnnualReport, card: ReportCard) -> str:
     """Generate the comment for a report card, naming no person; empty if there is none."""
     figures = report.get_card_figures(card)
-    if card is ReportCard.HEAD or not any(figure.value for figure in figures):
+    if card not in _DESCRIBERS or not any(figure.value for figure in figures):
         return ""
-    text = _DESCRIBERS.get(card, _describe_largest)(report, figures)
+    text = _DESCRIBERS[card](report, figures)
     return text[:1].upper() + text[1:]
 
 
@@ -334,37 +354,12 @@ def _compute_gain(figure: IndicatorFigure) -> int:
     return 0 if figure.before is None else figure.value - figure.before
 
 
-def _format_participations(count: int) -> str:
+def format_participations(count: int) -> str:
     return ngettext("{count} participation", "{count} participations", count, shown=format_number(count))
 
 
 def _format_members(count: int) -> str:
     return ngettext("{count} member", "{count} members", count, shown=format_number(count))
-
-
-def _format_inline_name(figure: IndicatorFigure) -> str:
-    """Return a figure's name for use in a sentence; French month names are lower case."""
-    return figure.name.lower() if figure.indicator.card is ReportCard.MONTHS and get_language() == "fr" else figure.name
-
-
-def _describe_largest(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
-    card, top = figures[0].indicator.card, max(figure.value for figure in figures)
-    leaders = [figure for figure in figures if figure.value == top]
-    text = format_figure_value(report, leaders[0])
-    if card in SHARE_CARDS:
-        text = f"{_format_members(top)}, {format_secondary_values(card, tuple(figures))[figures.index(leaders[0])]}"
-    elif card is ReportCard.DOMAINS:
-        text = _format_members(top)
-    elif card in (ReportCard.AREAS, ReportCard.MONTHS):
-        text = _format_participations(top)
-    elif card is ReportCard.JOBS:
-        text = ngettext("{count} job represented", "{count} jobs represented", top, shown=format_number(top))
-    names = ", ".join(_format_inline_name(figure) for figure in leaders)
-    if len(leaders) > _MAX_TIED:
-        return ""
-    if len(leaders) > 1:
-        return _("Level in first place: {names} ({figure}).", names=names, figure=text)
-    return _("In first place: {name} ({figure}).", name=names, figure=text)
 
 
 def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
@@ -375,14 +370,14 @@ def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigur
             _(
                 "{kinds} gain {participations}",
                 kinds=format_kind_with_article(up),
-                participations=_format_participations(_compute_gain(up)),
+                participations=format_participations(_compute_gain(up)),
             )
         )
     if _compute_gain(down) < 0:
         text = _(
             "{kinds} lose {participations}",
             kinds=format_kind_with_article(down),
-            participations=_format_participations(-_compute_gain(down)),
+            participations=format_participations(-_compute_gain(down)),
         )
         if (fewer := (down.before_aside or 0) - (down.aside or 0)) > 0:
             text += " " + ngettext("for one event fewer", "for {count} events fewer", fewer)
@@ -395,7 +390,7 @@ def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigur
         else _(
             "{kinds} gather most: {participations}.",
             kinds=format_kind_with_article(figures[0]),
-            participations=_format_participations(figures[0].value),
+            participations=format_participations(figures[0].value),
         )
     )
 
@@ -406,17 +401,17 @@ def _describe_areas(report: AnnualReport, figures: Sequence[IndicatorFigure]) ->
         return _(
             "Largest rise: {place}, with {participations} more than in {year}.",
             place=up.name,
-            participations=_format_participations(_compute_gain(up)),
+            participations=format_participations(_compute_gain(up)),
             year=report.compared_label,
         )
-    return _describe_largest(report, figures)
+    return ""
 
 
 def _describe_top_members(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
     if sum(figure.value > 0 for figure in figures) <= _TOP_MEMBER_COUNT:
         return _(
             "The members count {participations} in all.",
-            participations=_format_participations(sum(figure.value for figure in figures)),
+            participations=format_participations(sum(figure.value for figure in figures)),
         )
     share = Fraction(sum(figure.value for figure in figures[:_TOP_MEMBER_COUNT]), report.value("participations"))
     return _(

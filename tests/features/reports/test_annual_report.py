@@ -338,7 +338,7 @@ def test_joining_fills_the_expected_document_once_and_is_undone_at_once(app: App
     (document,) = app.meetings.detail(meeting).documents
     with app.store.read() as unit:
         text = collapse_spaces(extract_pdf_text(load_attachment_content(unit.session, document.digest or ""), 1))
-    assert "Assemblée du 17 juin 2027" in text
+    assert "Assemblée générale du 17 juin 2027" in text
     assert "Chiffres figés le 1er juin 2027." in text
     app.undo()
     assert (app.meetings.detail(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)

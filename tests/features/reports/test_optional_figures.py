@@ -7,11 +7,13 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from sqlalchemy import select
 
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.registry import list_optional_features
 from secretariat.core.workstation_settings import Settings
+from secretariat.features.projects.models import Project
 from secretariat.features.reports.indicators import get_indicator_key
 from secretariat.features.reports.models import ReportFigure
 from secretariat.features.reports.rows import AnnualReport
@@ -87,3 +89,12 @@ def test_a_frozen_report_opens_without_the_figure_of_a_feature_that_is_not_insta
     report = app.reports.detail(year).report
     assert list_keys(report) == keys - {"signatories"}
     assert read_pdf(app, report)
+
+
+def test_the_report_names_labelled_projects_and_no_other(app: Application) -> None:
+    detail = app.reports.detail(year := open_draft(app))
+    labelled = {line.label for line in detail.lines["labelled"]}
+    with app.store.read() as unit:
+        titles = set(unit.session.scalars(select(Project.title)))
+    printed = read_pdf(app, app.reports.report(year))
+    assert {title for title in titles if " ".join(title.split()).lower() in printed} == labelled != titles

@@ -11,8 +11,9 @@ from tests.helpers.cli.runner import Run
 
 def test_a_report_is_told_written_frozen_and_made_again(run: Run, demo: Path, tmp_path: Path) -> None:
     report = partial(run, "--db", demo, "report")
-    output = json.loads(report("--freeze", "--json", "--pdf", tmp_path / "r.pdf", "--xlsx", tmp_path / "r.xlsx").out)
-    assert (bool(output["frozen_on"]), [Path(path).is_file() for path in output["files"]]) == (True, [True, True])
+    files = ("--pdf", tmp_path / "r.pdf", "--docx", tmp_path / "r.docx", "--xlsx", tmp_path / "r.xlsx")
+    output = json.loads(report("--freeze", "--json", *files).out)
+    assert (bool(output["frozen_on"]), [Path(path).is_file() for path in output["files"]]) == (True, [True] * 3)
     assert (
         sum(line["amount"] for line in json.loads(report("--lines", "jobs", "--json").out))
         == (output["figures"]["jobs"]["value"])

@@ -88,6 +88,13 @@ def _open_member_record(window: MainWindow) -> None:
     window.current_page().page_layout.toggle_enlarged()  # type: ignore[attr-defined]
 
 
+def _open_report_text(window: MainWindow) -> None:
+    window.go_to(YearReportRoute())
+    settle(window)
+    editor = window.current_page().editor  # type: ignore[attr-defined]
+    editor.chapter_list.setCurrentRow(editor.chapter_list.count() - 1)
+
+
 def _open_report(window: MainWindow) -> None:
     window.go_to(YearReportRoute())
     settle(window)
@@ -144,6 +151,7 @@ SCREENS: dict[str, ScreenOpener] = {
     "club": lambda window: window.go_to(CommitteeRoute()),
     "record": _open_member_record,
     "report": _open_report,
+    "report text": _open_report_text,
     **{name: lambda window, name=name: window.show_settings(name) for name in SECTIONS},
     **{name: lambda window, key=key: window.show_settings(key) for name, key in PRIVACY.items()},
     "your statutes": lambda window: window.go_to(StatutesRoute()),

@@ -18,6 +18,7 @@ def upgrade() -> None:
     _clear_default_presenters()
     _add_short_minutes()
     _add_stated_results()
+    _add_report_chapters()
     _add_office_elections()
     _add_chair_decisions()
 
@@ -67,6 +68,44 @@ def _add_office_elections() -> None:
         )
         for name, _target, _is_optional in keys:
             op.create_index(f"ix_{table}_{name}", table, [name])
+
+
+def _add_report_chapters() -> None:
+    identifier = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
+    op.create_table(
+        "report_chapter",
+        sa.Column("id", identifier, nullable=False),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column(
+            "report_id", identifier, sa.ForeignKey("report.id", name="fk_report_chapter_report_id"), nullable=False
+        ),
+        sa.Column("key", sa.String(), nullable=False),
+        sa.Column("position", sa.Integer(), nullable=False),
+        sa.Column("title", sa.String(), nullable=False),
+        sa.Column("text", sa.Text(), nullable=False),
+        sa.Column("is_included", sa.Boolean(), nullable=False),
+        sa.Column("frozen_title", sa.String(), nullable=False),
+        sa.Column("frozen_listing", sa.Text(), nullable=True),
+        sa.PrimaryKeyConstraint("id", name="pk_report_chapter"),
+        sa.UniqueConstraint("report_id", "key", name="uq_report_chapter_report_id_key"),
+        sqlite_autoincrement=True,
+    )
+    op.create_table(
+        "report_photo",
+        sa.Column("id", identifier, nullable=False),
+        sa.Column("version", sa.Integer(), nullable=False),
+        sa.Column(
+            "chapter_id",
+            identifier,
+            sa.ForeignKey("report_chapter.id", name="fk_report_photo_chapter_id"),
+            nullable=False,
+        ),
+        sa.Column("digest", sa.String(), nullable=False),
+        sa.Column("caption", sa.String(), nullable=False),
+        sa.PrimaryKeyConstraint("id", name="pk_report_photo"),
+        sqlite_autoincrement=True,
+    )
+    op.create_index("ix_report_photo_chapter_id", "report_photo", ["chapter_id"])
 
 
 def _add_stated_results() -> None:

@@ -34,7 +34,7 @@ from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.features.reports.indicators import get_all_indicators, get_indicator_key, list_indicators
 from secretariat.features.reports.models import ReportFigure, ReportText, ReportVersion
-from secretariat.features.reports.queries.attendance_and_membership_sql import load_publication_opt_outs, load_year_span
+from secretariat.features.reports.queries.attendance_and_membership_sql import load_year_span
 from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.figures import compute_report_figures
 from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportAssembly, ReportDetail
@@ -104,8 +104,7 @@ def compute_report(
         raise UserError(message, year=format_report_year(span.first_on))
     context = ReportContext(session, now, counts_managers=bool(version and version.counts_managers))
     figures, lines = compute_report_figures(context, span, _shift_years_back(span, year - compared_year))
-    opted_out = load_publication_opt_outs(session)
-    persons = {f"firm:{id_}" for id_ in context.parties if context.is_person(id_) or id_ in opted_out}
+    persons = {f"firm:{id_}" for id_ in context.parties if context.is_person(id_) or id_ in context.unpublished_ids}
     report = _build_report(session, year, span, compared_year, figures, version, persons & lines.keys())
     sentences = {
         card: CardSentence(suggest_card_sentence(report, card))
@@ -152,6 +151,11 @@ def load_report(
     if version is not None and version.frozen_at is not None:
         return load_frozen_report(session, version)
     return compute_report(session, now, year, compared_year, version)[0]
+
+
+def find_report_version(session: Session, report: AnnualReport) -> ReportVersion | None:
+    """Return the stored version that a report was loaded from, or None if nothing is stored for its year."""
+    return _pick_version(session, load_report_versions(session, report.year), report.year, report.number)
 
 
 def load_report_detail(

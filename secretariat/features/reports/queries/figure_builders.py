@@ -22,6 +22,7 @@ from secretariat.features.members.rules import PartyKind, is_sole_trader
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     MembershipSpan,
     load_membership_periods,
+    load_publication_opt_outs,
     members_on,
 )
 from secretariat.features.reports.rules import FigureSourceLine, SourceLineKind
@@ -94,6 +95,11 @@ class ReportContext:
         party = Party.__table__.c
         query = select(party.id, party.name, party.sort_key, party.kind, party.legal_form, party.departement)
         return {row.id: row for row in self.session.execute(query)}
+
+    @cached_property
+    def unpublished_ids(self) -> set[int]:
+        """Return the ids of the parties who object to the publication of their name."""
+        return load_publication_opt_outs(self.session)
 
     def is_person(self, party_id: int) -> bool:
         """Return whether a party is a person or a sole trader."""

@@ -1,4 +1,4 @@
-"""Show a year's activity report, with its status and export bar."""
+"""Show a year's activity report: its chapters or its figures, under a bar of status and exports."""
 
 from __future__ import annotations
 
@@ -22,6 +22,7 @@ from secretariat.features.reports import text as reports_text
 from secretariat.features.reports.routes import YearPortraitRoute
 from secretariat.features.reports.rows import AnnualReport, ReportAssembly, ReportDetail
 from secretariat.features.reports.text import has_outdated_numbers
+from secretariat.features.reports.ui.chapter_editor import ReportChapterEditor
 from secretariat.features.reports.ui.drill_down import CHANGED, DrillDownPanel
 from secretariat.features.reports.ui.figure_cards import ReportCardGrid
 from secretariat.ui.actions import act
@@ -31,7 +32,7 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
-from secretariat.ui.save_file import write_file
+from secretariat.ui.save_file import save_word_document, write_file
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -46,16 +47,18 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _MIN_WIDTH_FOR_LABELS = 1120
+TEXT_VIEW, FIGURES_VIEW = "text", "figures"
 
 
 def find_assembly_to_attach(detail: ReportDetail) -> ReportAssembly | None:
     """Return the assembly that the displayed version can still be attached to, or None."""
     report, assembly = detail.report, detail.assembly
-    if assembly is None or not report.figures or not detail.is_latest or report.approved_on is not None:
+    if assembly is None or not detail.is_latest or report.approved_on is not None:
         return None
     return None if assembly.is_joined and report.meeting_id == assembly.id else assembly
 
@@ -74,27 +77,23 @@ class ReportHeaderBar(Panel):
         self.excel, self.pdf = button("Excel", icon="table"), button("PDF", icon="file")
         self.excel.setToolTip(_("The figures for a spreadsheet"))
         self.pdf.setToolTip(_("The activity report, to print or to keep"))
+        self.word = button("Word", icon="edit", tip=_("The activity report, to finish in a word processor"))
+        self.views = SegmentedControl(((TEXT_VIEW, _("Text")), (FIGURES_VIEW, _("Figures"))), name=_("Activity report"))
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.attach_button = button(
-            "", "primary", icon="link", tip=_("Makes the PDF, joins it, and freezes the figures")
+            "", "primary", icon="link", tip=_("Attaches the PDF to the assembly and freezes the report")
         )
         titles = column(None, row(self.title, self.years, self.pill, None, spacing=6), self.subtitle, None, spacing=0)
         bar = wrap_layout(
-            row(
-                12,
-                (titles, 1),
-                self.changed,
-                self.compared,
-                self.excel,
-                self.pdf,
-                self.more,
-                self.attach_button,
-                margins=(20, 0, 16, 0),
-            )
+            row(12, (titles, 1), self.pdf, self.word, self.more, self.attach_button, margins=(20, 0, 16, 0))
         )
-        bar.setMinimumHeight(63)
-        self.add(bar, divider_line())
-        for widget in (self.changed, self.compared, self.attach_button):
+        bar.setMinimumHeight(58)
+        hint = ElidedLabel(_("Click a figure to see its details."), "small")
+        self.figure_tools = wrap_layout(row((hint, 1), self.changed, self.compared, self.excel))
+        views = wrap_layout(row(self.views, (self.figure_tools, 1000), None, spacing=12, margins=(30, 0, 16, 8)))
+        views.setMinimumHeight(self.excel.sizeHint().height() + 8)
+        self.add(bar, views, divider_line())
+        for widget in (self.changed, self.compared, self.attach_button, self.figure_tools):
             widget.hide()
 
     def show_detail(self, detail: ReportDetail) -> None:
@@ -123,21 +122,12 @@ class ReportHeaderBar(Panel):
         set_icon(self.pdf, "file")
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Shorten the export buttons and the subtitle when the bar is narrow."""
         super().resizeEvent(event)
-        for export_button, text in ((self.excel, "Excel"), (self.pdf, "PDF")):
-            _set_button_text(export_button, text, is_short=self.width() < _MIN_WIDTH_FOR_LABELS)
         self._update_subtitle()
 
     def _update_subtitle(self) -> None:
         """Show the subtitle, reduced to the period when the header is narrow."""
         self.subtitle.setText(" · ".join(self._subtitle_parts[: 1 if self.width() < _MIN_WIDTH_FOR_LABELS else None]))
-
-
-def _set_button_text(push_button: QPushButton, text: str, *, is_short: bool) -> None:
-    push_button.setAccessibleName(text)
-    push_button.setText("" if is_short else text)
-    set_prop(push_button, square=is_short)
 
 
 def _get_status_pill(report: AnnualReport) -> tuple[str, str, str]:
@@ -155,7 +145,6 @@ def _build_subtitle_parts(report: AnnualReport) -> tuple[str, ...]:
         reports_text.format_report_period(report),
         "" if report.is_whole or not report.has_comparison else same_days,
         _("joined to the AGM of {day}", day=locale_formatting.format_short_day_month(joined)) if joined else "",
-        _("a click on a figure opens its rows"),
     )
 
 
@@ -176,7 +165,9 @@ class ReportPage(Page):
         self._scroller, self._edge = ScrollColumn(self.cards), divider_line(vertical=True)
         self._scroller.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self._body = row((self._scroller, 1), self._edge, spacing=0)
-        self.setLayout(column(head, (self._body, 1), spacing=0))
+        self._figures, self.editor = wrap_layout(self._body), ReportChapterEditor(context)
+        self.setLayout(column(head, (self.editor, 1), (self._figures, 1), spacing=0))
+        self._figures.hide()
         self._edge.hide()
         for pressed, call in (
             (head.changed, lambda: self.open_drill_down(CHANGED)),
@@ -184,10 +175,12 @@ class ReportPage(Page):
             (head.excel, self.write_workbook),
             (head.more, lambda: self._open_menu(head.more, self.build_more_menu)),
             (head.pdf, self.show_pdf),
+            (head.word, self.write_docx),
             (head.attach_button, self.attach_to_assembly),
         ):
             pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: call_unless_busy(pressed, call))
         head.compared.activated.connect(self._on_compared_year_chosen)
+        head.views.chosen.connect(self._on_view_chosen)
         self.show_year(None)
         self.cards.opened.connect(self.open_drill_down)
         self.cards.reached.connect(lambda key: self.open_drill_down(key) if self.key else None)
@@ -207,25 +200,33 @@ class ReportPage(Page):
         """Show the report of the route's year, then its portrait if the route asks for it."""
         if isinstance(route, YearReportRoute):
             self.show_year(route.year, meeting_id=route.meeting_id)
-            self.cards.tiles["members"].setFocus()
+            self.head.views.choose(TEXT_VIEW)
+            self.editor.chapter_list.setFocus()
             if isinstance(route, YearPortraitRoute):
                 self._live.call_when_loaded(self.show_portrait)
 
     def activate(self) -> None:
-        """Give the focus back to the page's last focused widget, or to the members tile."""
+        """Give the focus back to the page's last focused widget, or to the start of the view."""
         if not self.isAncestorOf(QApplication.focusWidget() or self.window()):
-            (self.focusWidget() or self.cards.tiles["members"]).setFocus()
+            first = self.cards.tiles["members"] if self.editor.isHidden() else self.editor.chapter_list
+            (self.focusWidget() or first).setFocus()
+
+    def new_record(self) -> None:
+        self.head.views.choose(TEXT_VIEW)
+        self.editor.add_chapter()
 
     def edit_record(self) -> None:
-        """Handle F2 by editing the sentence of the focused card."""
-        if (card := self.cards.find_containing_card(self.focusWidget())) is not None:
+        """Handle F2 by editing the current chapter, or the sentence of the focused card."""
+        if not self.editor.isHidden():
+            self.editor.text.setFocus()
+        elif (card := self.cards.find_containing_card(self.focusWidget())) is not None:
             card.sentence.start_editing()
 
     def on_escape(self) -> None:
         self.close_panel()
 
     def focus_areas(self) -> list[QWidget]:
-        return [self.head, self.cards, *([self.panel] if self.key else [])]
+        return [self.head, self.cards if self.editor.isHidden() else self.editor, *([self.panel] if self.key else [])]
 
     def export_rows(self) -> None:
         """Export the rows of the drill-down panel if it is open, or else the whole report."""
@@ -268,8 +269,15 @@ class ReportPage(Page):
         self.detail = detail
         self.head.show_detail(detail)
         self.cards.show_detail(detail)
+        self.editor.show_report(detail.report)
         if self.key and not self.panel.show_key(detail, self.key):
             self.close_panel()
+
+    def _on_view_chosen(self, view: str) -> None:
+        self.close_panel()
+        self.editor.setVisible(view == TEXT_VIEW)
+        self._figures.setVisible(view == FIGURES_VIEW)
+        self.head.figure_tools.setVisible(view == FIGURES_VIEW)
 
     def _on_compared_year_chosen(self) -> None:
         if self.detail is not None:
@@ -277,6 +285,7 @@ class ReportPage(Page):
 
     def open_drill_down(self, key: str) -> None:
         """Show a figure's underlying rows; move the focus there only if they were already shown."""
+        self.head.views.choose(FIGURES_VIEW)
         focus = QApplication.focusWidget()
         if self.detail is not None and self.panel.show_key(self.detail, key):
             if focus is not None and self.isAncestorOf(focus) and not self.panel.isAncestorOf(focus):
@@ -362,7 +371,7 @@ class ReportPage(Page):
         if (meeting_id := report.meeting_id) is not None:
             menu.addAction(_("See the assembly"), lambda: self.context.go_to(MeetingRoute(meeting_id)))
         if is_draft:
-            menu.addAction(_("Freeze the figures"), self.freeze)
+            menu.addAction(_("Freeze the report"), self.freeze)
         elif detail.is_latest:
             menu.addAction(
                 _("Make the report again"), lambda: self._run(partial(service.start_new_version, year), year)
@@ -372,6 +381,7 @@ class ReportPage(Page):
     # Actions
 
     def _run(self, call: Callable[[], object], reload_year: int | None = None) -> None:
+        self.editor.save_pending()
         act(
             self.context,
             lambda _progress: call(),
@@ -395,8 +405,8 @@ class ReportPage(Page):
         return self.context.ask(self, _("{year} is not over", year=report.label), text, verb=verb, is_final=False)
 
     def freeze(self) -> None:
-        """Freeze the report's figures and sentences, after confirmation if needed."""
-        if self.detail is not None and self._confirm_freeze(report := self.detail.report, _("Freeze the figures")):
+        """Freeze the report's text and figures, after confirmation if needed."""
+        if self.detail is not None and self._confirm_freeze(report := self.detail.report, _("Freeze the report")):
             self._run(partial(self.context.opened.reports.freeze, report.year, compared_year=report.compared_year))
 
     def attach_to_assembly(self) -> None:
@@ -417,8 +427,9 @@ class ReportPage(Page):
             self._run(partial(service.attach_to_assembly, report.year, assembly.id, compared_year=report.compared_year))
 
     def _with_reloaded_report(self, call: Callable[[AnnualReport], object]) -> None:
-        """Pass a reloaded report to ``call``, so that it includes a sentence that was just typed."""
+        """Pass a reloaded report to ``call``, so that it includes what was just typed."""
         if self.detail is not None:
+            self.editor.save_pending()
             report, service = self.detail.report, self.context.opened.reports
             read = partial(service.report, report.year, compared_year=report.compared_year, number=report.number)
             act(self.context, lambda _progress: read(), on_done=call, owner=self)
@@ -444,6 +455,15 @@ class ReportPage(Page):
             report = self.detail.report
             name = reports_text.translate_for_report(report, N_("The network in {year}"), year=report.label) + ".pdf"
             self._with_reloaded_report(partial(self._preview, self.context.opened.reports.write_portrait, name))
+
+    def write_docx(self) -> None:
+        """Ask for a file, then export the report for Word."""
+
+        def save(report: AnnualReport) -> None:
+            write = partial(self.context.opened.reports.write_docx, report)
+            save_word_document(self.context, self, reports_text.format_report_file_name(report, ""), write)
+
+        self._with_reloaded_report(save)
 
     def write_workbook(self) -> None:
         """Ask for a file, then export one worksheet per card and one with all participations."""

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import docx
 import pytest
+from PIL import Image
 from PySide6.QtWidgets import QMenu
 
 from secretariat.core.locale_formatting import NOTHING
@@ -13,7 +15,7 @@ from secretariat.features.events.ui.page import EventsPage
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
-from secretariat.features.reports.commands import SaveReportSentence
+from secretariat.features.reports.commands import SaveReportChapter, SaveReportSentence
 from secretariat.features.reports.rules import ReportCard
 from secretariat.features.reports.ui.drill_down import DrillDownPanel
 from secretariat.features.reports.ui.figure_cards import ReportCardGrid
@@ -36,7 +38,11 @@ def shown(window: MainWindow) -> ReportPage:
 
 @pytest.fixture
 def page(opened: MainWindow) -> ReportPage:
+    """Open the report on its figures."""
     opened.go_to(YearReportRoute())
+    page = shown(opened)
+    page.head.views.choose("figures")
+    page.cards.tiles["members"].setFocus()
     return shown(opened)
 
 
@@ -164,6 +170,7 @@ def test_the_tile_of_the_hours_stays_only_in_a_frozen_report_while_volunteering_
     settle(opened)
     opened.go_to(YearReportRoute())
     page = shown(opened)
+    page.head.views.choose("figures")
     hours = page.findChild(ReportCardGrid).tiles["hours"]
     hours.click()
     assert hours.isVisible()
@@ -171,3 +178,43 @@ def test_the_tile_of_the_hours_stays_only_in_a_frozen_report_while_volunteering_
     app.reports.start_new_version(year)
     settle(opened)
     assert not hours.isVisible()
+
+
+def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
+    opened: MainWindow, hands: SimulatedUser, tmp_path: Path
+) -> None:
+    opened.go_to(YearReportRoute())
+    page = shown(opened)
+    Image.new("RGB", (90, 60)).save(tmp_path / "photo.png")
+    opened.context.ask_open = lambda *_args: tmp_path / "photo.png"
+    opened.context.ask_save = lambda *_args: tmp_path / "rapport.docx"
+    hands.click(page.editor.add_button)
+    hands.type("Cap")
+    hands.press("Return")
+    hands.type("Oui")
+    hands.click(page.editor.photo_button)
+    (line,) = page.editor.photo_lines.values()
+    hands.click(line.caption)
+    hands.type("Vue")
+    page.editor.text.setFocus()
+    hands.type(" !")
+    hands.click(page.head.word)
+    paragraphs = [paragraph.text for paragraph in docx.Document(str(tmp_path / "rapport.docx")).paragraphs]
+    assert paragraphs[paragraphs.index("Cap") :][:4] == ["Cap", "Oui !", "", "Vue"]
+    assert not [name for name in opened.context.drafts.names() if name.startswith("report:")]
+
+
+def test_a_chapter_changed_by_a_colleague_keeps_both_texts_until_one_is_chosen(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    opened.go_to(YearReportRoute())
+    editor, service = shown(opened).editor, get_app(opened).reports
+    report = service.report(service.reporting_year())
+    editor.text.selectAll()
+    editor.text.insertPlainText("De moi")
+    service.save_chapter(SaveReportChapter(year=report.year, key="president", text="De Basile"))
+    editor.save_pending()
+    settle(opened)
+    assert (editor.text.markdown(), service.chapters(report)[0].text) == ("De moi", "De Basile")
+    hands.click(editor.keep_button)
+    assert (editor.conflict_bar.isVisible(), service.chapters(report)[0].text) == (False, "De moi")

@@ -1,0 +1,363 @@
+"""Write the chapters of the activity report. Text is saved as it is typed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from PySide6.QtCore import QSize, Qt, QTimer
+from PySide6.QtGui import QHideEvent, QPixmap
+from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
+
+from secretariat.core.errors import StaleRecordError, UserError
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.reports.commands import SaveReportChapter
+from secretariat.features.reports.documents import format_chapter_listing
+from secretariat.features.reports.rows import AnnualReport, ReportChapterRow, ReportPhotoRow
+from secretariat.features.reports.rules import PRESIDENT_CHAPTER, is_own_chapter
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    make_placeholder_edit,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.rich_text_edit import RichTextEdit, RichTextToolbar
+from secretariat.ui.widgets.text_list import TextList
+
+_AUTOSAVE_DELAY_MS = 1200
+_THUMBNAIL = QSize(64, 44)
+
+
+class ReportPhotoLine(QWidget):
+    """Show a photo's thumbnail with its editable caption."""
+
+    def __init__(self, context: UiContext, photo: ReportPhotoRow, *, is_editable: bool) -> None:
+        super().__init__()
+        self._context, self._photo = context, photo
+        pixmap, thumbnail = QPixmap(), QLabel()
+        pixmap.loadFromData(photo.content)
+        thumbnail.setPixmap(
+            pixmap.scaled(_THUMBNAIL, Qt.AspectRatioMode.KeepAspectRatio, Qt.TransformationMode.SmoothTransformation)
+        )
+        thumbnail.setFixedSize(_THUMBNAIL)
+        self.caption = make_placeholder_edit(_("Caption of the photo"))
+        self.caption.setText(photo.caption)
+        self.caption.setReadOnly(not is_editable)
+        self.caption.editingFinished.connect(self.save_caption)
+        self.remove_button = icon_button("trash", _("Remove the photo"), on=self._remove)
+        self.setLayout(row(thumbnail, (self.caption, 1), self.remove_button))
+        self.remove_button.setVisible(is_editable)
+
+    def show_photo(self, photo: ReportPhotoRow) -> None:
+        """Show the stored caption, unless another one is being typed."""
+        self._photo = photo
+        if not self.caption.isModified() and self.caption.text() != photo.caption:
+            self.caption.setText(photo.caption)
+
+    def save_caption(self) -> None:
+        if self.caption.isModified():
+            self.caption.setModified(False)
+            save = partial(self._context.opened.reports.set_photo_caption, self._photo.id, self.caption.text())
+            act(self._context, lambda _progress: save(), is_quiet=True)
+
+    def _remove(self) -> None:
+        self.save_caption()
+        delete = partial(self._context.opened.reports.delete_photo, self._photo.id)
+        act(self._context, lambda _progress: delete())
+
+
+class ReportChapterEditor(QWidget):
+    """List a report's chapters and edit one of them.
+
+    Typed text is kept as a workstation draft until it is saved, so that a refusal or a crash loses nothing.
+    """
+
+    _report: AnnualReport | None = None  # a class default, because Qt hides a widget that is being collected
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__()
+        self._context, self._live = context, LiveQuery(self, context)
+        self._chapters: tuple[ReportChapterRow, ...] = ()
+        self._key, self._wanted_key = PRESIDENT_CHAPTER, ""  # the second is selected as soon as it is listed
+        self._shown: tuple[str, str, str] | None = None  # draft name, title and text held by the fields
+        self._submitted: dict[str, tuple[str, str]] = {}  # title and text being saved, by draft name
+        self._conflicts: set[str] = set()
+        self._shown_listing, self._is_filling = "", False
+        self._timer = QTimer(self, singleShot=True, interval=_AUTOSAVE_DELAY_MS)
+        self._timer.timeout.connect(self._save_drafts)
+        self.photo_lines: dict[int, ReportPhotoLine] = {}
+        self.setLayout(row(self._build_list(), divider_line(vertical=True), (self._build_form(), 1), spacing=0))
+
+    def _build_list(self) -> QWidget:
+        self.chapter_list = with_accessible_name(TextList(), _("Chapters"))
+        self.chapter_list.setWordWrap(True)
+        self.chapter_list.setSpacing(4)
+        self.chapter_list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.chapter_list.selectionModel().currentChanged.connect(self._on_chapter_chosen)
+        self.add_button = button(_("Add a chapter"), icon="plus", on=self.add_chapter)
+        self.up_button = icon_button("up", _("Move the chapter up"), on=lambda: self._move(-1))
+        self.down_button = icon_button("down", _("Move the chapter down"), on=lambda: self._move(1))
+        panel = Panel("surface", margins=(12,), spacing=8)
+        panel.add((self.chapter_list, 1), row(self.add_button, None, self.up_button, self.down_button, spacing=2))
+        panel.setFixedWidth(max(290, panel.minimumSizeHint().width()))
+        return panel
+
+    def _build_form(self) -> QWidget:
+        self.title = make_placeholder_edit(_("Title of the chapter"))
+        self.title.textEdited.connect(self._on_edited)
+        self.included = QCheckBox(_("Include in the report"))
+        self.included.clicked.connect(self._set_included)
+        self.delete_button = icon_button("trash", _("Delete the chapter"), on=self._delete)
+        self.text = with_accessible_name(RichTextEdit(), _("Text of the chapter"))
+        self.text.setMinimumHeight(90)
+        self.text.edited.connect(self._on_edited)
+        self.title.returnPressed.connect(self.text.setFocus)
+        self.photo_button = button(_("Add a photo…"), "link", icon="plus", compact=True, on=self._add_photo)
+        self._tools = wrap_layout(row((RichTextToolbar(self.text), 1), self.photo_button))
+        self.keep_button = button(_("Keep my text"), compact=True, on=lambda: self._end_conflict(keeps_mine=True))
+        discard_button = button(_("Use their text"), compact=True, on=lambda: self._end_conflict(keeps_mine=False))
+        warning = label(_("Somebody else has changed this chapter."), tone="warn", wrap=True)
+        self.conflict_bar = wrap_layout(row((warning, 1), self.keep_button, discard_button))
+        self._note = label("", "small", wrap=True)
+        self.listing = with_accessible_name(RichTextEdit(), _("Added automatically"))
+        self.listing.setReadOnly(True)
+        self._photos = column(spacing=6)
+        form = Panel("surface", margins=(16, 12, 16, 12), spacing=8)
+        form.add(row((self.title, 1), self.included, self.delete_button, spacing=12), self.conflict_bar, self._tools)
+        form.add((self.text, 1), self._note, (self.listing, 2), self._photos)
+        for widget in (self.conflict_bar, self.listing, self.delete_button):
+            widget.hide()
+        self.text.setReadOnly(True)  # until the chapters are loaded
+        return ScrollColumn(form)
+
+    # Display
+
+    def show_report(self, report: AnnualReport) -> None:
+        """Load and show the chapters of a report."""
+        self._live.set_query(
+            lambda app: app.reports.chapters(report),
+            partial(self._show, report),
+            on_refused=lambda _error: None,  # the version was undone, and the page is loading another
+        )
+
+    def _show(self, report: AnnualReport, chapters: tuple[ReportChapterRow, ...]) -> None:
+        if self._report is not None and self._report.year != report.year:
+            self.save_pending()
+        self._report, self._chapters = report, chapters
+        keys = [chapter.key for chapter in chapters]
+        is_new = self._wanted_key in keys
+        if is_new:
+            self._key, self._wanted_key = self._wanted_key, ""
+        elif self._key not in keys:
+            self._key = keys[0]
+        self._is_filling = True
+        self.chapter_list.set_texts([self._format_list_entry(report, chapter) for chapter in chapters])
+        self.chapter_list.setCurrentRow(keys.index(self._key))
+        self._is_filling = False
+        self._show_chapter()
+        if is_new:
+            self.title.setFocus()
+        if not self._timer.isActive():
+            self._save_drafts()  # left by an earlier run
+
+    def _format_list_entry(self, report: AnnualReport, chapter: ReportChapterRow) -> str:
+        title = chapter.heading or _("Untitled chapter")
+        if not chapter.is_included:
+            return _("{title} (left out)", title=title)
+        is_empty = not (chapter.is_written or format_chapter_listing(report, self._chapters, chapter))
+        return _("{title} (empty)", title=title) if is_empty else title
+
+    def _get_chapter(self) -> ReportChapterRow:
+        return next(chapter for chapter in self._chapters if chapter.key == self._key)
+
+    def _get_draft_name(self, key: str) -> str:
+        assert self._report is not None
+        return f"report:{self._report.year}:chapter:{key}"
+
+    def _on_chapter_chosen(self) -> None:
+        if not self._is_filling and (index := self.chapter_list.currentRow()) >= 0:
+            self.save_pending()
+            self._key = self._chapters[index].key
+            self._show_chapter()
+
+    def _show_chapter(self) -> None:
+        assert self._report is not None
+        chapter, name, is_draft = self._get_chapter(), self._get_draft_name(self._key), self._report.frozen_on is None
+        draft = self._context.drafts.get(name) if is_draft else None
+        title, text = (str(draft["title"]), str(draft["text"])) if draft else (chapter.title, chapter.text)
+        if self._shown != (name, title, text):  # refilling would move the cursor
+            self._shown = (name, title, text)
+            self.title.setText(title or chapter.default_title)
+            self.text.set_markdown(text)
+        elif not self.title.hasFocus():
+            self.title.setText(title or chapter.default_title)
+        is_automatic = chapter.key != PRESIDENT_CHAPTER and not is_own_chapter(chapter.key)
+        placeholder = _("Your introduction (optional)") if is_automatic else _("Type or paste your text here.")
+        self.text.setPlaceholderText(placeholder if is_draft else "")
+        self.title.setReadOnly(not is_draft)
+        self.text.setReadOnly(not is_draft)
+        self.included.setChecked(chapter.is_included)
+        self.included.setEnabled(is_draft)
+        self.add_button.setEnabled(is_draft)
+        self.up_button.setEnabled(is_draft and chapter is not self._chapters[0])
+        self.down_button.setEnabled(is_draft and chapter is not self._chapters[-1])
+        self.delete_button.setVisible(is_draft and is_own_chapter(chapter.key))
+        self._tools.setVisible(is_draft)
+        self.conflict_bar.setVisible(is_draft and name in self._conflicts)
+        listing = format_chapter_listing(self._report, self._chapters, chapter)
+        if listing != self._shown_listing:
+            self._shown_listing = listing
+            self.listing.set_markdown(listing)
+        self.listing.setVisible(bool(listing))
+        if not is_draft:
+            note = _(
+                "The report of {year} is frozen. Choose “Make the report again” to change it.", year=self._report.label
+            )
+        elif listing:
+            note = _("Added automatically after your text:")
+        else:
+            note = _("Your text is saved automatically. An empty chapter is not printed.")
+        self._note.setText(note)
+        self._show_photos(chapter, is_editable=is_draft)
+
+    def _show_photos(self, chapter: ReportChapterRow, *, is_editable: bool) -> None:
+        shown = [(photo_id, not line.caption.isReadOnly()) for photo_id, line in self.photo_lines.items()]
+        if shown != [(photo.id, is_editable) for photo in chapter.photos]:
+            clear_layout(self._photos)
+            self.photo_lines = {
+                photo.id: ReportPhotoLine(self._context, photo, is_editable=is_editable) for photo in chapter.photos
+            }
+            for line in self.photo_lines.values():
+                self._photos.addWidget(line)
+        for photo in chapter.photos:
+            self.photo_lines[photo.id].show_photo(photo)
+
+    # Saving
+
+    def _on_edited(self) -> None:
+        if self._report is None or self._report.frozen_on is not None:
+            return
+        chapter, name, title = self._get_chapter(), self._get_draft_name(self._key), collapse_spaces(self.title.text())
+        title, text = "" if title == chapter.default_title else title, self.text.markdown()
+        if self._shown != (name, title, text):
+            self._shown = (name, title, text)
+            draft = self._context.drafts.get(name) or {"over_title": chapter.title, "over_text": chapter.text}
+            self._context.drafts.save(name, draft | {"title": title, "text": text})
+            self._timer.start()
+
+    def save_pending(self) -> None:
+        """Save at once what was typed. Actions started afterwards see it, because the database runs them in order."""
+        if self._context.app is not None:
+            for line in self.photo_lines.values():
+                line.save_caption()
+            self._save_drafts()
+
+    def _save_drafts(self) -> None:
+        self._timer.stop()
+        if self._report is None or self._report.frozen_on is not None or self._context.app is None:
+            return
+        for chapter in self._chapters:
+            name = self._get_draft_name(chapter.key)
+            if (draft := self._context.drafts.get(name)) is None or name in self._conflicts:
+                continue
+            title, text = str(draft["title"]), str(draft["text"])
+            if self._submitted.get(name) != (title, text):
+                over = self._submitted.get(name, (str(draft["over_title"]), str(draft["over_text"])))
+                self._submit(
+                    name, SaveReportChapter(year=self._report.year, key=chapter.key, title=title, text=text, over=over)
+                )
+
+    def _submit(self, name: str, command: SaveReportChapter) -> None:
+        service, typed = self._context.opened.reports, (command.title, command.text)
+        self._submitted[name] = typed
+        job = act(
+            self._context,
+            lambda _progress: service.save_chapter(command),
+            on_done=lambda _nothing: self._on_saved(name, command),
+            on_refused=partial(self._on_save_refused, name),
+            owner=self,
+            is_quiet=True,
+        )
+        job.ended.connect(lambda: self._submitted.pop(name) if self._submitted.get(name) == typed else None)
+
+    def _on_saved(self, name: str, command: SaveReportChapter) -> None:
+        if (draft := self._context.drafts.get(name)) is not None:
+            if (draft["title"], draft["text"]) == (command.title, command.text):
+                self._context.drafts.discard(name)
+            else:
+                self._context.drafts.save(name, draft | {"over_title": command.title, "over_text": command.text})
+        self._chapters = tuple(
+            replace(chapter, title=command.title, text=command.text)
+            if self._get_draft_name(chapter.key) == name
+            else chapter
+            for chapter in self._chapters
+        )
+
+    def _on_save_refused(self, name: str, error: UserError) -> None:
+        if isinstance(error, StaleRecordError):
+            self._conflicts.add(name)
+            self._live.refresh()
+        self._context.notify(str(error), kind="refused")
+
+    def _end_conflict(self, *, keeps_mine: bool) -> None:
+        chapter, name, drafts = self._get_chapter(), self._get_draft_name(self._key), self._context.drafts
+        self._conflicts.discard(name)
+        if keeps_mine and (draft := drafts.get(name)) is not None:
+            drafts.save(name, draft | {"over_title": chapter.title, "over_text": chapter.text})
+            self._save_drafts()
+        else:
+            drafts.discard(name)
+        self._show_chapter()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        if self._report is not None:
+            self.save_pending()
+
+    # Actions
+
+    def _run(
+        self, call: Callable[..., Any], *arguments: object, on_done: Callable[[Any], object] | None = None
+    ) -> None:
+        """Save what was typed, then call a service method with the report's year and ``arguments``."""
+        if self._report is not None:
+            self.save_pending()
+            work = partial(call, self._report.year, *arguments)
+            act(self._context, lambda _progress: work(), on_done=on_done, owner=self)
+
+    def add_chapter(self) -> None:
+        """Add a chapter below the current one and focus its title."""
+        self._run(partial(self._context.opened.reports.add_chapter, after=self._key), on_done=self._select_when_listed)
+
+    def _select_when_listed(self, key: str) -> None:
+        self._wanted_key = key
+        self._live.refresh()
+
+    def _move(self, step: int) -> None:
+        if 0 <= (index := self.chapter_list.currentRow() + step) < len(self._chapters):
+            self._run(self._context.opened.reports.swap_chapters, self._key, self._chapters[index].key)
+
+    def _set_included(self, is_included: bool) -> None:
+        self._run(self._context.opened.reports.set_chapter_included, self._key, is_included)
+
+    def _delete(self) -> None:
+        forget_draft = partial(self._context.drafts.discard, self._get_draft_name(self._key))
+        self._run(self._context.opened.reports.delete_chapter, self._key, on_done=lambda _nothing: forget_draft())
+
+    def _add_photo(self) -> None:
+        file = self._context.ask_open(self, _("Add a photo"), ((_("Photo"), "*.jpg *.jpeg *.png"),))
+        if file is not None:
+            self._run(self._context.opened.reports.add_photo, self._key, file)
