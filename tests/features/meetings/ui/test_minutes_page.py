@@ -355,6 +355,7 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=past, title="Budget", subject=AgendaSubject.BUDGET))
     app.voting.create_resolutions_from_agenda(past)
     app.meetings.end_meeting(past, MeetingState.CLOSED)
+    app.short_minutes.choose_formal(past)
     settle()
     page.show_record(past)
     settle()
