@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy.orm import Session
-
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_short_date, join_details
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.association import queries as association_queries
 from secretariat.features.association.letterhead_data import build_letterhead
+from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
@@ -30,11 +28,10 @@ _SIGNING_OFFICES = (
 
 
 def build_short_minutes_document(
-    session: Session, page: ShortMinutesPage, signed_on: date | None = None
+    page: ShortMinutesPage, association: AssociationDetail, logo: bytes | None, signed_on: date | None = None
 ) -> MinutesContent:
     """Build the printable minutes: a draft, unless they are finished or being signed on ``signed_on``."""
-    content, association = page.content, association_queries.load_association_detail(session)
-    earlier = page.versions
+    content, earlier = page.content, page.versions
     if page.is_finished:
         signed_on, earlier = earlier[-1].signed_on, earlier[:-1]
     parts = [*_iter_attendance_lines(content), page.quorum, *_iter_followed_lines(content), content.text.strip()]
@@ -62,7 +59,7 @@ def build_short_minutes_document(
             if person.is_present and page.offices.get(person.party_id or 0) in _SIGNING_OFFICES
         ]
     return MinutesContent(
-        letterhead=build_letterhead(association, association_queries.load_logo(session)),
+        letterhead=build_letterhead(association, logo),
         title=format_document_title(page),
         subtitle=join_details(capitalise_first(format_meeting_time(content.held_on, content.starts)), content.place),
         state=state,

@@ -12,6 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_day_month, join_details
+from secretariat.features.association.queries import load_association_detail, load_logo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rows import MandateRow
@@ -23,6 +24,7 @@ from secretariat.features.meetings.minutes.rules.markdown_escaping import escape
 from secretariat.features.meetings.models import Meeting, MeetingMinutes
 from secretariat.features.meetings.offices.queries import load_office_elections
 from secretariat.features.meetings.offices.text import format_office_election
+from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.queries.members_to_convene import load_meeting_mandates
 from secretariat.features.meetings.rules import (
     AttendanceStatus,
@@ -31,6 +33,7 @@ from secretariat.features.meetings.rules import (
     RollEntry,
     compute_quorum_figures,
 )
+from secretariat.features.meetings.short_minutes.documents import build_short_minutes_document
 from secretariat.features.meetings.short_minutes.rows import (
     FollowedTask,
     ListedPerson,
@@ -125,6 +128,12 @@ def load_page(session: Session, meeting: Meeting) -> ShortMinutesPage:
         elections=tuple(map(format_office_election, load_office_elections(session, meeting.id))),
         previous_text=last_minutes.body if last_minutes else "",
     )
+
+
+def load_short_minutes_document(
+    session: Session, page: ShortMinutesPage, signed_on: date | None = None
+) -> MinutesContent:
+    return build_short_minutes_document(page, load_association_detail(session), load_logo(session), signed_on)
 
 
 def format_place(meeting: Meeting) -> str:

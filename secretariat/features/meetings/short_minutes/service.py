@@ -42,7 +42,7 @@ from secretariat.features.meetings.rules import (
 from secretariat.features.meetings.service import add_meeting, ensure_committee_id
 from secretariat.features.meetings.service.roll_and_attendance import save_frozen_roll
 from secretariat.features.meetings.short_minutes import queries
-from secretariat.features.meetings.short_minutes.documents import build_short_minutes_document, format_file_stem
+from secretariat.features.meetings.short_minutes.documents import format_file_stem
 from secretariat.features.meetings.short_minutes.linked_rows import sync_linked_rows
 from secretariat.features.meetings.short_minutes.rows import (
     FollowedTask,
@@ -132,7 +132,7 @@ class ShortMinutesService(MinutesOutputActions):
             _replace_roll(unit, meeting, page.content, today)
             party_ids = [row.party_id for row in meeting_queries.load_attendance_records(session, meeting_id)]
             values = {"facts": facts, "party_ids": party_ids}
-            document = build_short_minutes_document(session, page, today)
+            document = queries.load_short_minutes_document(session, page, today)
             signed = append_signed_document(unit, meeting, SealKind.SHORT, today, values, document)
             seal_document(unit, meeting, signed, today)
         record_latest_fingerprint(self._store)

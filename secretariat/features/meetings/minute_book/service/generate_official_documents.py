@@ -56,8 +56,8 @@ from secretariat.features.meetings.queries import is_short_minutes_started, load
 from secretariat.features.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase
-from secretariat.features.meetings.short_minutes.documents import build_short_minutes_document
 from secretariat.features.meetings.short_minutes.queries import load_page as load_short_minutes_page
+from secretariat.features.meetings.short_minutes.queries import load_short_minutes_document
 from secretariat.features.meetings.text.letter_templates import MINUTES, MINUTES_REVIEW
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
@@ -106,7 +106,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             meeting = unit.get(Meeting, meeting_id)
             if is_short_minutes_started(unit.session, meeting_id):
                 page = load_short_minutes_page(unit.session, meeting)
-                write_minutes_docx(target, build_short_minutes_document(unit.session, page))
+                write_minutes_docx(target, load_short_minutes_document(unit.session, page))
                 return
             draft = load_minutes_draft(unit.session, meeting, self._today(unit))
             document = build_full_minutes(draft, self._load_facts(unit, meeting))
@@ -276,7 +276,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             page = load_short_minutes_page(unit.session, meeting)
             if page.is_finished:
                 return load_attachment_content(unit.session, page.versions[-1].pdf_digest)
-            draft = build_short_minutes_document(unit.session, page)
+            draft = load_short_minutes_document(unit.session, page)
             return _write_to_bytes(lambda file: write_minutes(file, draft, progress=progress))
         if documents := queries.load_signed_document_rows(unit.session, meeting):
             return load_attachment_content(unit.session, documents[0].pdf_digest)

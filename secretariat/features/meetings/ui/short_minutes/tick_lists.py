@@ -113,7 +113,7 @@ class AttendanceTicks(QWidget):
                 tick.hide()
                 tick.deleteLater()
             self._shape, self.ticks = shape, [PersonTick(person, holders) for person in people]
-            previous = self.add_guest.previousInFocusChain()
+            previous = self.add_guest.previousInFocusChain() or self
             for index, tick in enumerate(self.ticks, start=1):
                 self._flow.insert_widget(index, tick)
                 tick.edited.connect(self._on_tick)
