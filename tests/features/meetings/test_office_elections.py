@@ -13,6 +13,7 @@ from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.offices.commands import SaveOfficeElection
 from secretariat.features.meetings.offices.text import format_office_election, is_office_election_title
+from secretariat.features.meetings.voting.commands import SaveCandidate, SaveElection
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 
@@ -158,6 +159,15 @@ def test_the_minutes_await_the_election_then_state_it_and_the_voters_stay_on_the
     assert any("comme trésorière et secrétaire" in block for entry in page.entries for block in entry.blocks)
     assert {row.name for row in club.app.meetings.attendance(meeting_id)} == {"Alice Zola", "Bruno Caron"}
     assert page.usual_officers == {"chaired_by": "Alice Zola", "secretary": "Bruno Caron"}
+
+
+def test_candidates_are_sorted_by_family_name_without_accents(club):
+    voting = club.app.voting
+    election_id = voting.save_election(SaveElection(meeting_id=club.meeting_id, body_id=CommitteeKind.BOARD, seats=3))
+    for person_id in (club.alice, club.bruno, club.etienne):
+        voting.save_candidate(SaveCandidate(election_id=election_id, person_id=person_id))
+    (election,) = voting.elections(club.meeting_id)
+    assert [row.name for row in election.candidates] == ["Étienne Abeille", "Bruno Caron", "Alice Zola"]
 
 
 def test_titles_that_elect_officers_are_recognised():

@@ -71,7 +71,9 @@ class MeetingPrintActions:
         app = self._app
 
         def read(_progress: object) -> Any:
-            election_titles = [election.title for election in app.voting.elections(detail.id) if election.round_rows]
+            election_titles = [
+                election.title for election in app.voting.elections(detail.id) if election.round_rows or election.stated
+            ]
             election_titles += [_("Election of officers")] if app.office_elections.elections(detail.id) else []
             return app.voting.resolutions(detail.id), app.association.signatories(), election_titles
 

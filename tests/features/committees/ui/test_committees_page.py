@@ -49,6 +49,7 @@ def test_a_mandate_is_typed_with_the_person_found_by_organisation(
     (mandate,) = app.committees.mandates()
     assert (mandate.person, mandate.organisation, mandate.title) == ("Claire Aubert", "Abeille Data", "Présidente")
     assert [line.person for line in page.model.shown_rows()] == ["Claire Aubert"]
+    assert app.committees.declarations() == ()
 
 
 def test_nobody_of_that_name_is_said_beside_the_field(
@@ -98,6 +99,9 @@ def test_a_second_seat_is_refused_in_the_form(page: CommitteesPage, app: Applica
     person = editor.form.fields["person"].control
     assert isinstance(person, CommitteePersonField)
     person.set_value(choice)
+    editor.submit()
+    assert editor.form.invalid_keys() == ("starts_on",)
+    editor.form.set_values({"starts_on": date(2027, 6, 1)})
     editor.submit()
     settle()
     assert "siège déjà" in editor.problems.accessibleName()
