@@ -140,7 +140,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
             id=row.id,
             number=row.position,
             title=row.title,
-            presenter=format_presenter(names, row.presenter, was_live=detail.opened_at is not None),
+            presenter=format_presenter(names, row.presenter, was_live=bool(detail.opened_at or detail.movements)),
             is_late=row.is_late and meeting.convened_on is not None,
             announced_on=row.announced_on,
             last_sending_on=detail.meeting.sending.adding_until,
