@@ -20,6 +20,7 @@ from secretariat.features.meetings.ui.labels_and_status_pills import build_meeti
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.signing import SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.club import create_club
@@ -120,6 +121,13 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     for index, (name, votes) in enumerate(ELECTED.items()):
         lines |= {f"person_{index}": name, f"votes_{index}_0": votes}
     submit_fact_dialog(wait, **lines)
+    add_here(view, next(key for key in view.text.page.entries if key.startswith("election")), "Élection du bureau")
+    wait()
+    offices = dialog(FormDialog)
+    for office, name in zip(("president", "treasurer", "secretary"), ELECTED, strict=False):
+        set_control_value(offices.form.fields[office].control, name)
+    offices.record.click()
+    wait()
     add_here(view, list(view.text.page.entries)[-1], "Nouveau point")
     submit_fact_dialog(wait, title="Concert de printemps")
     add_here(view, list(view.text.page.entries)[-1], "Décision")
@@ -138,6 +146,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     assert len(pages) <= 2
     for fact in ("Salle des fêtes", "22", "38", "19 voix pour", "Concert de printemps", "devis du piano"):
         assert fact in text
+    assert re.search(r"Présidente\W+Mme Anne Allain.*[Tt]résorier\W+M. Bruno Barbier", text)
     for name, votes in ELECTED.items():
         assert re.search(rf"{name}\W+{votes}", text)
     assert text.count("unanimité") == 1
