@@ -82,6 +82,9 @@ def test_the_ties_are_reached_from_the_preparation_of_an_assembly_and_printed(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     page = page_at(opened, MeetingRoute(assembly(get_app(opened))))
+    assert not page.view.quorum.tool_link.isVisible()
+    page.view.quorum.compute.click()
+    assert page.view.quorum.tool_link.isVisible()
     page.view.quorum.tool_link.click()
     settle(opened)
     (dialog,) = opened.findChildren(RelatedVotersDialog)
