@@ -105,18 +105,20 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     assert meeting is not None
     assert editor_text(view).count("Cliquez pour saisir le résultat") == len(meeting.agenda) - 1
     name_officers(view, wait, "Anne Allain", "")
+    first, second, *_others = (item for item in meeting.agenda if item.ballot != "none")
+    election = next(item for item in meeting.agenda if item.subject == "election")
     for item in meeting.agenda:
-        if item.subject not in ("report", "accounts", "election"):
+        if item not in (first, second, election):
             app.minutes.remove_topic(item.id)
     wait()
-    click_fact(view, "Rapport moral", "Pour")
+    click_fact(view, first.title, "Pour")
     submit_fact_dialog(wait, is_unanimous=True)
-    click_fact(view, "Comptes 20", "Pour")
+    click_fact(view, second.title, "Pour")
     submit_fact_dialog(wait, for_0=19)
     assert [check.text for check in view.guide.missing if check.is_required] == [
-        "Le résultat de l’élection «\u00a0Élection d’administrateurs\u00a0»"
+        f"Le résultat de l’élection «\u00a0{election.title}\u00a0»"
     ]
-    click_fact(view, "Élection d’administrateurs", "Candidats")
+    click_fact(view, election.title, "Candidats")
     lines = {}
     for index, (name, votes) in enumerate(ELECTED.items()):
         lines |= {f"person_{index}": name, f"votes_{index}_0": votes}
@@ -144,9 +146,17 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
     pages = pypdfium2.PdfDocument(pdf.getvalue())
     text = " ".join(" ".join(sheet.get_textpage().get_text_range() for sheet in pages).split())
     assert len(pages) <= 2
-    for fact in ("Salle des fêtes", "22", "38", "19 voix pour", "Concert de printemps", "devis du piano"):
+    for fact in (
+        "Salle des fêtes",
+        "22 membres présents",
+        "16 absents",
+        "19 voix pour",
+        "Concert de printemps",
+        "devis du piano",
+    ):
         assert fact in text
-    assert re.search(r"Présidente\W+Mme Anne Allain.*[Tt]résorier\W+M. Bruno Barbier", text)
+    assert "Anne Allain comme présidente, M. Bruno Barbier comme trésorier et Mme Anne Caron comme secrétaire" in text
+    assert "acceptent leur mandat" not in text
     for name, votes in ELECTED.items():
         assert re.search(rf"{name}\W+{votes}", text)
     assert text.count("unanimité") == 1

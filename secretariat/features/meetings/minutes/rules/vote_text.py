@@ -284,7 +284,7 @@ def format_election_winners(fact: ElectionFact) -> str:
 
 def _describe_term_and_vacancies(fact: ElectionFact) -> list[str]:
     count, texts = len(fact.elected), []
-    if count and fact.is_ended:
+    if count and fact.is_ended and not fact.is_typed_up:  # Nobody is asked this when typing up.
         texts.append(ngettext("This person accepts the mandate.", "These people accept their mandates.", count))
     if count and fact.mandate_ends_on is not None:
         until = format_date(fact.mandate_ends_on)
