@@ -95,7 +95,7 @@ def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(club: Main
     user.click("Réunions")
     user.click("Nouveau compte rendu")
     user.click(get_view(club).name_members)
-    for name, tab_count in zip(NAMES, (1, 1, 1, 2, 0), strict=True):
+    for name, tab_count in zip(NAMES, (1, 1, 1, 2, 1), strict=True):
         hands.type(name)
         user.press(*["Tab"] * tab_count)
     user.click("Enregistrer")
