@@ -111,7 +111,7 @@ def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Appli
         missed = [
             check.is_required for check in app.minutes.checks(sample.meeting) if "voix non comptées" in check.text
         ]
-        return missed, "à l’unanimité des votants" in generate_minutes(app, sample.meeting)
+        return missed, "4 voix peuvent s’exprimer" in generate_minutes(app, sample.meeting)
 
     assert uncounted_vote_checks() == ([], False)
     forgotten(sample, 6, MovementKind.ARRIVED)
