@@ -195,7 +195,7 @@ def test_who_is_imported_without_a_day_stood_for_the_member_before_the_import(ap
     assert "Lucie Vannier" in {elector.representative for elector in electors}
 
 
-def test_who_was_sent_a_link_comes_in_and_counts_for_no_quorum_that_does_not_say_so(
+def test_who_was_sent_a_link_comes_in_and_counts_where_the_statutes_are_silent(
     app: Application, clock: FixedClock, no_rules: MeetingSample
 ) -> None:
     record_answers(app, "quorum | 12 | le quart au moins")
@@ -205,7 +205,7 @@ def test_who_was_sent_a_link_comes_in_and_counts_for_no_quorum_that_does_not_say
         MeetingCheckIn(meeting_id=meeting, party_id=no_rules.members["Abeille"], mode=ParticipationMode.REMOTE)
     )
     quorum = app.live_meeting.snapshot(meeting).quorum
-    assert (quorum.remote, quorum.counted) == (1, 0)
+    assert (quorum.remote, quorum.counted) == (1, 1)
 
 
 def test_who_came_by_the_link_is_added_to_the_minutes_afterwards(

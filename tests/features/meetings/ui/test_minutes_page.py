@@ -306,14 +306,14 @@ def test_the_second_person_to_correct_a_fact_is_told(
 ) -> None:
     scroll_to_text(view, HUGO)
     view.actions_.correct_current_fact()
-    left = app.live_meeting.detail(meeting).movements[-1]
+    left = [row for row in app.live_meeting.detail(meeting).movements if row.name == "Hugo Delmas"][-1]
     other = CorrectMovement(
         meeting_id=meeting, party_id=left.party_id, kind=left.kind, at=left.at.replace(second=30), movement_id=left.id
     )
     app.minutes.correct_movement(other)
     settle()
     assert visible_text(submit_fact_dialog(settle, at=time(15, 35)).error_strip)
-    assert app.live_meeting.detail(meeting).movements[-1].at == other.at
+    assert [row.at for row in app.live_meeting.detail(meeting).movements if row.id == left.id] == [other.at]
 
 
 def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
