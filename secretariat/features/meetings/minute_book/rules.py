@@ -150,7 +150,8 @@ def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[Cha
     minutes: dict[int, str] = {}
     for link in (*seals, *signed):
         meeting_id, kind, pdf = document_key(link)
-        if kind is SealKind.MINUTES and minutes.setdefault(meeting_id, pdf) != pdf:
+        original = pdf if kind is SealKind.MINUTES else kind.value  # short minutes may have several versions
+        if kind is not SealKind.ERRATUM and minutes.setdefault(meeting_id, original) != original:
             message = N_("{paper}: this meeting already has other minutes.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     return None
