@@ -99,7 +99,8 @@ def build_report_document(
     report: AnnualReport, chapters: Sequence[ReportChapterRow], association: AssociationDetail, logo: bytes | None
 ) -> AnnualReportDocument:
     """Build the report from the chapters that are included and not empty."""
-    parts, photos = [], {}
+    parts: list[str] = []
+    photos: dict[str, bytes] = {}
     for chapter in chapters:
         listing = format_chapter_listing(report, chapters, chapter)
         if not chapter.is_included or not (chapter.is_written or listing):

@@ -9,7 +9,7 @@ from typing import Any
 
 from PySide6.QtCore import QSize, Qt, QTimer
 from PySide6.QtGui import QHideEvent, QPixmap
-from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
+from PySide6.QtWidgets import QCheckBox, QLabel, QToolButton, QWidget
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
@@ -126,7 +126,10 @@ class ReportChapterEditor(QWidget):
         self.text.edited.connect(self._on_edited)
         self.title.returnPressed.connect(self.text.setFocus)
         self.photo_button = button(_("Add a photo…"), "link", icon="plus", compact=True, on=self._add_photo)
-        self._tools = wrap_layout(row((RichTextToolbar(self.text), 1), self.photo_button))
+        toolbar = RichTextToolbar(self.text)
+        for tool in toolbar.findChildren(QToolButton):
+            tool.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self._tools = wrap_layout(row((toolbar, 1), self.photo_button))
         self.keep_button = button(_("Keep my text"), compact=True, on=lambda: self._end_conflict(keeps_mine=True))
         discard_button = button(_("Use their text"), compact=True, on=lambda: self._end_conflict(keeps_mine=False))
         warning = label(_("Somebody else has changed this chapter."), tone="warn", wrap=True)
