@@ -46,7 +46,7 @@ FAURE Noé|01/06/2021|Éveil|blanche|Baby judo|Mme Faure 06 39 98 20 09|||5 rue 
 Nouveaux inscrits
 GIRARD Inès|22/12/2012|Minime|verte|Enfant|Paul et Julie GIRARD|||7 rue Basse|79230|Aiffres||60+30|chèque||oui
 Total||||||||||||1010|||
-"""
+"""  # noqa: E501
 
 WALKING_RATES = (
     Rate(name="Individuel", amount=Decimal(32)),
@@ -64,7 +64,7 @@ M.|TANGUY|Loïc|6 rue Verte|29000|Quimper||Couple|50|oui|30||Rapide
 Mme|ROLLAND|Eva|6 rue Verte|29000|Quimper||Couple||oui|25||Rapide
 Mme|PERON|Odile|1 place Laennec|29000|Quimper||Sympathisant|10|non|||
 M.|SALAUN|Hervé||29000|Quimper|||30||||Rapide
-"""
+"""  # noqa: E501
 
 
 def write_workbook(path: Path, text: str) -> Path:

@@ -14,6 +14,7 @@ from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import AssociationSignatory
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees import queries
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import (
@@ -21,7 +22,6 @@ from secretariat.features.committees.rules import (
     MAX_GAP,
     PRESIDENCY,
     PROTOCOL_ORDER,
-    SINCE_ALWAYS,
     CommitteeKind,
     MandateFunction,
     SignaturePower,

@@ -79,9 +79,6 @@ PROTOCOL_ORDER = {
 }
 
 
-SINCE_ALWAYS = date(1901, 7, 1)
-"""The start of a mandate that was already running when it was entered. It is never shown."""
-
 # The first match wins: « vice-présidente » is not a president.
 _OFFICE_PATTERNS = (
     (MandateFunction.VICE_PRESIDENT, r"vice.?pres\w*"),

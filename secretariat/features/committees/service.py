@@ -18,6 +18,7 @@ from secretariat.db.errors import UndoDependencyError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees import documents, queries
 from secretariat.features.committees.commands import (
     EndMandate,
@@ -45,7 +46,6 @@ from secretariat.features.committees.rows import CommitteeDetail, CommitteeRow, 
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     JOINABLE_KINDS,
-    SINCE_ALWAYS,
     CommitteeKind,
     MandateOrigin,
     compute_planned_end,

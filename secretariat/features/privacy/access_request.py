@@ -23,8 +23,8 @@ from secretariat.db.change_journal import from_journal_value, to_journal_value
 from secretariat.db.journal_reading import Values, iter_former_values
 from secretariat.db.personal_data import PersonalColumnSpec, PersonalDataSpec, get_mapped_column
 from secretariat.features.association.queries import load_association_detail, load_stationery
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Mandate
-from secretariat.features.committees.rules import SINCE_ALWAYS
 from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.queries.letter_recipients import build_guest_recipient

@@ -7,8 +7,9 @@ import pytest
 
 from secretariat.core.errors import UserError
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import NameOfficers, SaveCommittee, SaveMandate
-from secretariat.features.committees.rules import SINCE_ALWAYS, CommitteeKind
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.rules import MandateFunction as Office
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.offices.commands import SaveOfficeElection

@@ -30,7 +30,7 @@ from secretariat.features.association.rules.settings_and_statute_enums import (
 from secretariat.features.association.rules.statute_parameters import PARAMETERS, PARAMETERS_BY_NAME
 
 SINCE_ALWAYS = date(1901, 7, 1)
-"""The effective date of the first statutes: only a change has a real date. It is never shown."""
+"""The start of the first statutes and first mandates: only a change has a real date. It is never shown."""
 
 _ARTICLE_NUMBER = re.compile(r"\d|[IVXL]+\b")
 

@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_statute_rows
 from secretariat.features.association.rules import MeetingKind, Statutes, resolve_statutes
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.queries import load_committee_rows, load_mandate_rows
 from secretariat.features.committees.rows import (
     CommitteeDetail,
@@ -25,7 +26,6 @@ from secretariat.features.committees.rows import (
 )
 from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
-    SINCE_ALWAYS,
     CommitteeKind,
     MandateOrigin,
     MandateTerm,

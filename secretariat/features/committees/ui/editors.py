@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
 from secretariat.features.committees.rules import (
@@ -19,7 +20,6 @@ from secretariat.features.committees.rules import (
     JOINING_LABELS,
     ORIGIN_LABELS,
     SIGNATURE_LABELS,
-    SINCE_ALWAYS,
     CommitteeKind,
     MandateFunction,
     MandateOrigin,

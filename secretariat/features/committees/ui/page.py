@@ -15,6 +15,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.routes import CommitteesRoute, Route
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import RecordDeclaration
 from secretariat.features.committees.rows import (
     CommitteeDetail,
@@ -27,7 +28,6 @@ from secretariat.features.committees.rules import (
     GOVERNING_KINDS,
     ORIGIN_LABELS,
     SIGNATURE_LABELS,
-    SINCE_ALWAYS,
     CommitteeKind,
     MandateOrigin,
     compute_renewal_lots,

@@ -10,9 +10,10 @@ from sqlalchemy import select
 
 from secretariat.db.statement_cache import find_record_by, load_records_by
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.officer_changes import seat_officers, unseat_officers
-from secretariat.features.committees.rules import SINCE_ALWAYS, MandateFunction
+from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MeetingState

@@ -8,8 +8,9 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.queries import load_mandate_rows, load_person_choices
-from secretariat.features.committees.rules import GOVERNING_KINDS, SINCE_ALWAYS, list_held_offices
+from secretariat.features.committees.rules import GOVERNING_KINDS, list_held_offices
 from secretariat.features.meetings.minutes.rules.names_and_numbers import format_deciding_committee
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection

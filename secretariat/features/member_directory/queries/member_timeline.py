@@ -22,8 +22,9 @@ from secretariat.core.routes import CommitteeRoute, CommitteesRoute, EventRoute
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.features.association.queries import load_enabled_features
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
-from secretariat.features.committees.rules import JOINABLE_KINDS, SINCE_ALWAYS, format_mandate_title
+from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS

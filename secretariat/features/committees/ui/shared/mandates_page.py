@@ -17,15 +17,10 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import search_key
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow, MandateRow
-from secretariat.features.committees.rules import (
-    JOINABLE_KINDS,
-    ORIGIN_LABELS,
-    SINCE_ALWAYS,
-    CommitteeKind,
-    MandateOrigin,
-)
+from secretariat.features.committees.rules import JOINABLE_KINDS, ORIGIN_LABELS, CommitteeKind, MandateOrigin
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

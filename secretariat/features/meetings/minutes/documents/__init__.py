@@ -270,12 +270,12 @@ def _iter_advance_attendees(facts: MeetingFacts) -> Iterator[Attendee]:
 
 
 def build_minutes_signatories(facts: MeetingFacts) -> tuple[DocumentSignatory, ...]:
-    """Return the meeting's chair and secretary as signatories, with a gendered title for the chair."""
+    """Return the meeting's chair and secretary as signatories; the secretary only if one is named."""
     chair, secretary = facts.signing_chair, facts.signing_secretary
-    return (
-        DocumentSignatory(role=format_chair_title(chair), name=chair.text_with_office if chair else ""),
-        DocumentSignatory(role=_("Secretary of the meeting"), name=secretary.text_with_office if secretary else ""),
-    )
+    first = DocumentSignatory(role=format_chair_title(chair), name=chair.text_with_office if chair else "")
+    if secretary is None:
+        return (first,)
+    return first, DocumentSignatory(role=_("Secretary of the meeting"), name=secretary.text_with_office)
 
 
 def format_chair_title(chair: FormattedName | None) -> str:

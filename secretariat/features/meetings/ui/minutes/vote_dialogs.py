@@ -162,9 +162,10 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
 
     def build_command(typed: dict[str, Any]) -> CorrectVote:
         def tally(rank: int) -> VoteTally:
-            return VoteTally(
-                **{f"{choice.value}_count": typed[f"{choice.value}_{rank}"] or 0 for choice in BallotChoice}
-            )  # type: ignore[arg-type]
+            counts: dict[str, Any] = {
+                f"{choice.value}_count": typed[f"{choice.value}_{rank}"] or 0 for choice in BallotChoice
+            }
+            return VoteTally(**counts)
 
         ranks = range(len(tallies))
         empty = [choice for choice in BallotChoice if any(typed[f"{choice.value}_{rank}"] is None for rank in ranks)]

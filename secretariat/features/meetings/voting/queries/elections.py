@@ -17,9 +17,10 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes, VotingRightsCutoff
+from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.queries import load_committee_mandates, load_mandates_in_office
-from secretariat.features.committees.rules import SINCE_ALWAYS, do_periods_overlap, get_mandate_end
+from secretariat.features.committees.rules import do_periods_overlap, get_mandate_end
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.models import Meeting
