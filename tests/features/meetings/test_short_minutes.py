@@ -166,7 +166,7 @@ def test_finishing_needs_somebody_present_and_a_draft_can_be_deleted(club: Appli
 
 
 def test_a_quorum_set_by_the_statutes_is_printed_and_never_blocks(club: Application) -> None:
-    for name, value in (("quorum", "2/3"), ("proxies_allowed", "yes")):
+    for name, value in (("quorum", "2/3"), ("proxies_allowed", True)):
         rule = SetStatute(meeting_kind=MeetingKind.BUREAU, name=name, value=value, effective_on=date(2000, 1, 1))
         club.association.set_statute(rule)
     page = write(club)

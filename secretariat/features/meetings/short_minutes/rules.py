@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
 from datetime import date
 from difflib import SequenceMatcher
 from typing import Any
@@ -131,9 +131,8 @@ def merge_short_minutes(before: ShortMinutes, mine: ShortMinutes, theirs: ShortM
         rows = (choose(old.get(id_), own.get(id_), other.get(id_)) for id_ in {**own, **other})
         return tuple(filter(None, rows))
 
-    values = {
-        name: choose(getattr(before, name), getattr(mine, name), getattr(theirs, name))
-        for name in ("body", "held_on", "starts", "place")
-    }
-    people, followed = merge_rows("people", "key"), merge_rows("followed", "id")
-    return replace(mine, text=text.text, people=people, followed=followed, **values), bool(conflicts)
+    values: dict[str, Any] = {"people": merge_rows("people", "key"), "followed": merge_rows("followed", "id")}
+    values["text"] = text.text
+    for name in {field.name for field in fields(mine)} - values.keys():
+        values[name] = choose(getattr(before, name), getattr(mine, name), getattr(theirs, name))
+    return replace(mine, **values), bool(conflicts)

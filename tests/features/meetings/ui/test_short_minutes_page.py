@@ -84,6 +84,7 @@ def write_and_send(window: MainWindow, user: CountingUser) -> None:
     user.click(view.people.ticks[3].present)
     user.click(view.people.ticks[3].excused)
     user.click(view.day)
+    user.press("Ctrl+A")
     user.hands.type("hier")
     user.click(view.send)
     user.click(window.current_page().foot.send)
