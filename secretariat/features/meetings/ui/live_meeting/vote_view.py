@@ -459,6 +459,8 @@ class VoteView(QWidget):
         if entry is None:
             return
         if not self.proclaim.isEnabled():
+            if not self.anyway.isHidden():
+                self.anyway.click()
             if not self.settle.isHidden():
                 self.settle.setFocus()
             if self.casting_row.isVisibleTo(self) and self._chosen_casting is None:
@@ -576,8 +578,7 @@ class VoteView(QWidget):
         quorum = entry.detail.quorum if has_own_quorum else snapshot.quorum
         is_lost = not is_done and not quorum.allows_voting
         self.anyway.setVisible(is_lost)
-        for widget in (self.proclaim, self.enter_key):
-            widget.setVisible(not is_lost)
+        self.proclaim.setVisible(not is_lost)
         decision = preview.decision
         self.skip.setVisible(not is_done and (is_lost or not self.is_running or not preview.tally.total))
         may_cast = resolution.rule.has_casting_vote
