@@ -10,6 +10,7 @@ from PySide6.QtCore import QMimeData
 from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
 
 from secretariat import bootstrap
+from secretariat.features.mail.ui.shared import composer_page
 from secretariat.features.meetings.routes import NewShortMinutesRoute
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.ui.page import MeetingsPage
@@ -91,7 +92,14 @@ def write_and_send(window: MainWindow, user: CountingUser) -> None:
 
 
 @pytest.mark.smoke
-def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(club: MainWindow, hands: SimulatedUser) -> None:
+def test_monthly_minutes_take_at_most_15_clicks_and_25_the_first_time(
+    club: MainWindow, hands: SimulatedUser, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def choose_folder(*_arguments: object) -> Path:
+        user.count += 2  # the system's dialog: a folder, then OK
+        return home
+
+    monkeypatch.setattr(composer_page, "ask_folder", choose_folder)
     app, user = club.context.opened, CountingUser(hands)
     user.click("Réunions")
     user.click("Nouveau compte rendu")
