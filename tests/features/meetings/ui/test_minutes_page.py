@@ -312,7 +312,9 @@ def test_the_second_person_to_correct_a_fact_is_told(
     )
     app.minutes.correct_movement(other)
     settle()
-    assert visible_text(submit_fact_dialog(settle, at=time(15, 35)).error_strip)
+    refused = submit_fact_dialog(settle, at=time(15, 35))
+    assert visible_text(refused.error_strip)
+    refused.reject()
     assert [row.at for row in app.live_meeting.detail(meeting).movements if row.id == left.id] == [other.at]
 
 

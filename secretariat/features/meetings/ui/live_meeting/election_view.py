@@ -317,6 +317,7 @@ class ElectionView(QWidget):
         self.anyway = button(_("Vote anyway…"), large=True)
         for widget in (self.lot, self.end, self.anyway, self.main, self.enter_key):
             self.strip.add_action(widget)
+        self.anyway.hide()
         self.voters, self._votes = VoterChecklistCard(), 0
         self.voters.hide()
         self.voters.marked.connect(self._on_voter_marked)

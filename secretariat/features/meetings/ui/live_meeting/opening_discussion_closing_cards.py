@@ -139,6 +139,7 @@ class OpeningCard(CardPanel):
             row(self.advance, None),
             self.strip_slot,
         )
+        self.anyway.hide()
         self.chair.picked.connect(self._choose_chair)
         self.chair.not_found.connect(lambda _text: self._go_to_secretary())
         self.chair.field.textEdited.connect(lambda _text: self._forget_chair())
@@ -202,10 +203,9 @@ class OpeningCard(CardPanel):
         )
         self.advance.setVisible(not is_open and live.can_import_votes)
         is_sure = quorum.is_reached and not quorum.is_in_doubt
-        self.open.setVisible(not is_open and is_sure)
-        self._key.setVisible(not is_open and is_sure)
-        self.anyway.setVisible(not is_open and not is_sure)
-        self.failed.setVisible(not is_open and not quorum.is_reached)
+        shown = {self.open: is_sure, self._key: is_sure, self.anyway: not is_sure, self.failed: not quorum.is_reached}
+        for widget in sorted(shown, key=shown.__getitem__):  # Hide first: all at once would widen the window.
+            widget.setVisible(not is_open and shown[widget])
         self.open.setEnabled(is_sure)
         self.save_button.setVisible(is_open)
         self.back.setVisible(is_open)

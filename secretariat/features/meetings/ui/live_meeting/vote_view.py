@@ -237,6 +237,7 @@ class VoteView(QWidget):
         self.anyway = button(_("Vote anyway…"), large=True)
         for widget in (self.settle, self.anyway, self.proclaim, self.enter_key):
             self.strip.add_action(widget)
+        self.anyway.hide()
         self.explanation = make_placeholder_edit(_("Why the counts and the votes present differ"))
         self.casting = SegmentedControl(
             [(choice.value, _(CHOICE_LABELS[choice])) for choice in (BallotChoice.FOR, BallotChoice.AGAINST)],
@@ -577,8 +578,9 @@ class VoteView(QWidget):
         has_own_quorum = is_done or resolution.part is AssemblyPart.EXTRAORDINARY or bool(resolution.recused)
         quorum = entry.detail.quorum if has_own_quorum else snapshot.quorum
         is_lost = not is_done and not quorum.allows_voting
-        self.anyway.setVisible(is_lost)
-        self.proclaim.setVisible(not is_lost)
+        hidden, shown = (self.proclaim, self.anyway) if is_lost else (self.anyway, self.proclaim)
+        hidden.hide()
+        shown.show()
         decision = preview.decision
         self.skip.setVisible(not is_done and (is_lost or not self.is_running or not preview.tally.total))
         may_cast = resolution.rule.has_casting_vote
