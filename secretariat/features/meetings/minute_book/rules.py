@@ -143,8 +143,10 @@ def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[Cha
         return link.stated["meeting_id"], link.kind, link.pdf_digest
 
     signed_keys = set(map(document_key, signed))
-    for link in seals[signed[0].stated["after_seal"] :] if signed else ():
-        if document_key(link) not in signed_keys:
+    legacy_count = signed[0].stated["after_seal"] if signed else len(seals)
+    for index, link in enumerate(seals):
+        is_legacy = index < legacy_count and link.kind is not SealKind.SHORT  # short minutes were always signed
+        if not is_legacy and document_key(link) not in signed_keys:
             message = N_("{paper}: the archived PDF is not one that was signed.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     minutes: dict[int, str] = {}
