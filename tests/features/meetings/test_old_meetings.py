@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import PARAMETERS, MeetingKind, ParameterType
-from secretariat.features.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.features.committees.commands import EndMandate, NameOfficers, SaveCommittee, SaveMandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
@@ -43,6 +43,7 @@ from secretariat.features.members.rules import State
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_meeting_scenario import play
 from tests.helpers.services.board_sample import at as board_at
+from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.meetings_sample import COMPANIES, prepare
 from tests.helpers.setup_cache import cached_setup
 
@@ -285,3 +286,18 @@ def test_a_board_held_tells_the_same_after_any_change(
     clock.instant += timedelta(days=400)
     after = picture(app, meeting, hours)
     assert [name for name in before if before[name] != after[name]] == []
+
+
+def test_a_board_held_keeps_the_offices_held_in_the_bureau(app: Application, clock: FixedClock) -> None:
+    meeting, people = prepare_board(app)
+    app.committees.name_officers(NameOfficers(officers=((MandateFunction.TREASURER, people["Maud"]),)))
+    clock.instant = board_at(15, 0)
+    for party_id in people.values():
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=party_id))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Alix Renard"))
+    app.live_meeting.close_meeting(meeting)
+    before = generate_minutes(app, meeting)
+    assert "Mme Maud Texier (trésorière)" in " ".join(before.split())
+    clock.instant += timedelta(days=40)
+    change_mandates(app, people)
+    assert generate_minutes(app, meeting) == before

@@ -14,7 +14,9 @@ from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_member_kind
-from secretariat.features.association.rules import ASSEMBLIES, Statutes
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.rules import CommitteeKind, MandateFunction, select_in_office
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatusResult
 from secretariat.features.meetings import queries
@@ -343,6 +345,10 @@ def _build_unpaid_reason(status: DuesStatusResult | None) -> Reason | None:
 
 
 def _load_committee_entries(session: Session, meeting: Meeting) -> tuple[RollEntry, ...]:
+    """List the members in office. A board member without an office there has the title held in the bureau."""
+    mandates = load_mandate_rows(session, meeting.held_on) if meeting.kind is MeetingKind.BOARD else ()
+    bureau = select_in_office([row for row in mandates if row.body_kind is CommitteeKind.BUREAU], meeting.held_on)
+    offices = {row.person_id: row.title for row in bureau if row.function is not MandateFunction.MEMBER}
     return tuple(
         RollEntry(
             membership_id=0,
@@ -351,7 +357,7 @@ def _load_committee_entries(session: Session, meeting: Meeting) -> tuple[RollEnt
             name=seat.person,
             sort_key=seat.sort_key,
             representative=seat.organisation,
-            college=seat.title,
+            college=offices.get(seat.person_id, seat.title) if seat.function is MandateFunction.MEMBER else seat.title,
             votes=1,
             may_vote=True,
         )

@@ -14,7 +14,12 @@ from secretariat.core.text_normalization import is_same_name, name_key, normaliz
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.rows import MandateRow
-from secretariat.features.committees.rules import FUNCTION_LABELS, CommitteeKind, MandateFunction, select_in_office
+from secretariat.features.committees.rules import (
+    FUNCTION_LABELS,
+    CommitteeKind,
+    MandateFunction,
+    select_in_office,
+)
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import MeetingOfficers
 from secretariat.features.meetings.minutes.rules.names_and_numbers import (
@@ -22,6 +27,7 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     build_formatted_name,
     join_formatted_names,
 )
+from secretariat.features.meetings.offices.queries import load_office_elections
 from secretariat.features.meetings.queries import electoral_roll as rolls
 from secretariat.features.meetings.rules import find_guardian_note
 from secretariat.features.meetings.text import format_reasons
@@ -30,6 +36,8 @@ from secretariat.features.members.rules import Gender, PartyKind, infer_gender
 from secretariat.features.members.rules.name_parsing import build_name_sort_key
 
 _TITLES = ("mme ", "mme. ", "madame ", "m. ", "mr ", "monsieur ")
+# A roll stores titles in the language that was in use when it was frozen.
+_PLAIN_MEMBER_TITLES = {"Administrateur", "Administratrice", "Membre", "Board member", "Member"}
 
 
 class ParticipantNames:
@@ -37,6 +45,7 @@ class ParticipantNames:
 
     def __init__(self, session: Session, detail: LiveMeetingDetail) -> None:
         self._session, self._held_on = session, detail.meeting.held_on
+        self._meeting_id = detail.meeting.id
         self._is_assembly = detail.meeting.kind in ASSEMBLIES
         self._persons = {row.party_id: row.person for row in detail.movements if row.person}
         self._electors = {elector.party_id: elector for elector in detail.electors}
@@ -59,7 +68,10 @@ class ParticipantNames:
 
     @cached_property
     def _offices(self) -> dict[str, str]:
-        """Return the offices held at the end of the meeting, such as « trésorière », by name key."""
+        """Return the offices held at the end of the meeting, such as « trésorière », by name key.
+
+        A committee's members keep the title on its roll, which later changes of mandates do not affect.
+        """
         held = [
             row
             for row in self.mandates
@@ -67,11 +79,17 @@ class ParticipantNames:
             and row.function is not MandateFunction.MEMBER
         ]
         # An office that ends on the day stands unless somebody takes it over on that day.
-        return {
-            name_key(row.person): row.title[:1].lower() + row.title[1:]
+        titles = {
+            name_key(row.person): row.title
             for function in MandateFunction
             for row in select_in_office([row for row in held if row.function is function], self._held_on)
         }
+        if not self._is_assembly and not load_office_elections(self._session, self._meeting_id):
+            titles |= {
+                name_key(elector.name): "" if elector.college in _PLAIN_MEMBER_TITLES else elector.college
+                for elector in self._electors.values()
+            }
+        return {key: title[:1].lower() + title[1:] for key, title in titles.items()}
 
     def add_office(self, name: FormattedName | None) -> FormattedName | None:
         """Return the name with the office that this person holds in the association, if any."""
@@ -90,9 +108,8 @@ class ParticipantNames:
             return FormattedName(text=f"{child.text} ({format_reasons((note,))})", gender=child.gender)
         if kind is PartyKind.PERSON or not self._is_assembly:
             person_name = build_formatted_name(elector.name if elector else name, civility)
-            return (
-                person_name if self._is_assembly else replace(person_name, office=self._offices.get(name_key(name), ""))
-            )
+            office = "" if self._is_assembly else self._offices.get(name_key(elector.name if elector else name), "")
+            return replace(person_name, office=office)
         person = self._persons.get(party_id) or (elector.representative if elector else "")
         return build_formatted_name(
             person, self._civilities.get(name_key(person), ""), organisation=elector.name if elector else name
