@@ -219,7 +219,7 @@ holder.proxies_due | 11 | 3 jours
 cap | 11 | 1 pouvoir
 majority | 11 | la majorité ; membres présents ou représentés
 tie | 11 | est prépondérante
-secret | 11 | de personne
+secret | 11 | de l’assemblée elle-même
 secret.secret_elections | 11 | à main levée
 change | 12 | la majorité simple ; en assemblée extraordinaire
 change.dissolution | 17 | la majorité ; suffrages exprimés ; en assemblée extraordinaire

@@ -296,7 +296,7 @@ YES, NO = "est admis", "n’est pas admis"
         ("advance", "On peut voter en ligne. Le vote par correspondance est interdit.", {"online": YES, "postal": NO}),
         ("holder", "Le vote par procuration est admis, le vote par correspondance est interdit.", {}),
         ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne : pas de pouvoirs"}),
-        ("secret", HANDS, {"who": "de personne", "how": "au scrutin secret"}),
+        ("secret", HANDS, {"who": "de l’assemblée elle-même", "how": "au scrutin secret"}),
         ("secret", f"{HANDS} Un membre peut demander le secret.", {"who": "d’un membre", "how": "au scrutin secret"}),
         ("secret", f"{HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
         (

@@ -98,10 +98,11 @@ def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
     app: Application, clock: FixedClock
 ) -> None:
     meeting = held(app, clock)
-    version = app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=""))
+    without_chair = board(app, date(2027, 4, 13))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=without_chair, body="Texte"))
     with pytest.raises(MinutesIncompleteError, match="il manque"):
-        app.minute_book.sign(meeting)
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", version=version))
+        app.minute_book.sign(without_chair, is_held=True)
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     with pytest.raises(MinutesStateError, match="après sa réunion"):
         app.minute_book.sign(meeting, date(2027, 6, 1))
     app.minute_book.sign(meeting)

@@ -17,6 +17,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
 from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.form import FormDialog
 from tests.helpers.services.meetings_sample import MeetingSample
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.meetings import Settle, app, context, notice_texts, sample, settle  # noqa: F401
@@ -132,13 +133,17 @@ def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
     assert "Changement de dirigeants du 01/04/2027\u00a0: à déclarer avant le 01/07/2027." in board_text
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
-    press(page.board, "Ratifié")
-    press(page.board, "Déclaré")
-    settle()
+    for action, proposed, day in (("Ratifié", None, date(2027, 5, 20)), ("Déclaré", app.today, date(2027, 5, 28))):
+        press(page.board, action)
+        (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
+        assert dialog.form.values() == {"on": proposed}
+        dialog.form.set_values({"on": day})
+        dialog.submit()
+        settle()
     (mandate,) = app.committees.mandates()
-    assert mandate.ratified_on == date(2027, 6, 1)
-    assert app.committees.declarations()[0].declared_on == date(2027, 6, 1)
-    assert "déclaré le 01/06/2027" in texts(page.board)
+    assert mandate.ratified_on == date(2027, 5, 20)
+    assert app.committees.declarations()[0].declared_on == date(2027, 5, 28)
+    assert "déclaré le 28/05/2027" in texts(page.board)
 
 
 def test_who_sat_on_a_past_day_is_asked_above_the_table(page: CommitteesPage, app: Application, settle: Settle) -> None:
@@ -174,7 +179,7 @@ def test_how_a_person_signs_is_chosen_in_the_mandate_and_shown_on_the_board_page
     (mandate,) = app.committees.mandates()
     assert mandate.signature is SignaturePower.JOINT
     shown = texts(page.board)
-    assert "· signature conjointe" in shown
+    assert "Claire Aubert — Abeille Data signature conjointe" in shown  # a first mandate has no start date
     assert "personne ne peut engager l’association" in shown
     page._open_mandate_by_id(mandate.id)
     editor.form.set_values({"signature": None})
