@@ -98,7 +98,7 @@ def test_each_line_tells_the_hours_of_who_came_or_went_and_the_fate_of_pouvoirs(
         "En salle, 14 h – 15 h 40",
         "",
     )
-    assert row_texts(rows["Inès"]) == ("—", "", "", "représenté par Léa Guérin, 15 h – 15 h 40")
+    assert row_texts(rows["Inès"]) == ("—", "", "", "représentée par Léa Guérin, 15 h – 15 h 40")
     assert row_texts(rows["Noé"]) == ("1", "Pouvoir de Basile Cordier (à partir de 15 h 30)", "", "")
 
 
@@ -143,6 +143,12 @@ def test_lines_are_left_to_sign_until_the_sitting_is_closed(app: Application, cl
     assert app.minutes.attendance_sheet(meeting).spare_line_count == 0
 
 
+def test_the_blank_sheet_has_a_box_for_the_secretary_yet_to_be_chosen(app: Application) -> None:
+    meeting, _people = prepare_board(app)
+    _chair, secretary = app.minutes.attendance_sheet(meeting).signatories
+    assert (secretary.role, secretary.name) == ("Secrétaire de séance", "")
+
+
 def test_nobody_is_absent_while_the_sitting_goes_on(app: Application, clock: FixedClock) -> None:
     rows = lines(app.minutes.attendance_sheet(play(app, clock, until_closed=False)))
     assert row_texts(rows["Maud"]) == ("—", "", "", "")
@@ -172,7 +178,7 @@ def test_a_pouvoir_that_waits_for_its_holder_counts_from_the_arrival(app: Applic
         "En salle, 15 h 30 – 15 h 35 (2 voix) ; à distance, 15 h 35 – 16 h",
         "",
     )
-    assert row_texts(rows["Inès"])[3] == "représenté par Léa Guérin, 15 h 30 – 16 h (1 voix)"
+    assert row_texts(rows["Inès"])[3] == "représentée par Léa Guérin, 15 h 30 – 16 h (1 voix)"
     assert [value for _label, value in sheet.totals] == ["1", "0", "0", "1", "1", "1"]
 
 

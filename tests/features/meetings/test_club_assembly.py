@@ -145,7 +145,12 @@ def test_household_rate_gives_both_spouses_a_vote(app: Application) -> None:
 
 def test_usual_agenda_names_the_seasons(app: Application, families: Families) -> None:
     titles = {item.title for item in app.meetings.detail(plan_assembly(app, date(2028, 1, 22))).agenda}
-    assert titles >= {"Rapport d’activité 2026-2027", "Comptes 2026-2027", "Budget 2027-2028", "Cotisations 2028-2029"}
+    assert titles >= {
+        "Rapport moral et d’activité 2026-2027",
+        "Rapport financier 2026-2027",
+        "Budget 2027-2028",
+        "Cotisations 2028-2029",
+    }
 
 
 @pytest.mark.parametrize(

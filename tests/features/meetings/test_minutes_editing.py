@@ -148,6 +148,7 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
     writing.record_external_convocation(
         RecordExternalConvocation(meeting_id=meeting, sent_on=sent_on, channel=Channel.EMAIL)
     )
+    writing.begin_minutes(meeting)
     writing.save_text(meeting, kept := app.meetings.minutes(meeting).body, f"{kept}\n\nOrdre du jour : budget.")
     app.minute_book.sign(meeting)
     for action in (*actions.values(), lambda: writing.save_text(meeting, "", "Trop tard")):
@@ -257,11 +258,13 @@ def test_a_vote_is_added_to_a_meeting_whose_attendance_was_typed(app: Applicatio
     app.meetings.end_meeting(meeting, MeetingState.CLOSED)
     present = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.PRESENT, name="—")
     app.meetings.record_presences(tuple(people.values())[:8], present)
-    with pytest.raises(UserError, match="quorum"):
-        app.minutes.correct_vote(voted(meeting, at(15, 30), 8))
-    app.meetings.record_presences(tuple(people.values())[:10], present)
     app.minutes.begin_minutes(meeting)
-    app.minutes.correct_vote(voted(meeting, at(15, 30), 8, 2))
+    resolution = app.minutes.correct_vote(voted(meeting, at(15, 30), 8))
+    without_quorum = "Le vote a lieu sans quorum (8 présents ou représentés sur 17, pour 9 requis)."
+    assert without_quorum in flat(app.minutes.rendered_minutes(meeting))
+    app.meetings.record_presences(tuple(people.values())[:10], present)
+    app.minutes.correct_vote(voted(meeting, at(15, 30), 8, 2, resolution))
     text = flat(app.minutes.rendered_minutes(meeting))
+    assert "sans quorum" not in text
     assert "Le quorum est atteint : 10 présents" in text
     assert "**adoptée** par 8 voix pour et 2 contre." in text

@@ -74,8 +74,8 @@ def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, 
     app.voting.open_vote(other)
     board.vote(16, resolution=other)
     app.voting.proclaim(other)
-    first, second = written(app, board.meeting, "[15 h 11]").split("### Deuxième")
-    assert "M. Hugo Delmas quitte la séance à 15 h 11 et n’a pas pris part au vote. [15 h 12] ### Première" in first
+    first, second = written(app, board.meeting, "[15 h 11]").split("**Deuxième")
+    assert "M. Hugo Delmas quitte la séance à 15 h 11 et n’a pas pris part au vote. [15 h 12] **Première" in first
     assert "Le quorum demeure" in first
     assert "Hugo" not in second
 
@@ -95,7 +95,7 @@ def test_who_voted_by_name_and_left_is_not_said_to_have_missed_the_vote(app: App
     assert "M. Hugo Delmas quitte la séance à 15 h 11. " in text
     assert "M. Basile Cordier quitte la séance à 15 h 11 et n’a pas pris part au vote." in text
     assert text.count("pris part au vote") == 2  # and Jules, who stayed
-    assert "(15 voix). Un administrateur ne répond pas." in text
+    assert "**adoptée** par 15 voix pour. Un administrateur ne répond pas." in text
 
 
 def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, clock: FixedClock) -> None:
@@ -108,7 +108,7 @@ def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, 
     clock.instant = at(15, 30)
     app.live_meeting.close_meeting(board.meeting)
     lost = "Le quorum n’étant plus atteint (8 présents ou représentés sur 17, pour 9 requis), cette résolution n’est"
-    first, second = written(app, board.meeting, "[15 h 10]").split("### Deuxième")
+    first, second = written(app, board.meeting, "[15 h 10]").split("**Deuxième")
     assert f"{lost} pas mise aux voix. La séance est abrégée." in first
     assert first.count("quitte la séance à 15 h 10") == 9
     assert "pris part au vote" not in first
@@ -208,7 +208,7 @@ def test_a_vote_by_college_gives_the_score_that_decides(app: Application, clock:
     app.voting.open_vote(other)
     count(app, other, Entreprises=VoteTally(for_count=1, against_count=1), Écoles=VoteTally(for_count=2))
     app.voting.proclaim(other)
-    first, second = written(app, meeting, "### Première").split("### Deuxième")
+    first, second = written(app, meeting, "**Première").split("**Deuxième")
     lost = "aucune voix pour et une abstention ; un blanc ; faute de suffrage exprimé, son poids est perdu"
     assert f"poids 1/3 : {lost}" in first
     assert (

@@ -19,7 +19,9 @@ from secretariat.features.meetings.minutes.commands import (
     TypeUpElection,
     WriteTopic,
 )
+from secretariat.features.meetings.minutes.documents import build_votes_csv
 from secretariat.features.meetings.minutes.rules.meeting_facts import ResolutionFact
+from secretariat.features.meetings.minutes.rules.vote_text import format_short_result
 from secretariat.features.meetings.rules import AttendanceStatus
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VotingMethod
@@ -110,6 +112,27 @@ def test_empty_boxes_are_unknown_and_give_no_unanimity(assembly: Assembly) -> No
 def test_a_stated_result_decides_where_the_votes_for_are_unknown(assembly: Assembly) -> None:
     assert assembly.vote({"against_count": 2}, outcome=ResolutionState.ADOPTED).state is ResolutionState.ADOPTED
     assert "aucune voix" not in assembly.text()
+    assert "Résolution **adoptée** (2 voix contre)." in assembly.text()
+    facts = assembly.app.minutes.facts(assembly.id)
+    statement = build_votes_csv("AG", facts.held_on, facts.resolutions, ())
+    assert statement is not None
+    assert [line.split(";")[7] for line in statement.data.decode().splitlines()[1:]] == ["", "2", "", "", ""]
+
+
+@pytest.mark.parametrize(
+    ("counts", "fields", "sentence", "summary"),
+    [
+        ({"against_count": 6}, {"outcome": ResolutionState.REJECTED}, ": 6 voix contre.", "rejetée (6 voix contre)"),
+        ({"abstention_count": 2}, {"unanimous": True}, "à l’unanimité (2 abstentions).", "adoptée à l’unanimité"),
+        ({"for_count": 0, "against_count": 6}, {}, "aucune voix pour et 6", "rejetée (aucune voix pour et 6 contre)"),
+    ],
+)
+def test_no_vote_for_is_printed_only_if_zero_was_typed(
+    assembly: Assembly, counts: dict[str, int], fields: dict[str, Any], sentence: str, summary: str
+) -> None:
+    fact = assembly.vote(counts, **fields)
+    assert sentence in assembly.text()
+    assert " ".join(format_short_result(fact).split()) == summary
 
 
 @pytest.mark.parametrize(

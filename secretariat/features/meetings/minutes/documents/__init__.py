@@ -112,7 +112,9 @@ def _iter_resolution_counts(fact: ResolutionFact) -> Iterator[_Count]:
     for stage, figures in fact.rounds:
         yield from _iter_tally_counts(stage, figures.tally, figures.ranking.retained if figures.ranking else "")
     if not fact.stage.tally_keys and fact.tally is not None:
-        yield from _iter_tally_counts(fact.stage, fact.tally, "")
+        unknown = {_(choice.label) for choice in fact.empty_boxes if not fact.tally.get_votes(choice)}
+        for count in _iter_tally_counts(fact.stage, fact.tally, ""):
+            yield count._replace(votes=None) if count.choice in unknown else count
     elif not fact.rounds:
         yield _Count(None, "", "", None)
 

@@ -29,6 +29,7 @@ from secretariat.features.meetings.rules import AttendanceStatus, find_guardian_
 from secretariat.features.meetings.text import format_representative, format_vote_count, join_clauses
 from secretariat.features.members.rules import Gender
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
+from secretariat.pdf.signature_blocks import DocumentSignatory
 
 _ABSENCE_HEADINGS = {AttendanceStatus.EXCUSED: N_("Excused members"), AttendanceStatus.ABSENT: N_("Absent members")}
 
@@ -41,9 +42,13 @@ def build_attendance_sheet(
     People who neither vote nor count for the quorum sign in a separate section. Once the meeting is opened with
     recorded arrivals, votes and totals are those of the opening, and each line notes later changes.
     """
+    signatories = build_minutes_signatories(facts)
+    if facts.signing_secretary is None and detail.closed_at is None:
+        # The secretary is chosen at the meeting, after the sheet is printed.
+        signatories += (DocumentSignatory(role=_("Secretary of the meeting"), name=""),)
     base_document = replace(
         build_attendance_document(draft),
-        signatories=build_minutes_signatories(facts),
+        signatories=signatories,
         connections=_list_remote_connections(detail, timeline),
     )
     if detail.opened_at is not None and detail.movements:

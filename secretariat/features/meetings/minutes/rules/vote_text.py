@@ -38,7 +38,7 @@ from secretariat.features.meetings.minutes.rules.names_and_numbers import (
     spell_ordinal,
 )
 from secretariat.features.meetings.text import format_vote_count, join_clauses
-from secretariat.features.meetings.voting.rules.enums import ResolutionState, VoteProcedure, VotingMethod
+from secretariat.features.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure, VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
 from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigures
@@ -494,7 +494,7 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
         details = (
             build_proposal_count_blocks(*fact.rounds[-1])
             if fact.stage.tally_keys
-            else [f"- {_format_college_result(college)}" for college in fact.colleges]
+            else [f"- {_format_college_result(college, fact.empty_boxes)}" for college in fact.colleges]
         )
         blocks += [rules, *details, result] if earlier or details else [join_sentences(result, rules)]
     else:
@@ -634,9 +634,11 @@ def _describe_non_voters(fact: ResolutionFact) -> list[str]:
     return [" ".join(sentences)] if sentences else []
 
 
-def _format_college_result(fact: CollegeFact) -> str:
+def _format_college_result(fact: CollegeFact, empty_boxes: Sequence[BallotChoice]) -> str:
     label = _("college {name}, weight {weight}", name=fact.college, weight=fact.weight) if fact.weight else fact.college
-    counts = format_vote_counts(fact.tally, is_in_brackets=True) if fact.tally.total else pgettext("college", "no vote")
+    counts = pgettext("college", "no vote")
+    if fact.tally.total:
+        counts = format_vote_counts(fact.tally, is_in_brackets=True, empty_boxes=empty_boxes)
     if fact.is_lost and fact.tally.total:
         counts = join_clauses((counts, _("no vote being cast, its weight is lost")))
     elif fact.is_lost:
@@ -644,13 +646,24 @@ def _format_college_result(fact: CollegeFact) -> str:
     return _("{college}: {counts}", college=capitalise_first(label), counts=counts)
 
 
-def format_vote_counts(tally: VoteTally, *, is_in_brackets: bool = False) -> str:
+def _lacks_votes_for(tally: VoteTally, empty_boxes: Sequence[BallotChoice]) -> bool:
+    """Return whether a tally has figures although nobody entered the votes in favour."""
+    return BallotChoice.FOR in empty_boxes and not tally.for_count and bool(tally.total)
+
+
+def format_vote_counts(
+    tally: VoteTally, *, is_in_brackets: bool = False, empty_boxes: Sequence[BallotChoice] = ()
+) -> str:
     """Format a tally, e.g. « 57 voix pour, 40 contre et 12 abstentions (5 blancs, 2 nuls) ».
 
-    Zero counts are omitted, except votes in favour. With ``is_in_brackets``, blank and null votes follow a semicolon.
+    Zero counts are omitted, except votes in favour that were entered. With ``is_in_brackets``, blank and null votes
+    follow a semicolon.
     """
     parts = [ngettext("one vote for", "{count} votes for", tally.for_count) if tally.for_count else _("no vote for")]
-    if tally.against_count:
+    if _lacks_votes_for(tally, empty_boxes):
+        against = ngettext("one vote against", "{count} votes against", tally.against_count)
+        parts = [against] if tally.against_count else []
+    elif tally.against_count:
         parts.append(ngettext("one against", "{count} against", tally.against_count))
     if tally.abstention_count:
         parts.append(format_abstentions(tally.abstention_count))
@@ -659,6 +672,8 @@ def format_vote_counts(tally: VoteTally, *, is_in_brackets: bool = False) -> str
         blank_and_null.append(ngettext("one blank", "{count} blank", tally.blank_count))
     if tally.null_count:
         blank_and_null.append(ngettext("one null", "{count} null", tally.null_count))
+    if not parts:
+        return ", ".join(blank_and_null)
     text = format_list(parts)
     if is_in_brackets:
         return join_clauses((text, ", ".join(blank_and_null)))
@@ -684,7 +699,13 @@ def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None =
             format_proposal_result(*fact.rounds[-1], format_chair_possessive(chair)),
         )
     if fact.election is not None and fact.state is ResolutionState.ADOPTED:
-        if fact.tally is None or fact.colleges or fact.verdict is not Verdict.REACHED or len(fact.election.elected) < 2:
+        if (
+            fact.tally is None
+            or _lacks_votes_for(fact.tally, fact.empty_boxes)
+            or fact.colleges
+            or fact.verdict is not Verdict.REACHED
+            or len(fact.election.elected) < 2
+        ):
             return _append_explanation(
                 fact.explanation, f"{_format_adopted(fact, chair)} {format_election_winners(fact.election)}"
             )
@@ -724,6 +745,11 @@ def _format_adopted(fact: ResolutionFact, chair: FormattedName | None) -> str:
     tally = fact.tally
     if tally is None:
         return _("Resolution **adopted** unanimously.") if fact.is_unanimous else _("Resolution **adopted**.")
+    if _lacks_votes_for(tally, fact.empty_boxes):
+        counts = format_vote_counts(tally, is_in_brackets=True, empty_boxes=fact.empty_boxes)
+        if fact.is_unanimous:
+            return _("Resolution **adopted** unanimously ({votes}).", votes=counts)
+        return _("Resolution **adopted** ({counts}).", counts=counts)
     if fact.verdict is Verdict.CASTING_FOR:
         return _(
             "The votes being equally divided ({counts}), the casting vote {of_chair} decides: this resolution is"
@@ -747,7 +773,9 @@ def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
     tally = fact.tally
     if tally is None:
         return _("Resolution **rejected**.")
-    counts = format_vote_counts(tally, is_in_brackets=True)
+    counts = format_vote_counts(tally, is_in_brackets=True, empty_boxes=fact.empty_boxes)
+    if _lacks_votes_for(tally, fact.empty_boxes):
+        return _("Resolution **rejected**: {counts}.", counts=counts)
     if fact.verdict is Verdict.CASTING_AGAINST:
         return _(
             "The votes being equally divided ({counts}), the casting vote {of_chair} decides: this resolution is"
@@ -794,8 +822,9 @@ def format_short_result(fact: ResolutionFact) -> str:
         return pgettext("resolution", "adopted") if is_adopted else pgettext("resolution", "rejected")
     if is_adopted and fact.tally.is_unanimous and not fact.is_partial:
         return pgettext("resolution", "adopted unanimously")
+    counts = format_vote_counts(fact.tally, is_in_brackets=True, empty_boxes=fact.empty_boxes)
     return (
-        pgettext("resolution", "adopted ({counts})", counts=format_vote_counts(fact.tally, is_in_brackets=True))
+        pgettext("resolution", "adopted ({counts})", counts=counts)
         if is_adopted
-        else pgettext("resolution", "rejected ({counts})", counts=format_vote_counts(fact.tally, is_in_brackets=True))
+        else pgettext("resolution", "rejected ({counts})", counts=counts)
     )
