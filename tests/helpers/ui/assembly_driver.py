@@ -176,8 +176,7 @@ class AssemblyDriver:
             {command.question: command for command in parse_answers(text)},
         )
         self.hands.wait()
-        self.enter_value(interview.since, "01/03/2026")
-        self.hands.press("Return")
+        assert not interview.since.isVisible(), "first statutes hold since always"
         while (card := interview.card) is not None:
             answer = by_question.pop(card.question.key)
             self.hands.wait(1000)  # time to read the question
