@@ -119,6 +119,11 @@ class Correspondence(ABC):
         return self.template.name
 
     @property
+    def mailing_kind(self) -> str:
+        """Return the kind under which the outbox records these letters."""
+        return self.kind
+
+    @property
     def mailing_title(self) -> str:
         """Return ``called``, else the subject if it has no merge fields, else the title."""
         return self.called or ("" if "{" in self.subject else self.subject) or self.title

@@ -186,7 +186,7 @@ def queue_mailing(
     progress = progress or Progress()
     mail_merge = MailMerge(text=text, channels_by_party=channels_by_party, enclosures=enclosures)
     command = QueueMailing(
-        kind=text.kind,
+        kind=text.mailing_kind,
         about_table=text.about_table,
         about_id=text.about_id,
         title=text.mailing_title,
@@ -215,7 +215,7 @@ def send_test_email(
     )
     email = replace(email, files=replace(email, also_for=tuple(others)).all_files)
     trial = replace(email, address=account.address, subject=_("Trial: {subject}", subject=email.subject))
-    due = ClaimedEmail(number=generate_message_id(account.address), kind=text.kind, content=trial)
+    due = ClaimedEmail(number=generate_message_id(account.address), kind=text.mailing_kind, content=trial)
     with account.create_smtp_connection() as connection:
         send_test(account, connection, build_eml_bytes(build_outbox_mail(due, account, app.clock.now())))
     return account.address

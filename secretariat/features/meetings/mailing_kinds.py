@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import fields, replace
 from functools import partial
 from typing import TYPE_CHECKING
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.routes import Route
 from secretariat.features.association.queries import load_stationery
-from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECORDS, LetterTemplate
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.rules import StaleReason
@@ -31,6 +31,7 @@ from secretariat.features.meetings.text.letter_templates import (
     MINUTES,
     MINUTES_REVIEW,
     PROXY,
+    SHORT_CONVOCATION,
     SHORT_MINUTES,
     SHORT_MINUTES_DRAFT,
 )
@@ -39,6 +40,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 _LAST_PAGE = 99  # beyond the length of any letter
+_NO_RULES = Statutes(unsaid=frozenset(field.name for field in fields(Statutes)))
 
 
 def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspondence]:
@@ -61,7 +63,12 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         written = [row.id for row in app.meetings.meetings() if row.has_short_minutes and row.minutes_state is state]
         yield from map(app.short_minutes.build_letters, written[:MAX_SAMPLE_RECORDS])
     else:
-        meetings = sorted(app.meetings.meetings(), key=lambda row: row.kind not in ASSEMBLIES)[:MAX_SAMPLE_RECORDS]
+        rows = [
+            row
+            for row in app.meetings.meetings()
+            if template is CANCELLATION or row.is_informal == (template is SHORT_CONVOCATION)
+        ]
+        meetings = sorted(rows, key=lambda row: row.kind not in ASSEMBLIES)[:MAX_SAMPLE_RECORDS]
         yield from (_select_proxy_form(template, app.meetings.convocation_letters(row.id)) for row in meetings)
 
 
@@ -78,12 +85,18 @@ def _select_proxy_form(template: TemplateType, sample: Correspondence) -> Corres
 def _build_fictional_convocation(app: Application, template: TemplateType) -> Correspondence:
     with app.store.read() as unit:
         stationery = load_stationery(unit.session, app.today, app.store.person)
+    meeting = SAMPLE_DRAFT.meeting
+    if template is SHORT_CONVOCATION:
+        meeting = replace(meeting, kind=MeetingKind.BUREAU, title=_(MeetingKind.BUREAU.label), statutes=_NO_RULES)
     draft = replace(
         SAMPLE_DRAFT,
+        meeting=meeting,
         association=stationery.association,
         logo=stationery.logo,
         signatories=stationery.signatories,
-        templates={name: app.association.template(name) for name in (CONVOCATION.name, PROXY.name)},
+        templates={
+            name: app.association.template(name) for name in (CONVOCATION.name, SHORT_CONVOCATION.name, PROXY.name)
+        },
     )
     subject = app.association.subject(template.name)
     return _select_proxy_form(
@@ -111,6 +124,7 @@ KINDS = (
         build_fictional_sample=_build_fictional_convocation,
         is_checked=False,
     ),
+    _declare(template=SHORT_CONVOCATION, build_fictional_sample=_build_fictional_convocation, is_checked=False),
     _declare(template=PROXY, build_fictional_sample=_build_fictional_convocation),
     _declare(template=CANCELLATION, stale_checks={is_convocation_stale: StaleReason.MEETING}),
     _declare(template=MINUTES, on_queued=check_mailed_minutes_current),

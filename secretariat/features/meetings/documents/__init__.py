@@ -55,7 +55,7 @@ from secretariat.features.meetings.text import (
     format_vote_count,
     spell_out_number,
 )
-from secretariat.features.meetings.text.letter_templates import CONVOCATION, PROXY
+from secretariat.features.meetings.text.letter_templates import PROXY, get_convocation_template
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
 from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
@@ -137,7 +137,8 @@ class ConvocationBuilder:
         self.draft = draft
         # Format only the member fields that the templates use: there may be thousands of letters.
         self._facts = [field for field in MEMBER_FACT_FIELDS if any(field in text for text in texts.values())]
-        self._letter = compile_template(CONVOCATION, texts["convocation"])
+        template = get_convocation_template(is_informal=draft.meeting.is_informal)
+        self._letter = compile_template(template, texts[template.name])
         self._proxy = compile_template(PROXY, texts["proxy"])
         self._allows_proxies = draft.meeting.kind in ASSEMBLIES and draft.meeting.statutes.proxies_allowed
         self._is_erratum, self._by_email = options.is_erratum, options.by_email
@@ -172,7 +173,7 @@ class ConvocationBuilder:
                 )
                 for rank, item in enumerate(meeting.agenda)
             ),
-            notices=self._letter.render_part("notices", neutral),
+            notices=() if meeting.is_informal else self._letter.render_part("notices", neutral),
             signatories=tuple(
                 DocumentSignatory(role=signatory.title, name=signatory.name, image=signatory.signature)
                 for signatory in draft.signatories
@@ -189,7 +190,6 @@ class ConvocationBuilder:
                 subtitle=subtitle,
                 place_and_date=dated,
                 case_line="",
-                notices=(),
                 mark="",
                 has_reply_page=False,
             )
@@ -353,7 +353,6 @@ def build_common_values(
         "has_video": bool(meeting.video_link),
         "video_link": meeting.video_link,
         "video_opens": format_time(meeting.video_opens) if meeting.video_opens else "",
-        "is_informal": meeting.is_informal,
         "is_first": meeting.rank == 1,
         "has_quorum": quorum.threshold is not None,
         "quorum": capitalise_first(_format_share(quorum.fraction, quorum.is_strict, quorum.is_plus_one)),

@@ -31,7 +31,7 @@ from secretariat.features.meetings.pdf.convocation import (
 from secretariat.features.meetings.rows import ConvocationDraft, MeetingDetail, RecipientRow, group_by_envelope
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.text import TO_MEETING, format_convocation_gaps, format_meeting_time
-from secretariat.features.meetings.text.letter_templates import CONVOCATION
+from secretariat.features.meetings.text.letter_templates import CONVOCATION, get_convocation_template
 from secretariat.features.members.rules import Channel
 from secretariat.formats.icalendar_writer import CalendarEvent, build_calendar_bytes
 from secretariat.pdf.atomic_file_output import Target
@@ -95,6 +95,11 @@ class ConvocationLetters(Correspondence):
 
     draft: ConvocationDraft
     documents: Mapping[str, MailAttachment] = field(default_factory=dict)
+
+    @property
+    def mailing_kind(self) -> str:
+        """Record short and full convocations alike, since both convene the meeting."""
+        return CONVOCATION.name
 
     def with_body(self, body: str) -> Self:
         """Return a copy that uses ``body`` as the template of this kind of convocation."""
@@ -163,7 +168,9 @@ class ConvocationLetters(Correspondence):
         if _CONVOCATION_KEY in keys:
             if addressee.party_id not in self._prerendered:
                 self.prerender_attachments((addressee,), keys)
-            label = next(enclosure.label for enclosure in self.enclosures if enclosure.key == _CONVOCATION_KEY)
+            # A short convocation is not offered as an enclosure, but a letter on paper still needs its PDF.
+            labels = {enclosure.key: enclosure.label for enclosure in self.enclosures}
+            label = labels.get(_CONVOCATION_KEY, _("Convocation"))
             name = safe_file_name(f"{label} - {addressee.name}")
             personal_files = (MailAttachment(name=f"{name}.pdf", content=self._prerendered.pop(addressee.party_id)),)
         return (*personal_files, *(file for key, file in self.documents.items() if key in keys))
@@ -273,10 +280,11 @@ def build_convocation_letters(
     files = {f"document-{id_}": file for id_, file in documents.items()}
     allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
     letter_label = _("Convocation and proxy form") if allows_proxies else _("Convocation")
+    template = get_convocation_template(is_informal=meeting.is_informal)
     return ConvocationLetters(
-        template=CONVOCATION,
+        template=template,
         subject=subject,
-        body=draft.templates[CONVOCATION.name],
+        body=draft.templates[template.name],
         title=_("Convene {to_meeting}", to_meeting=to_meeting)
         if not is_erratum
         else _("Send a corrected convocation {to_meeting}", to_meeting=to_meeting),

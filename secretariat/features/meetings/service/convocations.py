@@ -51,13 +51,11 @@ from secretariat.features.meetings.rules import (
 )
 from secretariat.features.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
 from secretariat.features.meetings.text import format_convocation_gaps
-from secretariat.features.meetings.text.letter_templates import CANCELLATION
+from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template
 from secretariat.features.members.rows import MemberAddressee
 
 if TYPE_CHECKING:
     from secretariat.features.meetings.documents.convocation_letters import CancellationLetters, ConvocationLetters
-
-_TEMPLATE_NAMES = (CONVOCATION, "proxy")
 
 
 class ConvocationIncompleteError(UserError):
@@ -128,7 +126,8 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                     else None
                 ),
                 templates={
-                    name: association_queries.load_template_body(unit.session, name) for name in _TEMPLATE_NAMES
+                    template.name: association_queries.load_template_body(unit.session, template.name)
+                    for template in (get_convocation_template(is_informal=detail.is_informal), PROXY)
                 },
                 issued_on=detail.today,
                 actor=self._store.person,
@@ -150,8 +149,9 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
             if (meeting := unit.get(Meeting, meeting_id)).state is MeetingState.CANCELLED:
                 return self._build_cancellation_letters(unit, meeting)
         draft = self.convocation_draft(meeting_id, with_candidates=with_candidates)
+        template = get_convocation_template(is_informal=draft.meeting.is_informal)
         with self._store.read() as unit:
-            subject = association_queries.load_template_subject(unit.session, CONVOCATION)
+            subject = association_queries.load_template_subject(unit.session, template.name)
             documents = {
                 document.id: MailAttachment(
                     name=safe_file_name(document.file_name or document.title),

@@ -136,7 +136,6 @@ MERGE_FIELDS = add_common_fields(
             if_so=N_("the member counts for the quorum without voting"),
             if_not=N_("the member votes or is outside the quorum"),
         ),
-        "is_informal": MergeField(if_so=N_("it is a simple meeting"), if_not=N_("the statutes govern the meeting")),
         "has_video": MergeField(if_so=N_("the meeting has a video link"), if_not=N_("the meeting has no video link")),
         "is_first": MergeField(if_so=N_("it is the first convocation"), if_not=N_("it is the second convocation")),
         "keeps_proxies": MergeField(
@@ -168,15 +167,12 @@ MERGE_FIELDS = add_common_fields(
     MergeFieldOrigin.MEETING,
 )
 
+_AGENDA = Placeholder(mark="[ordre du jour]", label=N_("Agenda"), origin=N_("taken from the meeting"))
 CONVOCATION = TemplateType(
     name="convocation",
     label=N_("Convocation"),
     fields=MERGE_FIELDS,
-    placeholders=(
-        Placeholder(mark="[ordre du jour]", label=N_("Agenda"), origin=N_("taken from the meeting")),
-        BOX,
-        BOX_END,
-    ),
+    placeholders=(_AGENDA, BOX, BOX_END),
     parts=("opening", "", "notices", "closing"),
     required_fields=(("day",), ("hour",), ("place", "video_link")),
 )
@@ -198,6 +194,15 @@ PROXY = TemplateType(
 _BASIC_FIELDS = add_common_fields(
     {name: MERGE_FIELDS[name] for name in ("to_meeting", "meeting", "title", "reference", "day", "hour", "place")}
 )
+_VIDEO_AND_DOCUMENT_FIELDS = ("has_video", "video_link", "video_opens", "documents", "coming_documents", "joins_files")
+SHORT_CONVOCATION = TemplateType(
+    name="short_convocation",
+    label=N_("Short convocation (bureau, board, commission)"),
+    fields={**_BASIC_FIELDS, **{name: MERGE_FIELDS[name] for name in _VIDEO_AND_DOCUMENT_FIELDS}},
+    placeholders=(_AGENDA,),
+    parts=("opening", "closing"),
+    required_fields=CONVOCATION.required_fields,
+)
 CANCELLATION = TemplateType(
     name="cancellation",
     label=N_("Cancellation of the meeting"),
@@ -215,4 +220,18 @@ MINUTES = TemplateType(
 MINUTES_REVIEW = TemplateType(name="minutes_review", label=N_("Draft minutes to review"), fields=_BASIC_FIELDS)
 SHORT_MINUTES_DRAFT = TemplateType(name="notes_draft", label=N_("Meeting notes to review"), fields=_BASIC_FIELDS)
 SHORT_MINUTES = TemplateType(name="notes", label=N_("Meeting notes"), fields=_BASIC_FIELDS)
-TEMPLATES = (CONVOCATION, PROXY, CANCELLATION, MINUTES, MINUTES_REVIEW, SHORT_MINUTES_DRAFT, SHORT_MINUTES)
+TEMPLATES = (
+    CONVOCATION,
+    SHORT_CONVOCATION,
+    PROXY,
+    CANCELLATION,
+    MINUTES,
+    MINUTES_REVIEW,
+    SHORT_MINUTES_DRAFT,
+    SHORT_MINUTES,
+)
+
+
+def get_convocation_template(*, is_informal: bool) -> TemplateType:
+    """Return the short template for a meeting that the statutes leave informal, else the full one."""
+    return SHORT_CONVOCATION if is_informal else CONVOCATION

@@ -21,6 +21,7 @@ from secretariat.features.reports.rules import PRESIDENT_CHAPTER, is_own_chapter
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
@@ -210,8 +211,8 @@ class ReportChapterEditor(QWidget):
         is_automatic = chapter.key != PRESIDENT_CHAPTER and not is_own_chapter(chapter.key)
         placeholder = _("Your introduction (optional)") if is_automatic else _("Type or paste your text here.")
         self.text.setPlaceholderText(placeholder if is_draft else "")
-        self.title.setReadOnly(not is_draft)
-        self.text.setReadOnly(not is_draft)
+        for field in (self.title, self.text):
+            set_prop(field, readOnly=not is_draft)  # setReadOnly would keep the former background
         self.included.setChecked(chapter.is_included)
         self.included.setEnabled(is_draft)
         self.add_button.setEnabled(is_draft)

@@ -6,11 +6,14 @@ from datetime import date
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QAbstractButton, QPushButton
 from sqlalchemy import select
 
 from secretariat.features.committees.models import Mandate
-from secretariat.features.committees.rules import MandateOrigin
+from secretariat.features.committees.rules import MandateFunction, MandateOrigin
+from secretariat.features.meetings.commands import SaveAgendaItem
+from secretariat.features.meetings.offices.commands import SaveOfficeElection
+from secretariat.features.meetings.rules import Ballot
 from secretariat.features.meetings.ui.live_meeting.election_view import assess_round_counts
 from secretariat.features.meetings.voting.models import Candidate, Election
 from secretariat.features.meetings.voting.rules.enums import RoundState
@@ -44,13 +47,31 @@ def test_a_second_round_fills_the_seat_that_is_left(held: Held) -> None:  # noqa
     assert_no_cut_text(held.page, allow_elided=True)
     held.page.setFocus()
     held.key(Qt.Key.Key_Return)
-    count(held, (17, 0, 0, 9, 8))
+    count(held, (17, 0, 0, 8, 9))  # by family name: Loisel, then Vasseur
     held.page.setFocus()
     held.key(Qt.Key.Key_Return)
     held.key(Qt.Key.Key_Return)
     row = held.app.voting.election(election)
     assert row.is_closed
     assert [candidate.name for candidate in row.candidates if candidate.elected_in == 2] == ["Clémence Vasseur"]
+
+
+def test_the_agenda_shows_that_officers_were_elected(held: Held) -> None:  # noqa: F811
+    item = SaveAgendaItem(meeting_id=held.meeting, title="Élection du bureau", ballot=Ballot.OPEN)
+    item_id = held.app.meetings.save_agenda_item(item)
+    open_sitting(held)
+
+    def read_row() -> str:
+        names = (row.accessibleName() for row in held.page.agenda.findChildren(QAbstractButton) if row.isVisible())
+        return plain(next(name for name in names if name.startswith("4. ")))
+
+    assert read_row() == "4. Élection du bureau, à voter"
+    officers = ((MandateFunction.PRESIDENT, held.people["Basile"]), (MandateFunction.TREASURER, held.people["Damien"]))
+    held.app.office_elections.save(
+        SaveOfficeElection(meeting_id=held.meeting, agenda_item_id=item_id, officers=officers)
+    )
+    held.settle()
+    assert read_row() == "4. Élection du bureau, élus : 2"
 
 
 def test_too_many_ballots_cannot_be_closed(held: Held) -> None:  # noqa: F811
@@ -178,12 +199,12 @@ def test_a_further_round_is_given_up_after_a_question(held: Held) -> None:  # no
 @pytest.mark.parametrize("size", [(911, 500), (1366, 720)])
 def test_a_declined_seat_is_shown_and_offered_again(held: Held, size: tuple[int, int]) -> None:  # noqa: F811
     held.page.resize(*size)
-    election = hold_first_round(held, votes=(12, 10, 6))
+    election = hold_first_round(held, votes=(12, 6, 10))  # Cordier, Loisel, Vasseur
     view = held.page.election
     assert view.main.text() == "Proclamer les élus"
     assert_no_cut_text(held.page, allow_elided=True)
     leave(held, "Basile Cordier renonce à son siège")
-    assert [line.state.text for line in view.candidates.lines.values()] == ["Renonce à son siège", "Élue au tour 1", ""]
+    assert [line.state.text for line in view.candidates.lines.values()] == ["Renonce à son siège", "", "Élue au tour 1"]
     assert plain(view.strip.text.text()) == "Élue : Clémence Vasseur"
     assert view.main.text() == "Ouvrir le tour 2"
     assert view.strip.detail.text() == "1 siège à pourvoir"

@@ -43,10 +43,8 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     dialog.form.fields["president"].control.setText("Anne Allain")
     dialog.form.fields["treasurer"].control.setText("Bruno Caron")
     QTest.keyClick(dialog.form.fields["is_unanimous"].control, Qt.Key.Key_Space)
-    dialog.grab().save("/tmp/w/offices/d.png")  # X
     dialog.record.click()
     settle(window)
-    window.grab().save("/tmp/w/offices/w.png")  # X
     assert (
         "L’assemblée élit à l’unanimité Mme Anne Allain comme présidente et M. Bruno Caron comme trésorier. "
         "Les personnes élues acceptent leurs fonctions."

@@ -204,6 +204,12 @@ def test_a_chapter_just_typed_is_in_the_word_file_with_its_photo(
     assert not [name for name in opened.context.drafts.names() if name.startswith("report:")]
 
 
+def test_the_text_of_a_chapter_does_not_look_read_only(opened: MainWindow) -> None:
+    opened.go_to(YearReportRoute())
+    image = shown(opened).editor.text.grab().toImage()
+    assert image.pixelColor(image.width() // 2, image.height() - 4) == opened.context.theme.color("surface")
+
+
 def test_a_chapter_changed_by_a_colleague_keeps_both_texts_until_one_is_chosen(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:

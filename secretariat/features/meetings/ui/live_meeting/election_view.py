@@ -317,7 +317,7 @@ class ElectionView(QWidget):
         self.anyway = button(_("Vote anyway…"), large=True)
         for widget in (self.lot, self.end, self.anyway, self.main, self.enter_key):
             self.strip.add_action(widget)
-        self.anyway.hide()
+        self.anyway.hide()  # a view that was never shown still counts for the width of the page
         self.voters, self._votes = VoterChecklistCard(), 0
         self.voters.hide()
         self.voters.marked.connect(self._on_voter_marked)
@@ -568,6 +568,7 @@ class ElectionView(QWidget):
         self._update_secondary_buttons(election, outcome)
         prompt = self._build_final_prompt(election)
         self.anyway.setVisible(prompt is None and self._lacks_quorum(live))
+        self.main.setVisible(self.anyway.isHidden())
         prompt = prompt or self._build_blocked_prompt(live)
         if prompt is None and round_ is not None:
             prompt = self._build_counting_prompt(election, round_, expressed, present, awaits_room=awaits_room)

@@ -102,6 +102,7 @@ class AgendaPoint:
     """Describe one point of the meeting: a resolution, an election, or an item without a vote.
 
     ``slate`` is the election that the resolution decides by a single vote on all candidates.
+    ``officer_count`` is the number of people elected to offices under an item that has no other vote.
     """
 
     number: int
@@ -109,6 +110,7 @@ class AgendaPoint:
     resolution: ResolutionRow | None = None
     election: ElectionRow | None = None
     slate: ElectionRow | None = None
+    officer_count: int = 0
 
     @property
     def key(self) -> str:
@@ -161,7 +163,10 @@ class AgendaPoint:
 
 
 def build_agenda_points(
-    agenda: Sequence[AgendaRow], resolutions: Sequence[ResolutionRow], elections: Sequence[ElectionRow]
+    agenda: Sequence[AgendaRow],
+    resolutions: Sequence[ResolutionRow],
+    elections: Sequence[ElectionRow],
+    offices: Sequence[OfficeElectionRow] = (),
 ) -> tuple[AgendaPoint, ...]:
     """Build the points of a meeting in agenda order, followed by the votes without an agenda item."""
     points: list[AgendaPoint] = []
@@ -186,7 +191,8 @@ def build_agenda_points(
         if item_resolutions or item_elections:
             add(item, item_resolutions, item_elections)
         else:
-            points.append(AgendaPoint(number=len(points) + 1, item=item))
+            officers = {row.person_id for vote in offices if vote.agenda_item_id == item.id for row in vote.officers}
+            points.append(AgendaPoint(number=len(points) + 1, item=item, officer_count=len(officers)))
     add(
         None,
         [vote for vote in resolutions if vote.agenda_item_id not in item_ids],

@@ -34,6 +34,7 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.save_file import save_word_document
+from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -200,7 +201,7 @@ class ShortMinutesView(Page):
 
     def _show_state(self, page: ShortMinutesPage, *, is_locked: bool) -> None:
         for field in (self.day, self.hour, self.place, self.text):
-            field.setReadOnly(is_locked)
+            set_prop(field, readOnly=is_locked)  # setReadOnly would keep the former background
         self.people.setEnabled(not is_locked)
         self.followed.setEnabled(not is_locked)
         self.body.setEnabled(not page.versions and not (page.is_planned and page.is_started))

@@ -1,0 +1,49 @@
+"""A meeting without rules is convened with a short text of its own."""
+
+from __future__ import annotations
+
+from datetime import time, timedelta
+from io import BytesIO
+
+from secretariat.application import Application
+from secretariat.features.association.commands import SetTemplate
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import SaveCommittee, SaveMandate
+from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.mail.templates import build_template_sample
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.rules import MeetingState
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.services.convocations import text_of
+from tests.helpers.services.meetings_sample import convoke, mark_convocations_sent
+
+
+def test_a_bureau_gets_the_short_text_and_an_assembly_the_customised_one(app: Application) -> None:
+    create_club(app)
+    person_id = add_person(app, "Anne Allain", civility="Madame")
+    body_id = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
+    app.committees.save_mandate(SaveMandate(body_id=body_id, person_id=person_id, starts_on=app.today))
+    app.association.set_template(
+        SetTemplate(name="convocation", body="Oyez " + app.association.template("convocation"))
+    )
+    when = {"held_on": app.today + timedelta(days=30), "starts": time(18, 30), "room": "Salle des fêtes"}
+    bureau = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, body_id=body_id, **when))
+    assembly = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, **when))
+    assert app.meetings.convocation_letters(assembly).body.startswith("Oyez")
+
+    letters, file = app.meetings.convocation_letters(bureau), BytesIO()
+    letters.write_pages(file, letters.addressees, ())
+    text = text_of(file)
+    assert all(words in text for words in ("Bonjour Anne,", "Nous vous attendons", "Salle des fêtes", "À bientôt"))
+    assert "Oyez" not in text
+    convoke(app, bureau)
+    assert mark_convocations_sent(app, bureau) == 1
+    assert app.meetings.detail(bureau).state is MeetingState.CONVENED
+
+
+def test_the_short_text_can_be_edited_before_any_meeting(app: Application) -> None:
+    create_club(app)
+    sample = build_template_sample(app, "short_convocation")
+    assert sample.kind == "short_convocation"
+    assert sample.build_letter(sample.addressees[0], by_email=True).subject.startswith("Convocation")
