@@ -125,7 +125,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     office.admit(*MEMBERS)
     office.enter_statutes(STATUTES)
     office.advance_to(9, 0, date(2027, 5, 10))
-    office.make_meeting(is_usual=False, held_on="10/06/2027", room="Salle Vercors", city="Grenoble")
+    office.make_meeting(is_usual=False, held_on="10/06/2027", starts="18:30", room="Salle Vercors", city="Grenoble")
     office.add_item("Budget 2027", details="Le salon reçoit 9 000 €.")
     office.add_item("Nom du salon")
     office.add_item("Élection du conseil")
