@@ -91,12 +91,12 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
         for widget in QApplication.topLevelWidgets()
         if isinstance(widget, SecondMeetingDialog) and widget.isVisible()
     )
-    assert dialog.form.value("held_on") == date(2027, 6, 28)  # ten clear days after the first, by the statutes
+    assert dialog.form.value("held_on") == date(2027, 7, 3)  # 15 clear days of notice outlast the gap of 10
     dialog.call.click()
     settle(window)
     second = next(row for row in app.meetings.meetings() if row.id != sample.meeting_id)
     detail, first = app.meetings.detail(second.id), app.meetings.detail(sample.meeting_id)
-    assert (detail.rank, detail.first_meeting_id, detail.held_on) == (2, first.id, date(2027, 6, 28))
+    assert (detail.rank, detail.first_meeting_id, detail.held_on) == (2, first.id, date(2027, 7, 3))
     assert [item.title for item in detail.agenda] == [item.title for item in first.agenda]
     assert [row.title for row in app.voting.resolutions(second.id)] == [
         row.title for row in app.voting.resolutions(first.id)
