@@ -9,6 +9,7 @@ from itertools import cycle
 from random import Random
 from typing import TYPE_CHECKING, Any
 
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
@@ -50,7 +51,7 @@ _ADULT, _YOUTH, _FAMILY = "Adulte", "Jeune", "Famille"
 _RATES = ((_ADULT, 35), (_YOUTH, 15), (_FAMILY, 60))
 _LEVELS = ("Balade", "Randonnée", "Marche sportive")
 _TOWNS = (("79510", "Coulon"), ("79510", "Coulon"), ("79460", "Magné"), ("79000", "Niort"))
-_HALL: dict[str, Any] = {"street": "2, place de la Coutume", "postcode": "79510", "city": "Coulon"}
+_HALL: dict[str, Any] = dict(zip(LOCATION_FACTS, ("2, place de la Coutume", "79510", "Coulon"), strict=True))
 _WALKS = ("Les conches du marais", "Le chemin de halage", "La forêt de Chizé", "Le tour de Magné", "Les bords de Sèvre")
 _OFFICERS = (
     (MandateFunction.PRESIDENT, "Mme", "Hélène", "Barreau"),
@@ -171,7 +172,7 @@ class _ClubBuilder:
 
         for rate, last_name, *persons in _HOUSEHOLDS:
             head, *others = (self._build_member(rate, title, first, last_name, age) for title, first, age in persons)
-            shared: dict[str, Any] = {key: getattr(head, key) for key in ("street", "postcode", "city", "joined_on")}
+            shared: dict[str, Any] = {key: getattr(head, key) for key in (*LOCATION_FACTS, "joined_on")}
             party_ids = self._save_members([head, *(replace(person, email="", **shared) for person in others)])
             service.group_into_household(party_ids)
             for party_id, (_civility, _first_name, age) in zip(party_ids, persons, strict=True):

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.__main__ import main
 from secretariat.application import Application
 from secretariat.db.store import Store
@@ -95,7 +96,9 @@ def test_no_search_result_uses_a_company_word(club: MainWindow) -> None:
 
 def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
     app = Application(Store.open(club_file))
-    past, coming = sorted(app.meetings.meetings(), key=lambda meeting: meeting.held_on)
+    past, coming = sorted(
+        (meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES), key=lambda row: row.held_on
+    )
     scale_name = app.dues.scale_detail().scales[0].name
     debtor = app.dues.debts()[0]
     app.dues.mark_paid([debtor.party_id], PaymentMethod.CHEQUE, app.today)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
@@ -22,6 +23,7 @@ def test_the_club_has_sixty_members_a_few_debts_and_a_coming_assembly(tmp_path: 
         build_demo(app, profile="club")
         assert len(app.members.active_ids()) == 60
         assert 0 < len(app.dues.debts()) < 15
-        assert sorted(meeting.held_on > app.today for meeting in app.meetings.meetings()) == [False, True]
+        assemblies = [meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES]
+        assert sorted(meeting.held_on > app.today for meeting in assemblies) == [False, True]
     finally:
         app.store.close()

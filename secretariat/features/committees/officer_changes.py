@@ -45,7 +45,6 @@ _EXCLUSIVE_OFFICES = (
     {MandateFunction.SECRETARY, MandateFunction.DEPUTY_SECRETARY},
 )
 _SINGLE_OFFICES = {MandateFunction.PRESIDENT, MandateFunction.TREASURER, MandateFunction.SECRETARY}
-_SIGNATORY_FIELDS = ("name", "title", "position", "is_default", "signature_digest")
 
 
 class CommitteeNameTakenError(UserError):
@@ -240,8 +239,16 @@ class _Seating:
         if is_bureau and is_elected:
             following = self._build_bureau_mandate(mandate.person_id, mandate.organisation_id)
         else:
-            kept = ("body_id", "person_id", "organisation_id", "planned_end_on", "origin", "lot", "ratified_on")
-            following = Mandate(**{name: getattr(mandate, name) for name in kept}, replaces_id=mandate.id)
+            following = Mandate(
+                body_id=mandate.body_id,
+                person_id=mandate.person_id,
+                organisation_id=mandate.organisation_id,
+                planned_end_on=mandate.planned_end_on,
+                origin=mandate.origin,
+                lot=mandate.lot,
+                ratified_on=mandate.ratified_on,
+                replaces_id=mandate.id,
+            )
         following.ended_on, following.end_reason = mandate.ended_on, mandate.end_reason
         self._update(mandate, ended_on=self._day)
         if offices or is_elected or not is_bureau:
@@ -298,7 +305,7 @@ class _Seating:
                     del people[person]
                 else:
                     self.changes["removed_signatories"].append(
-                        {name: getattr(signatory, name) for name in _SIGNATORY_FIELDS}
+                        AssociationSignatory.column_values(signatory)
                     )
                     unit.delete(signatory)
             for person, offices in people.items():

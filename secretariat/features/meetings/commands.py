@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
@@ -13,7 +14,7 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 
-VENUE_FIELDS = ("starts", "room", "street", "postcode", "city")
+VENUE_FIELDS = ("starts", "room", *LOCATION_FACTS)
 """The fields that the next meeting of a committee takes from the last."""
 
 _MAX_DURATION = timedelta(hours=14)

@@ -11,6 +11,7 @@ from typing import Any, Generic, TypeVar
 
 from sqlalchemy.orm import Session
 
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -18,7 +19,7 @@ from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.association.queries import load_member_kind
 from secretariat.features.mail.text.merge_fields import format_civility_call
 from secretariat.features.member_directory import queries
-from secretariat.features.member_directory.rows import ORGANISATION_FIELDS, MemberRow
+from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.members.importing.cell_parsers import format_consent_cells
 from secretariat.features.members.importing.existing_member_values import (
     MAX_IDS_IN_QUERY,
@@ -118,7 +119,7 @@ def export_members(
     keys, extras = _select_columns(members)
     member_kind = load_member_kind(session)
     if not member_kind.has_organisations and all(member.values["kind"] is PartyKind.PERSON for member in members):
-        keys = [key for key in keys if key not in (*ORGANISATION_FIELDS, "name")]
+        keys = [key for key in keys if key not in (*OrganisationField, "name")]
     if target.suffix.lower() == VCARD_EXTENSION:
         write_vcards(
             target, (card for member in members for card in _build_full_vcards(member, keys)), progress=progress

@@ -15,6 +15,7 @@ from decimal import Decimal, InvalidOperation
 from functools import partial
 from typing import Any
 
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
@@ -22,7 +23,7 @@ from secretariat.core.locale_formatting import format_number, format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.text_normalization import collapse_spaces, matches_search_key, name_key
 from secretariat.features.member_directory.member_display_status import MemberStatus
-from secretariat.features.member_directory.rows import ORGANISATION_FIELDS, OTHER_FIELDS, MemberRow
+from secretariat.features.member_directory.rows import OTHER_FIELDS, MemberRow
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.rules import get_category_title
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind
@@ -184,7 +185,7 @@ def build_filter_fields(
                 partial(_get_custom_value, field.name),
             )
         )
-    hidden_keys = () if member_kind.has_organisations else (*ORGANISATION_FIELDS, "name", "called")
+    hidden_keys = () if member_kind.has_organisations else (*OrganisationField, "name", "called")
     return {filter_field.key: filter_field for filter_field in fields if filter_field.key not in hidden_keys}
 
 

@@ -149,12 +149,6 @@ OTHER_FIELDS = tuple(
 )
 
 
-# Keys of the columns, filters and exported fields that an association of persons does not have.
-ORGANISATION_FIELDS = frozenset((
-    "ape", "ape_version", "college", "domain", "domains", "founded_on", "headcount", "headcount_on", "kind",
-    "legal_form", "parent", "representative", "ridet", "short_name", "siret", "turnover_bracket", "vat_number",
-    "website",
-))  # fmt: skip
 
 
 class GatheringKind(enum.StrEnum):

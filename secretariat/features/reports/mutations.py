@@ -99,8 +99,8 @@ def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
         if record.is_typed:
             unit.add(ReportText(report_id=version.id, card=record.card, text=record.text))
     for chapter in chapters.load_chapter_records(unit.session, last):
-        kept = {name: getattr(chapter, name) for name in ("key", "position", "title", "text", "is_included")}
-        copy = unit.add(ReportChapter(report_id=version.id, **kept))
+        unfrozen = {"report_id": version.id, "frozen_title": "", "frozen_listing": None}
+        copy = unit.add(ReportChapter(**ReportChapter.column_values(chapter) | unfrozen))
         for photo in chapters.load_chapter_photos(unit.session, chapter):
             unit.add(ReportPhoto(chapter_id=copy.id, digest=photo.digest, caption=photo.caption))
     return version

@@ -52,7 +52,7 @@ def create_dues_before_call(unit: WriteUnit, party_ids: Collection[int], paid_on
     if terms.campaign_id is None:
         period = load_period(session, today)
         values = {"year": period.year, "label": period.label, "origin": DuesOrigin.PAYMENT}
-        campaign = unit.save(Campaign, None, replace(terms, called_on=called_on), **values)
+        campaign = unit.add(Campaign(**Campaign.column_values(terms) | values | {"called_on": called_on}))
     else:
         campaign = unit.get(Campaign, terms.campaign_id)
     insert_planned_dues(unit, campaign, replace(plan, dues=dues), called_on, origin=DuesOrigin.PAYMENT)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, select
 
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.file_names import safe_file_name
@@ -83,7 +84,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
         """Save the association's address and a signatory, who is added unless one already has this name."""
         with self._store.write(N_("Association settings changed")) as unit:
             association = association_queries.load_association(unit.session)
-            for name in ("street", "postcode", "city"):
+            for name in LOCATION_FACTS:
                 setattr(association, name, getattr(command, name) or getattr(association, name))
             if command.signatory:
                 query = select(AssociationSignatory).where(AssociationSignatory.name == command.signatory)

@@ -9,6 +9,7 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, get_choice_labels, pgettext
@@ -47,8 +48,6 @@ _COMMITTEE_KINDS = {
     MeetingKind.BUREAU: (CommitteeKind.BUREAU,),
     MeetingKind.COMMISSION: (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE),
 }
-_SHORT_FORM_FIELDS = ("kind", "body_id", "held_on", "starts", "room")
-_ADDRESS_FIELDS = ("street", "postcode", "city")
 
 
 class MeetingForm(FormWidget):
@@ -116,14 +115,15 @@ class MeetingForm(FormWidget):
     ) -> None:
         """Set the committees to choose from, the current date, and the hour and place to propose by committee id."""
         self._committees, self.today, self._last_venues, self._proposed = committees, today, last_venues, {}
-        self._folded = set(self.fields).difference(_SHORT_FORM_FIELDS) if self.is_short else set()
+        shown = {"kind", "body_id"} | {"held_on", *VENUE_FIELDS}.difference(LOCATION_FACTS)
+        self._folded = self.fields.keys() - shown if self.is_short else set()
         self._on_kind_changed()
 
     def update_visibility(self) -> None:
         """Show the fields of the chosen kind, and unfold those that hold a value."""
         raw, kind = self.get_raw_input(), self.kind.value()
         filled = {key for key, value in raw.items() if value and (key, value) != ("rank", 1)}
-        self._folded -= filled if filled.isdisjoint(_ADDRESS_FIELDS) else {*filled, *_ADDRESS_FIELDS}
+        self._folded -= filled if filled.isdisjoint(LOCATION_FACTS) else {*filled, *LOCATION_FACTS}
         for key, field in self.fields.items():
             if key == "body_id":
                 field.setVisible(self.body.count() > 1 or kind is MeetingKind.COMMISSION)
@@ -140,8 +140,8 @@ class MeetingForm(FormWidget):
         """Fill in the hour and place of the committee's last meeting, without replacing what was typed."""
         before, self._proposed = self._proposed, self._last_venues.get(self.body.value(), {})
         typed = {key for key in VENUE_FIELDS if self._is_typed(key, before.get(key))}
-        if not typed.isdisjoint(("room", *_ADDRESS_FIELDS)):  # Half of another address would be wrong.
-            typed |= {"room", *_ADDRESS_FIELDS}
+        if not typed.isdisjoint(("room", *LOCATION_FACTS)):  # Half of another address would be wrong.
+            typed |= {"room", *LOCATION_FACTS}
         for key in VENUE_FIELDS if before or self._proposed else ():
             if key not in typed:
                 set_control_value(self.fields[key].control, self._proposed.get(key))

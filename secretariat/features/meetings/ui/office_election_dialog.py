@@ -8,6 +8,7 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QWidget
 
+from dataclasses import fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.committees.rows import CommitteePersonChoice
@@ -20,7 +21,8 @@ from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
-_COUNTS = ("for_count", "against_count", "abstention_count")
+_COUNTS = tuple(spec.name for spec in fields(SaveOfficeElection) if spec.name.endswith("_count"))
+_RESULT_FIELDS = (*_COUNTS, *(spec.name for spec in fields(SaveOfficeElection) if spec.name.startswith("is_")))
 
 
 class OfficeElectionForm(OfficersForm):
@@ -45,8 +47,7 @@ class OfficeElectionForm(OfficersForm):
         self.add("is_accepted", "", QCheckBox(_("The people elected accept their offices"))).title.hide()
         self.initial_values |= {"was_in_office": not newcomers, "is_by_board": False, "is_accepted": True}
         if election is not None:
-            keys = (*_COUNTS, "is_by_board", "is_unanimous", "is_accepted")
-            self.initial_values |= {key: getattr(election, key) for key in keys}
+            self.initial_values |= {key: getattr(election, key) for key in _RESULT_FIELDS}
         for field in self.person_fields.values():
             field.textChanged.connect(self._ask_about_undated)
         self.changed.connect(self._ask_about_undated)
@@ -70,7 +71,7 @@ class OfficeElectionForm(OfficersForm):
         return SaveOfficeElection(
             officers=self.build_command(values).officers,
             newcomer_ids=frozenset(() if values["was_in_office"] else self._list_undated()),
-            **{key: values[key] for key in (*_COUNTS, "is_by_board", "is_unanimous", "is_accepted")},
+            **{key: values[key] for key in _RESULT_FIELDS},
             **identifiers,
         )
 

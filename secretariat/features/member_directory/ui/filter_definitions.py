@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import NOTHING
 from secretariat.core.postcode_lookup import departement_label
@@ -168,7 +169,9 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
     if has_organisations:
         return filter_by_key
     custom_keys = (f"extra.{field.name}" for field in setting.custom_fields)
-    return {key: filter_by_key[key] for key in (*custom_keys, "category", "missing", "channel", "departement")}
+    hidden_keys = {"status", *OrganisationField, *(column.key for column in iter_optional_columns(setting.extra_fields))}
+    other_keys = (key for key in reversed(filter_by_key) if key not in hidden_keys)
+    return {key: filter_by_key[key] for key in (*custom_keys, "category", *other_keys)}
 
 
 def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: Iterable[MemberRow]) -> FieldFilter:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject, QSize
 from PySide6.QtWidgets import QLineEdit
 
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import check_email
@@ -136,9 +137,15 @@ class HouseholdAndGuardianFields(QObject):
             return
         form.validate("housemate_id")
         self._propose_guardian()
-        if not any(form.value(key) for key in ("street", "postcode", "city")):
-            address = {key: housemate.get_other(key) for key in ("street", "building", "locality", "country")}
-            address |= {"postcode": housemate.postcode, "city": housemate.city}
+        if not any(form.value(key) for key in LOCATION_FACTS):
+            address = {
+                "street": housemate.get_other("street"),
+                "building": housemate.get_other("building"),
+                "locality": housemate.get_other("locality"),
+                "country": housemate.get_other("country"),
+                "postcode": housemate.postcode,
+                "city": housemate.city,
+            }
             for key, value in address.items():
                 if not form.value(key) and (key, value) != ("country", "FR"):
                     set_control_value(form.fields[key].control, value)

@@ -9,11 +9,12 @@ from functools import lru_cache
 from operator import itemgetter
 from typing import Any
 
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_directory.member_display_status import format_payment_status
-from secretariat.features.member_directory.rows import ORGANISATION_FIELDS, OTHER_FIELDS, MemberRow
+from secretariat.features.member_directory.rows import OTHER_FIELDS, MemberRow
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings
 from secretariat.features.members.importing.existing_member_values import format_field_value
@@ -56,7 +57,7 @@ def _adapt_columns_to_persons(
     columns: Sequence[TableColumn], setting: Callable[[], MemberPageSettings]
 ) -> tuple[TableColumn, ...]:
     """Show names, phone, e-mail, rate, dues and custom fields. Hide the rest, and drop what describes organisations."""
-    general = {column.key: column for column in columns if column.key not in (*ORGANISATION_FIELDS, "called")}
+    general = {column.key: column for column in columns if column.key not in (*OrganisationField, "called")}
     shown = (
         general["tick"],
         replace(

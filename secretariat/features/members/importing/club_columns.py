@@ -6,6 +6,7 @@ import enum
 import re
 from collections.abc import Collection, Sequence
 
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import group_key
 from secretariat.features.members.importing.column_detection_by_content import (
@@ -40,12 +41,11 @@ COLUMN_ROLE_LABELS = {
 
 COMPANY_KEYS = frozenset(
     (
-        *("kind", "name", "function", "legal_form", "siret", "siren", "nic", "ridet", "ape", "ape_version"),
-        *("parent", "college", "headcount", "headcount_on", "domains"),
+        *OrganisationField,
         *(key for key, field in BY_KEY.items() if field.form is PartyKind.ORGANISATION),
         *(key for key, field in BY_KEY.items() if field.number or field.group is BILLING),
     )
-)
+) | {"name", "function"}
 """Fields that an association of persons is never offered."""
 
 _PERSON_NAME_KEYS = frozenset(("last_name", "listed_name", "full_name"))

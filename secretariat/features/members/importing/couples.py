@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
+from secretariat.features.members.rules.field_definitions_and_defaults import CONTACT_DETAIL, PERSONAL_ID, list_fields_tagged
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
 from secretariat.features.members.rules.name_parsing import FullName, is_civility, is_first_name, split_full_name
 
@@ -13,9 +14,9 @@ _AND = re.compile(r"\s+(?:et|and)\s+|\s*[&+/]\s*", re.IGNORECASE)
 _TWO_CIVILITIES = re.compile(r"(\w+\.?)(?:\s+et\s+|\s*[&+/]\s*)(\w+\.?)(?:\s+(.*))?", re.IGNORECASE)
 _TWO_VALUES = re.compile(r"\s+(?:/|et|&)\s+|\s*[\n;]\s*|(?<=[^\W\d])/(?=[^\W\d])")
 _WHOLE_NAME_KEYS = ("listed_name", "full_name")
-_PERSONAL_KEYS = ("born_on", "number", "mobile", "profession")
+_PERSONAL_KEYS = (*list_fields_tagged(PERSONAL_ID), "mobile", "profession")
 """Fields whose single value cannot belong to both people."""
-_SPLIT_KEYS = frozenset((*_PERSONAL_KEYS, "email", "phone", "category", KEPT_AS_EXTRA))
+_SPLIT_KEYS = frozenset((*_PERSONAL_KEYS, *list_fields_tagged(CONTACT_DETAIL), "category", KEPT_AS_EXTRA))
 
 
 class CoupleLine(NamedTuple):

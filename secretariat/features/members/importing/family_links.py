@@ -13,6 +13,8 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
+from dataclasses import fields
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email, check_phone
@@ -40,7 +42,7 @@ from secretariat.features.members.rules import ENDED, PartyKind
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
 from secretariat.features.members.rules.name_parsing import split_full_name
 
-_RESIDENT_KEYS = ("first_name", "last_name", "street", "building", "postcode", "city", "email", "phone", "born_on")
+_RESIDENT_KEYS = tuple(spec.name for spec in fields(Resident) if spec.name in PARTY_FACTS and spec.name != "name")
 _EMAIL = re.compile(r"[^\s(),;]+@[^\s(),;]+")
 _PHONE = re.compile(r"\+?\d[\d .-]{7,}\d")
 _RELATION = re.compile(r"\(.*?\)|\b(?:(?:sa|son|ses|la|le|les) )?(?:m[eè]re|p[eè]re|maman|papa|parents?)\b", re.I)

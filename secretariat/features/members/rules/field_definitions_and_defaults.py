@@ -5,6 +5,7 @@ Commands, queries, imports and exports take their fields from here; the columns 
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from datetime import date
@@ -117,3 +118,29 @@ PARTY_FACTS = tuple(spec.name for spec in fields(PartyFacts))
 MEMBERSHIP_FACTS = tuple(spec.name for spec in fields(MemberFacts) if spec.name not in PARTY_FACTS)
 PERSON_FACTS = tuple(spec.name for spec in fields(PersonFacts))
 ADDRESS_FACTS = tuple(spec.name for spec in fields(AddressFacts))
+LOCATION_FACTS = list_fields_tagged(LOCATION)
+
+
+class OrganisationField(enum.StrEnum):
+    """List the columns, filters, and imported or exported fields that an association of persons does not have."""
+
+    APE = enum.auto()
+    APE_VERSION = enum.auto()
+    COLLEGE = enum.auto()
+    DOMAIN = enum.auto()
+    DOMAINS = enum.auto()
+    FOUNDED_ON = enum.auto()
+    HEADCOUNT = enum.auto()
+    HEADCOUNT_ON = enum.auto()
+    KIND = enum.auto()
+    LEGAL_FORM = enum.auto()
+    NIC = enum.auto()
+    PARENT = enum.auto()
+    REPRESENTATIVE = enum.auto()
+    RIDET = enum.auto()
+    SHORT_NAME = enum.auto()
+    SIREN = enum.auto()
+    SIRET = enum.auto()
+    TURNOVER_BRACKET = enum.auto()
+    VAT_NUMBER = enum.auto()
+    WEBSITE = enum.auto()

@@ -79,7 +79,7 @@ MEETING_TABLES: tuple[tuple[type[Record], str, type[Record] | None], ...] = (
     (ElectedOfficer, "office_election_id", OfficeElection),
 )
 # Columns that still change after the meeting.
-_MUTABLE_COLUMNS = frozenset({"version", "mandate_id", "mandate_changes"})
+_MUTABLE_COLUMNS = frozenset({"version", "mandate_id", OfficeElection.mandate_changes.key})
 APPROVAL_COLUMNS = ("approved_on", "approved_in_id")
 """Columns of the minutes that are set after signing, and so are covered by the seal."""
 

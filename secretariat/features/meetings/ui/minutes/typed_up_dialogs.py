@@ -8,6 +8,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
 
+import dataclasses
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
@@ -39,7 +40,9 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _SPARE_ROWS = 20
 _ROUNDS = (0, 1)
-_BALLOT_LABELS = {"ballot_count": N_("Voters"), "blank_count": N_("Blank"), "null_count": N_("Null")}
+_BALLOT_LABELS = dict(
+    zip((spec.name for spec in dataclasses.fields(StatedBallots)), (N_("Voters"), N_("Blank"), N_("Null")), strict=True)
+)
 
 
 def open_result_dialog(
