@@ -9,7 +9,6 @@ from itertools import cycle
 from random import Random
 from typing import TYPE_CHECKING, Any
 
-from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
@@ -41,6 +40,7 @@ from secretariat.features.members.commands import (
 )
 from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.extra_fields import ExtraKind
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.features.reports.demo import write_demo_report
 from secretariat.features.tasks.commands import SaveTask
 

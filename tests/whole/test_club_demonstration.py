@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.demo.build import build_demo
+from secretariat.features.association.rules import ASSEMBLIES
 
 
 @pytest.mark.slow

@@ -304,9 +304,7 @@ class _Seating:
                 if person is not None and guess_office(signatory.title) in people[person]:
                     del people[person]
                 else:
-                    self.changes["removed_signatories"].append(
-                        AssociationSignatory.column_values(signatory)
-                    )
+                    self.changes["removed_signatories"].append(AssociationSignatory.column_values(signatory))
                     unit.delete(signatory)
             for person, offices in people.items():
                 title = format_offices_title([held for held in offices if held in group], person.civility)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
@@ -13,6 +12,7 @@ from secretariat.core.i18n import N_
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 
 VENUE_FIELDS = ("starts", "room", *LOCATION_FACTS)
 """The fields that the next meeting of a committee takes from the last."""

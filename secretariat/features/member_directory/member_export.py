@@ -11,7 +11,6 @@ from typing import Any, Generic, TypeVar
 
 from sqlalchemy.orm import Session
 
-from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -39,6 +38,7 @@ from secretariat.features.members.queries.addressees import load_addressees
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import PartyKind, get_category_title
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, get_extra_title
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, Value, write_table
 from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
 from secretariat.formats.workbook_writer import CELL_LIMIT

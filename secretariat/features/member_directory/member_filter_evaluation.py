@@ -15,7 +15,6 @@ from decimal import Decimal, InvalidOperation
 from functools import partial
 from typing import Any
 
-from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
@@ -27,6 +26,7 @@ from secretariat.features.member_directory.rows import OTHER_FIELDS, MemberRow
 from secretariat.features.members.importing.importable_fields import BY_KEY
 from secretariat.features.members.rules import get_category_title
 from secretariat.features.members.rules.extra_fields import ExtraField, ExtraKind
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.hookspecs.member_directory import MEMBER_DATE_FILTERS, MemberDateField
 

@@ -149,8 +149,6 @@ OTHER_FIELDS = tuple(
 )
 
 
-
-
 class GatheringKind(enum.StrEnum):
     EVENT = "event"
     MEETING = "meeting"

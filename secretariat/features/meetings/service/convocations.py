@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, select
 
-from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.file_names import safe_file_name
@@ -54,6 +53,7 @@ from secretariat.features.meetings.service.base_and_state_checks import Meetings
 from secretariat.features.meetings.text import format_convocation_gaps
 from secretariat.features.meetings.text.letter_templates import CANCELLATION, PROXY, get_convocation_template
 from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 
 if TYPE_CHECKING:
     from secretariat.features.meetings.documents.convocation_letters import CancellationLetters, ConvocationLetters

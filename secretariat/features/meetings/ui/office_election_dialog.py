@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import fields
 from typing import Any
 
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QWidget
 
-from dataclasses import fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.committees.rows import CommitteePersonChoice

@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import NOTHING
 from secretariat.core.postcode_lookup import departement_label
@@ -30,6 +29,7 @@ from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.page_data import MemberPageSettings
 from secretariat.features.member_directory.ui.table_columns import iter_optional_columns
 from secretariat.features.members.rules import CHANNEL_LABELS, get_category_title
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.features.members.rules.filter_criteria import Criterion, CriterionOperator
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -169,7 +169,11 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
     if has_organisations:
         return filter_by_key
     custom_keys = (f"extra.{field.name}" for field in setting.custom_fields)
-    hidden_keys = {"status", *OrganisationField, *(column.key for column in iter_optional_columns(setting.extra_fields))}
+    hidden_keys = {
+        "status",
+        *OrganisationField,
+        *(column.key for column in iter_optional_columns(setting.extra_fields)),
+    }
     other_keys = (key for key in reversed(filter_by_key) if key not in hidden_keys)
     return {key: filter_by_key[key] for key in (*custom_keys, "category", *other_keys)}
 

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject, QSize
 from PySide6.QtWidgets import QLineEdit
 
-from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import check_email
@@ -20,6 +19,7 @@ from secretariat.features.members.commands import EditMember
 from secretariat.features.members.rows import MemberDetail
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.age import is_minor
+from secretariat.features.members.rules.field_definitions_and_defaults import LOCATION_FACTS
 from secretariat.features.members.ui.shared.code_and_picker_fields import (
     FormattedCodeEdit,
     MemberPickerField,

@@ -9,7 +9,6 @@ from functools import lru_cache
 from operator import itemgetter
 from typing import Any
 
-from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import normalize
@@ -26,6 +25,7 @@ from secretariat.features.members.rules.extra_fields import (
     convert_extra_to_cell,
     format_extra_value,
 )
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
 # Shown on a wide window unless the user chose otherwise.

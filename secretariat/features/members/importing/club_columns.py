@@ -6,7 +6,6 @@ import enum
 import re
 from collections.abc import Collection, Sequence
 
-from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import group_key
 from secretariat.features.members.importing.column_detection_by_content import (
@@ -15,8 +14,10 @@ from secretariat.features.members.importing.column_detection_by_content import (
     are_flags,
     cells_fit_field,
 )
+from secretariat.features.members.importing.couples import WHOLE_NAME_KEYS
 from secretariat.features.members.importing.importable_fields import BILLING, BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
 
@@ -48,7 +49,7 @@ COMPANY_KEYS = frozenset(
 ) | {"name", "function"}
 """Fields that an association of persons is never offered."""
 
-_PERSON_NAME_KEYS = frozenset(("last_name", "listed_name", "full_name"))
+_PERSON_NAME_KEYS = frozenset(("last_name", *WHOLE_NAME_KEYS))
 _GUARDIAN_TEXT = "guardian legal legale legaux maman mere papa parent parents pere responsable resp tuteur tutrice"
 _GUARDIAN_WORDS = frozenset(_GUARDIAN_TEXT.split())
 _GUARDIAN_FILLER_TEXT = """

@@ -6,14 +6,18 @@ import re
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from secretariat.features.members.rules.field_definitions_and_defaults import CONTACT_DETAIL, PERSONAL_ID, list_fields_tagged
 from secretariat.features.members.importing.importable_fields import KEPT_AS_EXTRA
+from secretariat.features.members.rules.field_definitions_and_defaults import (
+    CONTACT_DETAIL,
+    PERSONAL_ID,
+    list_fields_tagged,
+)
 from secretariat.features.members.rules.name_parsing import FullName, is_civility, is_first_name, split_full_name
 
 _AND = re.compile(r"\s+(?:et|and)\s+|\s*[&+/]\s*", re.IGNORECASE)
 _TWO_CIVILITIES = re.compile(r"(\w+\.?)(?:\s+et\s+|\s*[&+/]\s*)(\w+\.?)(?:\s+(.*))?", re.IGNORECASE)
 _TWO_VALUES = re.compile(r"\s+(?:/|et|&)\s+|\s*[\n;]\s*|(?<=[^\W\d])/(?=[^\W\d])")
-_WHOLE_NAME_KEYS = ("listed_name", "full_name")
+WHOLE_NAME_KEYS = ("listed_name", "full_name")
 _PERSONAL_KEYS = (*list_fields_tagged(PERSONAL_ID), "mobile", "profession")
 """Fields whose single value cannot belong to both people."""
 _SPLIT_KEYS = frozenset((*_PERSONAL_KEYS, *list_fields_tagged(CONTACT_DETAIL), "category", KEPT_AS_EXTRA))
@@ -37,7 +41,7 @@ def split_couple_line(keys: Sequence[str], cells: Sequence[str], family_first: C
     ``family_first`` holds the keys of the full-name columns that begin with the family name.
     """
     by_key = dict(zip(keys, cells, strict=True))
-    whole_key = next((key for key in _WHOLE_NAME_KEYS if by_key.get(key)), "")
+    whole_key = next((key for key in WHOLE_NAME_KEYS if by_key.get(key)), "")
     civility, first_name = by_key.get("civility", ""), by_key.get("first_name", "")
     name = by_key[whole_key] if whole_key else by_key.get("last_name", "")
     if not _AND.search(f"{civility} {first_name} {name}"):
@@ -93,7 +97,7 @@ def _share_cells(keys: Sequence[str], cells: Sequence[str], names: tuple[FullNam
     for index, (key, cell) in enumerate(zip(keys, cells, strict=True)):
         if key in FullName._fields:
             pairs.append([getattr(name, key) for name in names])
-        elif key in _WHOLE_NAME_KEYS:
+        elif key in WHOLE_NAME_KEYS:
             pairs.append([f"{name.first_name} {name.last_name}".strip() for name in names])
         elif key in _SPLIT_KEYS and len(parts := _TWO_VALUES.split(cell)) == 2:
             pairs.append(parts)

@@ -6,15 +6,13 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import date
 from typing import Any
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
-from dataclasses import fields
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email, check_phone
@@ -40,6 +38,7 @@ from secretariat.features.members.queries import select_absorbed_ids, select_cur
 from secretariat.features.members.queries.households import load_guardian_ids, load_household_ids
 from secretariat.features.members.rules import ENDED, PartyKind
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
+from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
 from secretariat.features.members.rules.name_parsing import split_full_name
 
 _RESIDENT_KEYS = tuple(spec.name for spec in fields(Resident) if spec.name in PARTY_FACTS and spec.name != "name")
