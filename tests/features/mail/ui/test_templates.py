@@ -133,6 +133,7 @@ def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindo
     texts = [build_template_sample(get_app(opened), kind.name) for kind in TEMPLATES]
     assert [text.kind for text in texts] == [kind.name for kind in TEMPLATES]
     assert {text.kind for text in texts if text.remark} == {
+        "short_convocation",
         "cancellation",
         "invoice",
         "credit_note",

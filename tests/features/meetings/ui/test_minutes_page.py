@@ -331,7 +331,7 @@ def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
     hands.press("F4", "Space")
     assert "Choisissez" in submit_fact_dialog(settle, sent_on=date(2027, 6, 1)).form.fields["way"].message
     submit_fact_dialog(settle, way="email")
-    assert "Convocation adressée le 1er juin 2027 par courriel." in editor_text(view)
+    assert "Convocation de la présidente adressée le 1er juin 2027 par courriel." in editor_text(view)
     hands.press("F4")
     hands.type("Ordre du jour : le budget.")
     hands.wait(600)

@@ -137,8 +137,9 @@ def test_statutes_without_approval_show_no_such_step(
 
 
 def test_without_what_all_minutes_state_nothing_is_offered_but_to_complete_it(
-    page: MeetingsPage, app: Application, meeting: int, settle: Settle, qtbot: QtBot
+    page: MeetingsPage, app: Application, settle: Settle, qtbot: QtBot
 ) -> None:
+    meeting = board(app, date(2027, 5, 11))  # nobody is recorded as having chaired it
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     header, _panel = shown(page, settle, meeting)
     header.sign.click()

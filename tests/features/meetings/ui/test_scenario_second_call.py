@@ -100,7 +100,12 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
     office.admit(*(f"{PEOPLE[at % 5]} {NAMES[at // 5]}, Chorale {town}" for at, town in enumerate(TOWNS)))
     office.enter_statutes(STATUTES)
     office.make_meeting(
-        is_usual=False, kind="Assemblée générale extraordinaire", held_on="25/03/2027", room="Salle Jaurès", city="Albi"
+        is_usual=False,
+        kind="Assemblée générale extraordinaire",
+        held_on="25/03/2027",
+        starts="18:30",
+        room="Salle Jaurès",
+        city="Albi",
     )
     office.add_item("Modification des statuts", details="À l’article 3, le siège est fixé à Castres.")
     office.add_item("Modification de l’article 9 des statuts", details="Le mandat est porté à six ans.")

@@ -127,7 +127,7 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     # A year later the usual agenda begins with these minutes, and its vote approves them.
     first = office.meeting
     office.advance_to(9, 0, date(2028, 3, 1))
-    office.make_meeting(is_usual=True, held_on="18/03/2028", video_link="https://visio.example.org/ag")
+    office.make_meeting(is_usual=True, held_on="18/03/2028", starts="18:30", video_link="https://visio.example.org/ag")
     assert "1. Approbation du procès-verbal de l’assemblée générale ordinaire du 20 mars 2027" in office.convene()
     office.advance_to(18, 30, date(2028, 3, 18))
     office.go_to_sitting()

@@ -193,6 +193,7 @@ class Secretary:
         form = self.page.editor.form
         for key, text in (
             ("held_on", "17/06/2027"),
+            ("starts", "18:30"),
             ("room", "Amphi Cassin"),
             ("city", "Clermont-Ferrand"),
             ("proxies_due_on", "15/06/2027"),
