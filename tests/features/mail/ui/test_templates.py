@@ -134,6 +134,8 @@ def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindo
     assert [text.kind for text in texts] == [kind.name for kind in TEMPLATES]
     assert {text.kind for text in texts if text.remark} == {
         "short_convocation",
+        "notes",
+        "notes_draft",
         "cancellation",
         "invoice",
         "credit_note",
