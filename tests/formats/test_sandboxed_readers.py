@@ -15,11 +15,13 @@ import secretariat.features.accounting.documents
 import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.grants.documents
 import secretariat.features.mail.service.enqueue_pause_and_withdraw
+import secretariat.features.reports.ui.chapter_editor
 import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
 import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
 import secretariat.formats.facturx_xml_writer
+import secretariat.formats.pasted_rich_text
 import secretariat.formats.spreadsheetml_and_html_reader
 import secretariat.formats.statements.camt
 import secretariat.formats.table_reader
@@ -28,6 +30,7 @@ import secretariat.formats.vcards
 import secretariat.formats.workbook_reader
 import secretariat.formats.worksheet_annotations_reader
 import secretariat.net.link_preview
+import secretariat.pdf.docx_layout
 import secretariat.pdf.fonts
 import secretariat.pdf.image_sanitizing
 import secretariat.pdf.merge_and_sanitize
@@ -115,6 +118,9 @@ SANDBOXED_MODULES = {
     secretariat.formats.text_extraction,
 }
 OWN = {
+    secretariat.features.reports.ui.chapter_editor: "pictures drawn anew when they were chosen",
+    secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
+    secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
     secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
     secretariat.features.accounting.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
