@@ -69,9 +69,9 @@ FAILURE = (
 )
 MINUTES = (
     "Le 15 avril 2027 à 18 h 35,",
-    "Seconde convocation du conseil d’administration adressée le 26 mars 2027 par courriel.",
-    "Le quorum n’a pas été atteint à la première réunion, le 25 mars 2027.",
     "La séance est présidée par Mme Odile Bastide. M. Marc Bastide assure le secrétariat de séance.",
+    "Le quorum n’a pas été atteint à la première réunion, le 25 mars 2027.",
+    "Seconde convocation du conseil d’administration adressée le 26 mars 2027 par courriel.",
     "10 membres présents, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
     *POUVOIRS,
     "Le quorum est atteint : 13 présents ou représentés sur 25, pour 9 requis."
