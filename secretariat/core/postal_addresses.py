@@ -105,6 +105,8 @@ def find_address_error(address: PostalAddress) -> UserError | None:
     """Return the error that prevents sending a letter to an address, or None if it is usable."""
     if not address.name.strip():
         return UnusableAddressError(N_("The address has no name: add the addressee."))
+    if not f"{address.building}{address.street}{address.locality}{address.postcode}{address.city}".strip():
+        return UnusableAddressError(N_("No postal address is recorded: add one."))
     if not address.city.strip():
         return UnusableAddressError(N_("The address has no city: add it."))
     if get_address_country(address) not in _COUNTRIES:

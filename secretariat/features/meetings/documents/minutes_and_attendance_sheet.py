@@ -13,7 +13,7 @@ from secretariat.features.meetings.live_meeting.rules import QuorumCount
 from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.features.meetings.rows import MeetingAttendanceRow, MeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules import CONVOCATION_WAYS, LOCKED_MINUTES, AttendanceStatus, QuorumFigures
-from secretariat.features.meetings.text import OF_MEETING, format_meeting_time, format_quorum_share, join_clauses
+from secretariat.features.meetings.text import format_meeting_time, format_of_meeting, format_quorum_share, join_clauses
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
@@ -32,7 +32,7 @@ def build_minutes_document(draft: MinutesDraft) -> MinutesContent:
     meeting = draft.meeting
     return MinutesContent(
         letterhead=build_letterhead(draft.association, draft.logo),
-        title=_("Minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+        title=_("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
         subtitle=f"{capitalise_first(format_meeting_time(meeting.held_on, meeting.starts))} · {meeting.reference}",
         state="" if meeting.minutes_state in LOCKED_MINUTES else _("Draft"),
         facts=_build_facts(draft),
@@ -52,7 +52,7 @@ def build_attendance_document(draft: MinutesDraft) -> AttendanceSheetContent:
     meeting = draft.meeting
     return AttendanceSheetContent(
         letterhead=build_letterhead(draft.association, draft.logo),
-        title=_("Attendance sheet {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+        title=_("Attendance sheet {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
         facts=(
             capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)),
             meeting.place or meeting.video_link,

@@ -25,7 +25,7 @@ from secretariat.features.meetings.minutes.rules.meeting_facts import MeetingFac
 from secretariat.features.meetings.pdf.minutes import MinutesContent
 from secretariat.features.meetings.rows import MeetingDetail, MinutesDraft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
-from secretariat.features.meetings.text import OF_MEETING
+from secretariat.features.meetings.text import format_of_meeting
 from secretariat.pdf.letter_content import LetterParagraphs, LetterPart
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
 
@@ -37,7 +37,7 @@ def build_erratum_document(
     meeting = draft.meeting
     return MinutesContent(
         letterhead=build_letterhead(draft.association, draft.logo),
-        title=_("Erratum to the minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+        title=_("Erratum to the minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
         subtitle=f"{format_date(meeting.held_on)} · {meeting.reference}",
         facts=((_("Corrects"), corrected.citation),),
         body="\n\n".join(escape_markdown_lines(text)),

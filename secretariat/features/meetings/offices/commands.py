@@ -8,6 +8,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.committees.rules import PRESIDENCY, MandateFunction
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,6 +30,7 @@ class SaveOfficeElection:
     abstention_count: int | None = None
     is_accepted: bool = False
     newcomer_ids: frozenset[int] = frozenset()
+    spot: MinutesPosition | None = None
     id: int | None = None
     version: int | None = None
 

@@ -14,6 +14,7 @@ from secretariat.features.meetings import queries as meeting_queries
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind, build_entry_key
 from secretariat.features.meetings.minutes.service.save_text_and_annexes import (
     lock_unsigned_meeting,
+    place_fact,
     replace_awaited_reference,
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
@@ -74,6 +75,8 @@ class OfficeElectionsService(BaseService):
             if meeting_queries.load_minutes_record(unit.session, meeting.id):
                 key = build_entry_key(MinutesEntryKind.OFFICES, election.id)
                 replace_awaited_reference(unit, meeting, election.agenda_item_id, key)
+                if command.spot is not None and command.id is None and not item:
+                    place_fact(unit, meeting, key, command.spot, self._today(unit))
             return election.id
 
     def remove(self, election_id: int) -> None:

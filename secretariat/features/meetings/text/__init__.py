@@ -9,7 +9,13 @@ from datetime import date, time
 from secretariat.core.i18n import N_, _, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.text_normalization import capitalise_first
-from secretariat.features.association.rules import MajorityBase, MeetingKind, Statutes, compute_quorum_threshold
+from secretariat.features.association.rules import (
+    ASSEMBLIES,
+    MajorityBase,
+    MeetingKind,
+    Statutes,
+    compute_quorum_threshold,
+)
 from secretariat.features.meetings.rules import (
     ConvocationDeadline,
     MinutesState,
@@ -19,6 +25,8 @@ from secretariat.features.meetings.rules import (
 )
 
 _ARTICLE = re.compile(r"^art(?:icle|\.)?\s*(?P<number>[0-9].*)$", re.IGNORECASE)
+_ASSEMBLY = re.compile(r"assembl[ée]e\b", re.IGNORECASE)
+_YEAR = re.compile(r" \d{4}$")
 _NUMBERS = {
     1: N_("one"),
     2: N_("two"),
@@ -107,10 +115,24 @@ def format_meeting_time(held_on: date, starts: time | None) -> str:
     return _("{day} at {hour}", day=format_long_date(held_on), hour=format_time(starts))
 
 
-def format_meeting_kind(kind: MeetingKind) -> str:
-    """Return the kind of a meeting in lower case, e.g. « assemblée générale ordinaire »."""
-    label = _(kind.label)
+def has_usual_title(title: str) -> bool:
+    """Return whether an assembly's title is a proposed one, even if its kind or date has changed since."""
+    return _YEAR.sub("", title) in {"", *(label for kind in ASSEMBLIES for label in (kind.label, _(kind.label)))}
+
+
+def format_meeting_kind(kind: MeetingKind, title: str = "") -> str:
+    """Return the kind of a meeting in lower case, or its own title if that names a kind of assembly."""
+    label = _YEAR.sub("", title) if _ASSEMBLY.match(title) and not has_usual_title(title) else _(kind.label)
     return label[:1].lower() + label[1:]
+
+
+def format_of_meeting(kind: MeetingKind, title: str) -> str:
+    """Name a meeting after « Procès-verbal », e.g. « de l’assemblée générale constitutive »."""
+    if kind not in ASSEMBLIES or has_usual_title(title):
+        return _(OF_MEETING[kind])
+    if _ASSEMBLY.match(title):
+        return _("of the {assembly}", assembly=format_meeting_kind(kind, title))
+    return _("of the general meeting “{title}”", title=title)
 
 
 def format_short_meeting_label(kind: MeetingKind, held_on: date) -> str:

@@ -168,6 +168,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.table.ticked.connect(self._tick)
         self.search.searched.connect(self.model.set_search)
         self.search.list_focus_requested.connect(self._leave_search)
+        self.search.entered.connect(self._tick_sole_match)
         self.chips.chosen.connect(self._filter)
         self._spelling = TypedNameDetector(self._is_name_or_code_prefix, self)
         self._spelling.spelled.connect(self._start_search)
@@ -177,6 +178,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
     def open_meeting(self, detail: MeetingDetail) -> None:
         """Show the attendance of a meeting."""
         if detail.id != self._meeting_id:
+            self.search.clear()
             self.holder.clear()
             self.guest.clear()
         self._meeting_id = detail.id
@@ -338,6 +340,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self.handle_scan(text)
         else:
             self._focus_table()
+
+    def _tick_sole_match(self) -> None:
+        """Tick the only person that the search matches, and get ready for the next name."""
+        lines = self.model.shown_rows()
+        if self.search.text().strip() and len(lines) == 1:
+            self._tick(lines, True)
+            self.search.clear()
+            self.search.take_focus()
 
     def handle_scan(self, code: str) -> bool:
         """Check in the holder of a scanned card."""

@@ -24,7 +24,13 @@ from secretariat.features.meetings.rules import (
     MinutesState,
     RollEntry,
 )
-from secretariat.features.meetings.text import SHORT_MEETING, format_minutes_state, format_reasons, format_vote_count
+from secretariat.features.meetings.text import (
+    SHORT_MEETING,
+    format_minutes_state,
+    format_reasons,
+    format_vote_count,
+    has_usual_title,
+)
 from secretariat.features.members.rules import Channel
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
@@ -35,8 +41,9 @@ _MAX_LISTED_NAMES = 5  # further names are only counted
 
 
 def format_short_title(row: MeetingRow | MeetingDetail) -> str:
-    """Format an assembly's short title, e.g. « AG ordinaire 2027 ». Other meetings keep their own title."""
-    return f"{_(SHORT_MEETING[row.kind])} {row.held_on.year}" if row.kind in ASSEMBLIES else row.title
+    """Format an assembly's short title, e.g. « AG ordinaire 2027 ». Any other title is kept."""
+    is_usual = row.kind in ASSEMBLIES and has_usual_title(row.title)
+    return f"{_(SHORT_MEETING[row.kind])} {row.held_on.year}" if is_usual else row.title
 
 
 def format_list_subtitle(row: MeetingRow) -> str:
@@ -190,7 +197,7 @@ def build_meeting_steps(meeting: MeetingDetail) -> tuple[ProgressStep, ...]:
         (
             MeetingStep.CONVENE,
             _("Convene"),
-            _("not convened") if is_skipped else _format_convocation_status(meeting, is_convened),
+            pgettext("convocation", "not recorded") if is_skipped else _format_convocation_status(meeting, is_convened),
             None if is_skipped else is_convened,
         ),
         (MeetingStep.PROXIES, _("Proxies"), due_on, None if is_skipped or (is_held and not has_proxies) else is_begun),

@@ -13,6 +13,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm, find_page
+from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.features.meetings.offices.commands import SaveOfficeElection
 from secretariat.features.meetings.offices.rows import OfficeElectionChoices, OfficeElectionRow
 from secretariat.ui.actions import act
@@ -77,7 +78,11 @@ class OfficeElectionForm(OfficersForm):
 
 
 def open_office_election_dialog(
-    owner: QWidget, meeting_id: int, item_id: int | None = None, then: Callable[[], object] | None = None
+    owner: QWidget,
+    meeting_id: int,
+    item_id: int | None = None,
+    then: Callable[[], object] | None = None,
+    spot: MinutesPosition | None = None,
 ) -> None:
     """Open the form over the page of ``owner``, on the election of an agenda item or else the meeting's first."""
     page = find_page(owner)
@@ -86,7 +91,9 @@ def open_office_election_dialog(
     def show(choices: OfficeElectionChoices) -> None:
         election = next((row for row in choices.elections if item_id in (None, row.agenda_item_id)), None)
         form = OfficeElectionForm(choices, election)
-        identifiers = {"id": election.id, "version": election.version} if election else {"agenda_item_id": item_id}
+        identifiers: dict[str, Any] = (
+            {"id": election.id, "version": election.version} if election else {"agenda_item_id": item_id, "spot": spot}
+        )
         dialog = FormDialog(
             page,
             form,

@@ -92,7 +92,7 @@ def test_the_rail_says_the_last_day_of_sending_itself(app: Application, sample: 
 def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Application, sample: MeetingSample) -> None:
     detail = replace(app.meetings.detail(sample.meeting_id), state=MeetingState.OPEN)
     steps = {step.key: step for step in build_meeting_steps(detail)}
-    assert (steps["convene"].state, steps["convene"].detail) == ("later", "non convoquée")
+    assert (steps["convene"].state, steps["convene"].detail) == ("later", "non notée")
     assert steps["proxies"].state == "later"
     assert steps["attend"].state == "current"
     page.view.rules.show_detail(detail)

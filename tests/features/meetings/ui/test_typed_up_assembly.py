@@ -16,7 +16,7 @@ from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.routes import NewMeetingRoute
-from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps
+from secretariat.features.meetings.ui.labels_and_status_pills import build_meeting_steps, format_short_title
 from secretariat.features.meetings.ui.minutes.editor_screen import MinutesView
 from secretariat.features.meetings.ui.minutes.signing import SignDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
@@ -65,13 +65,14 @@ def add_here(view: MinutesView, key: str, addition: str) -> None:
     next(suggestion for suggestion in view.missing.additions.suggestions if suggestion.text == addition).take()
 
 
-def create_past_assembly(club: MainWindow) -> MeetingsPage:
+def create_past_assembly(club: MainWindow, title: str = "") -> MeetingsPage:
     club.go_to(NewMeetingRoute())
     settle(club)
     (page,) = club.findChildren(MeetingsPage)
     day = club.context.opened.today - timedelta(days=11)
     for key, value in {"kind": MeetingKind.ORDINARY, "held_on": day, "starts": None, "room": "Salle des fêtes"}.items():
         set_control_value(page.editor.form.fields[key].control, value)
+    set_control_value(page.editor.form.fields["title"].control, title)
     page.editor.record.click()
     settle(club)
     return page
@@ -181,3 +182,54 @@ def test_a_past_meeting_without_any_record_shows_no_step_as_done(club: MainWindo
         ("vote", "later"),
         ("minutes", "later"),
     ]
+
+
+def test_three_letters_and_enter_tick_the_only_match(club: MainWindow) -> None:
+    attendance = create_past_assembly(club).attendance
+    for typed, left in (("vid", "vid"), ("bru vid", "")):
+        attendance.search.setText(typed)
+        QTest.keyClick(attendance.search, Qt.Key.Key_Return)
+        settle(club)
+        assert attendance.search.text() == left
+    assert [line.row.name for line in attendance.model.rows if line.row.presence] == ["Bruno Vidal"]
+    attendance.search.setText("vid")
+    app = club.context.opened
+    other_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today, starts=time(20)))
+    attendance.open_meeting(app.meetings.detail(other_id))
+    assert attendance.search.text() == ""
+
+
+def test_without_an_agenda_facts_are_added_under_the_typed_headings(club: MainWindow) -> None:
+    def wait() -> None:
+        settle(club)
+
+    def add_below(anchor: str, addition: str) -> None:
+        view.text.scroll_to(view.text.document().find(anchor))
+        next(suggestion for suggestion in view.missing.additions.suggestions if suggestion.text == addition).take()
+        wait()
+
+    app, page = club.context.opened, create_past_assembly(club, title="Assemblée générale constitutive")
+    view, meeting = page.minutes, page.view.detail
+    assert meeting is not None
+    tick_attendance(page, wait)
+    for item in meeting.agenda:
+        app.minutes.remove_topic(item.id)
+    wait()
+    view.text.go_to_fact("attendance", to_write=True)
+    view.text.insertPlainText("Les postes.\nLes statuts.\nLe verre.")
+    add_below("Les statuts.", "Vote")
+    submit_fact_dialog(wait, title="Adoption", is_unanimous=True)
+    add_below("Les postes.", "Élection du bureau")
+    offices = dialog(FormDialog)
+    set_control_value(offices.form.fields["president"].control, "Anne Allain")
+    offices.record.click()
+    wait()
+
+    pdf = BytesIO()
+    app.minute_book.print_minutes(meeting.id, pdf)
+    sheets = pypdfium2.PdfDocument(pdf.getvalue())
+    text = " ".join(" ".join(sheet.get_textpage().get_text_range() for sheet in sheets).split())
+    assert re.search(r"Les postes.*comme présidente.*Les statuts.*unanimité.*Le verre", text)
+    assert "de l’assemblée générale constitutive" in text
+    assert not re.search(r"Autres votes|Majorité requise|ordinaire", text)
+    assert format_short_title(meeting) == "Assemblée générale constitutive"

@@ -52,7 +52,7 @@ from secretariat.features.meetings.pdf.minutes import Attendee, AttendeeGroup, M
 from secretariat.features.meetings.pdf.printed_ballots import PrintedBallot
 from secretariat.features.meetings.rows import MinutesDraft
 from secretariat.features.meetings.rules import LOCKED_MINUTES
-from secretariat.features.meetings.text import OF_MEETING, format_vote_count
+from secretariat.features.meetings.text import format_of_meeting, format_vote_count
 from secretariat.features.meetings.voting.rules.enums import BallotChoice, ElectionKind, VotingMethod
 from secretariat.features.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.features.meetings.voting.rules.resolution_question_types import VoteStage
@@ -309,7 +309,7 @@ def build_certified_extract(
     blocks = [
         _(
             "Extract of the minutes {of_meeting} of {association}, held on {date}.",
-            of_meeting=_(OF_MEETING[meeting.kind]),
+            of_meeting=format_of_meeting(meeting.kind, meeting.title),
             association=escape_markdown_inline(association.name),
             date=format_long_date(meeting.held_on),
         )
@@ -339,7 +339,7 @@ def build_certified_extract(
     ]
     return MinutesContent(
         letterhead=build_letterhead(association, draft.logo),
-        title=_("Extract of the minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+        title=_("Extract of the minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
         subtitle=_format_subtitle(draft),
         body="\n\n".join(filter(None, blocks)),
         signatories=(DocumentSignatory(role=quality, name=name),),

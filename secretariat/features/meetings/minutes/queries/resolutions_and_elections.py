@@ -280,6 +280,7 @@ class VoteFactsLoader:
         return replace(
             fact,
             is_typed_up=True,
+            is_rule_assumed=not (fact.fraction or fact.article or self._detail.statutes.specifies_majority),
             method=stated.method,
             is_remote=False,
             instant=fact.instant if stated.at is not None else None,

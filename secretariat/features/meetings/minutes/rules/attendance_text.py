@@ -261,7 +261,12 @@ def build_opening_blocks(facts: MeetingFacts) -> list[str]:
     if (hour := facts.opened_at or facts.starts) is not None:
         when = _("{day} at {hour}", day=when, hour=format_time(hour))
     met = (
-        _("On {when}, {who} met in {meeting}.", when=when, who=members, meeting=format_meeting_kind(facts.kind))
+        _(
+            "On {when}, {who} met in {meeting}.",
+            when=when,
+            who=members,
+            meeting=format_meeting_kind(facts.kind, facts.title),
+        )
         if facts.kind in ASSEMBLIES
         else _("On {when}, {who} met.", when=when, who=members)
     )

@@ -18,7 +18,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, time
 from itertools import pairwise
 
-from secretariat.core.i18n import _
+from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_time
 from secretariat.features.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 from secretariat.features.meetings.text import join_clauses
@@ -70,6 +70,7 @@ class MinutesEntry:
 
     ``item_id`` and ``item`` identify its agenda item. ``fact`` is the source data, used for corrections.
     If the user reworded it, ``proposed`` holds the generated blocks, and ``is_outdated`` tells that they changed since.
+    An entry that ``is_movable`` has no place of its own: it stays where the user put it.
     """
 
     key: str
@@ -81,6 +82,7 @@ class MinutesEntry:
     fact: object = None
     proposed: tuple[str, ...] | None = None
     is_outdated: bool = False
+    is_movable: bool = False
 
     @property
     def kind(self) -> MinutesEntryKind:
@@ -176,18 +178,23 @@ def sync_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     Typed text stays after the fact that it followed. If that fact was removed or moved, the text stays in place under
     its item; new facts come after it. A fact keeps its rewording; a second one, left by a merge, becomes typed text.
     """
-    ranks = {entry.key: rank for rank, entry in enumerate(entries) if entry.kind is not MinutesEntryKind.ANNEX}
-    annex_keys = {entry.key for entry in entries if entry.kind is MinutesEntryKind.ANNEX}
     parts = split_paragraphs(body)
     keys = [parse_fact_reference(part) for part in parts]
+    placed_keys = {
+        entry.key
+        for entry in entries
+        if entry.kind is MinutesEntryKind.ANNEX or (entry.is_movable and entry.key in keys)
+    }
+    ranks = {entry.key: rank for rank, entry in enumerate(entries) if entry.key not in placed_keys}
     anchors = _select_anchors([(index, ranks[key]) for index, key in enumerate(keys) if key in ranks], entries)
     typed_after: dict[int, list[str]] = {}
     reworded: dict[str, str] = {}
     rank = -1
     for index, (part, key) in enumerate(zip(parts, keys, strict=True)):
         rank = anchors.get(index, rank)
-        if not key or key in annex_keys:
-            annex_keys.discard(key)
+        if not key or key in placed_keys:
+            placed_keys.discard(key)
+            reworded[key] = part
             typed_after.setdefault(rank, []).append(part)
         elif (rewording := _parse_rewording(part)) and reworded.setdefault(key, part) != part:
             typed_after.setdefault(rank, []).extend(rewording[1])
@@ -222,6 +229,11 @@ def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, 
     keys = [parse_fact_reference(part) for part in parts]
     if spot.key not in keys:
         return join_paragraphs(parts)
+    if new_reference in parts and spot.key != key and any(entry.is_movable for entry in entries if entry.key == key):
+        parts.remove(new_reference)
+        keys.remove(key)
+        parts.insert(keys.index(spot.key) + 1 + spot.count, new_reference)
+        return join_paragraphs(parts)
     start = keys.index(spot.key) + 1
     stop = next(
         (index for index in range(start, len(parts)) if find_position_after(parts[index : index + 1])), len(parts)
@@ -235,7 +247,7 @@ def insert_fact_reference(body: str, entries: Sequence[MinutesEntry], key: str, 
 def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
     """Replace each reference in the minutes with its entry's text, for printing and signing.
 
-    Agenda items with nothing under their heading are named together in one line, after the last item.
+    Agenda items with nothing under their heading are named together under one heading, after the last item.
     """
     body = sync_fact_references(body, entries)
     entries_by_key = {entry.key: entry for entry in apply_rewordings(body, entries)}
@@ -255,7 +267,8 @@ def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
             output += printed
         items_end = len(output) if is_in_item else items_end
     if empty_titles:
-        output.insert(items_end, _("Also on the agenda: {titles}.", titles=join_clauses(empty_titles)))
+        sentence = _("Also on the agenda: {titles}.", titles=join_clauses(empty_titles))
+        output[items_end:items_end] = ["## " + pgettext("agenda", "Other items"), sentence]
     return join_paragraphs(output)
 
 

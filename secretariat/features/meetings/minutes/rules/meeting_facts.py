@@ -154,6 +154,7 @@ class ResolutionFact:
     base: MajorityBase = MajorityBase.EXPRESSED
     fraction: Fraction | None = Fraction(1, 2)
     is_strict: bool = True
+    is_rule_assumed: bool = False  # Nobody entered a majority, so none is printed.
     article: str = ""
     tally: VoteTally | None = None
     verdict: Verdict | None = None
@@ -343,6 +344,7 @@ class MeetingFacts:
     seat: str
     has_organisations: bool = True
     kind: MeetingKind
+    title: str = ""
     body: str
     held_on: date
     starts: time | None

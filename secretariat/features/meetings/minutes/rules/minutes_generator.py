@@ -90,6 +90,8 @@ def build_minutes_entries(facts: MeetingFacts) -> tuple[MinutesEntry, ...]:
     else:
         proceedings, last = _build_proceedings(facts)
         rules = build_usual_rule_blocks(escape_fact(facts.resolutions))
+        if any(entry.is_movable for entry in proceedings):  # An entry of their own would follow the typed text.
+            entries[-1], rules = replace(entries[-1], blocks=(*entries[-1].blocks, *rules)), []
         entries += [MinutesEntry(key=MinutesEntryKind.RULES.value, blocks=tuple(rules)), *proceedings, *last]
         if facts.decisions:
             entries.append(
@@ -162,6 +164,12 @@ def _build_proceedings(facts: MeetingFacts) -> tuple[list[MinutesEntry], list[Mi
             if item_rank is not None and not remaining[item_rank]:
                 builder.finish_item(item_rank)
     builder.add_untimed_items(len(items))
+    if not facts.items and not timed:  # The user's own headings stand for the agenda.
+        builder.entries = [
+            replace(entry, item="", is_movable=True)
+            for entry in builder.entries
+            if entry.kind is not MinutesEntryKind.ITEM
+        ]
     return builder.entries, [
         *waiting,
         *(other for other in others if other.kind is not MinutesEntryKind.NOTE and not other.instant),

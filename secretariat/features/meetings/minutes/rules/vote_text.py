@@ -545,9 +545,11 @@ def _format_way(fact: ResolutionFact) -> str:
 
 
 def _format_rule(fact: ResolutionFact) -> str:
-    """Format the sentence giving the majority that a resolution needs."""
+    """Format the sentence giving the majority that a resolution needs; empty if nobody entered one."""
     if fact.stage.voting_method is VotingMethod.MENTIONS:
         return capitalise_first(format_majority_judgment_rule(fact.stage.question))
+    if fact.is_rule_assumed:
+        return ""
     article = f"{NO_BREAK}({fact.article})" if fact.article else ""
     return capitalise_first(
         _("majority required: {rule}{article}.", rule=format_required_majority(fact), article=article)

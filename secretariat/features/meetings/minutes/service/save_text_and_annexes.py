@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import mimetypes
 import re
+from datetime import date
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
@@ -138,10 +139,16 @@ class MinutesTextActions(MeetingsServiceBase):
         """Mark a correction as a change of the minutes, and place a new fact at ``spot``. Call it last."""
         minutes = get_or_create_minutes(unit, meeting)
         if spot is not None:
-            facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
-            if is_linked_to_facts(facts, minutes.body):
-                minutes.body = insert_fact_reference(minutes.body, build_minutes_entries(facts), key, spot)
+            place_fact(unit, meeting, key, spot, self._today(unit))
         unit.touch(minutes)
+
+
+def place_fact(unit: WriteUnit, meeting: Meeting, key: str, spot: MinutesPosition, today: date) -> None:
+    """Put a new fact at ``spot`` in the minutes, unless they are a free text."""
+    minutes = get_or_create_minutes(unit, meeting)
+    facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=today)
+    if is_linked_to_facts(facts, minutes.body):
+        minutes.body = insert_fact_reference(minutes.body, build_minutes_entries(facts), key, spot)
 
 
 def lock_unsigned_meeting(unit: WriteUnit, meeting_id: int) -> Meeting:

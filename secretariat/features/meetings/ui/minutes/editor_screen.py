@@ -41,7 +41,7 @@ from secretariat.features.meetings.minutes.rules.minutes_generator import is_lin
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
 from secretariat.features.meetings.rows import MeetingDetail, MinutesRow
 from secretariat.features.meetings.rules import LOCKED_MINUTES, MinutesState
-from secretariat.features.meetings.text import OF_MEETING
+from secretariat.features.meetings.text import format_of_meeting
 from secretariat.features.meetings.ui.minutes.autosave_and_merge import MinutesAutosaver
 from secretariat.features.meetings.ui.minutes.fact_actions import MinutesFactActions
 from secretariat.features.meetings.ui.minutes.header import MinutesHeader
@@ -238,7 +238,7 @@ class MinutesView(Panel):
             else body
         )
         titles = (
-            _("Minutes {of_meeting}", of_meeting=_(OF_MEETING[meeting.kind])),
+            _("Minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
             " · ".join((page.facts.association, format_long_date(meeting.held_on), meeting.reference)),
         )
         self.text.show_text(displayed_body, page.entries, titles, is_locked=is_locked)

@@ -228,7 +228,12 @@ class SignDialog(_StepDialog):
             )
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)
-        message = ngettext("{count} thing is missing", "{count} things are missing", len(missing))
+        if required := sum(check.is_required for check in missing):
+            message = ngettext("{count} thing is missing", "{count} things are missing", required)
+        else:
+            message = ngettext(
+                "{count} optional detail can be added", "{count} optional details can be added", len(missing)
+            )
         reason = _("Minutes are not signed without what is marked in red.") if self._is_blocked else ""
         self.body.insertWidget(0, ResultStrip("bad" if self._is_blocked else "warn", message, reason))
         self.body.insertWidget(1, ScrollColumn(content), 100)

@@ -65,7 +65,7 @@ def open_result_dialog(
 
 def open_offices_dialog(location: MinutesLocation) -> None:
     """Open the form of the election to offices of the agenda item under the cursor."""
-    open_office_election_dialog(location.parent, location.meeting_id, location.item_id)
+    open_office_election_dialog(location.parent, location.meeting_id, location.item_id, spot=location.spot)
 
 
 def open_election_dialog(location: MinutesLocation, election_id: int | None = None) -> None:
