@@ -100,14 +100,21 @@ def find_successor_start(unit: WriteUnit, mandate: Mandate, after: date) -> date
 
 
 def seat_officers(
-    unit: WriteUnit, day: date, elected: OfficesByPerson, *, newcomer_ids: Collection[int] = ()
+    unit: WriteUnit,
+    day: date,
+    elected: OfficesByPerson,
+    *,
+    newcomer_ids: Collection[int] = (),
+    leaving_ids: Collection[int] = (),
 ) -> dict[str, Any]:
     """Give the elected their offices from ``day``, end those of the former holders, and replace the signatories.
 
-    ``newcomer_ids`` are people entered as holding their office since always, who in fact took it on ``day``. Returns
-    the JSON record of the changes, for :func:`unseat_officers`.
+    ``newcomer_ids`` are people entered as holding their office since always, who in fact took it on ``day``.
+    ``leaving_ids`` are plain members who leave the bureau unless elected. Returns the JSON record of the
+    changes, for :func:`unseat_officers`.
     """
     seating = _Seating(unit, day, elected)
+    seating.end_plain_seats(leaving_ids)
     seating.change_mandates(newcomer_ids)
     seating.replace_signatories()
     unit.session.flush()
@@ -185,6 +192,13 @@ class _Seating:
             "added_signatories": [],
             "removed_signatories": [],
         }
+
+    def end_plain_seats(self, person_ids: Collection[int]) -> None:
+        for mandate in self._mandates:
+            is_leaving = mandate.person_id in person_ids and mandate.person_id not in self._elected
+            is_plain = mandate.body_id == self._bureau.id and not _get_offices(mandate)
+            if is_leaving and is_plain and mandate.starts_on < self._day and self._is_running(mandate):
+                self._update(mandate, ended_on=self._day)
 
     def change_mandates(self, newcomer_ids: Collection[int]) -> None:
         running = [mandate for mandate in self._mandates if self._is_running(mandate)]

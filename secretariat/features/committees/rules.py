@@ -229,6 +229,29 @@ def format_offices_title(offices: Sequence[MandateFunction], civility: str) -> s
     return format_list([first, *map(str.lower, others)])
 
 
+def neutralise_title(title: str, civility: str) -> str:
+    """Name the office, « Trésorerie », instead of its holder if the civility is unknown. Custom titles are kept."""
+    if infer_gender(civility) is not Gender.NONE:
+        return title
+    neutral_by_label = {
+        _(function.label).lower(): neutral
+        for function, neutral in (
+            (MandateFunction.PRESIDENT, pgettext("office", "presidency")),
+            (MandateFunction.CO_PRESIDENT, pgettext("office", "co-presidency")),
+            (MandateFunction.VICE_PRESIDENT, pgettext("office", "vice-presidency")),
+            (MandateFunction.TREASURER, pgettext("office", "treasury")),
+            (MandateFunction.DEPUTY_TREASURER, pgettext("office", "deputy treasury")),
+            (MandateFunction.SECRETARY, pgettext("office", "secretariat")),
+            (MandateFunction.DEPUTY_SECRETARY, pgettext("office", "deputy secretariat")),
+            (MandateFunction.MEMBER, pgettext("function", "Member").lower()),
+        )
+    }
+    parts = re.split(r", | et | and ", title.lower())
+    if not all(part in neutral_by_label for part in parts):
+        return title
+    return format_list([neutral_by_label[part] for part in parts]).capitalize()
+
+
 def _get_feminine_title(function: MandateFunction) -> str:
     return {
         MandateFunction.PRESIDENT: pgettext("feminine", "President"),

@@ -93,6 +93,20 @@ def test_officers_elected_again_are_nothing_to_declare_unless_they_are_newcomers
     assert club.app.minute_book.post_meeting_tasks(club.meeting_id).deadline is not None
 
 
+def test_a_plain_member_who_does_not_stay_leaves_until_the_election_is_corrected_or_removed(club):
+    club.app.committees.name_officers(NameOfficers(officers=((Office.MEMBER, club.bruno),)))
+    president, leaving_ids = (Office.PRESIDENT, club.alice), frozenset({club.bruno})
+    election_id = club.elect(president, leaving_ids=leaving_ids)
+    assert set(club.officers()) == {"Alice"}
+    choices = club.app.office_elections.choices(club.meeting_id)
+    assert (choices.plain_members, choices.elections[0].leaving_ids) == (((club.bruno, "Bruno Caron"),), leaving_ids)
+    club.elect(president, id=election_id)
+    assert set(club.officers()) == {"Alice", "Bruno"}
+    club.elect(president, id=election_id, leaving_ids=leaving_ids)
+    club.app.office_elections.remove(election_id)
+    assert set(club.officers()) == {"Bruno"}
+
+
 def test_a_former_officer_keeps_a_plain_board_seat(club):
     body_id = club.app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD))
     for person_id, office in ((club.alice, Office.PRESIDENT), (club.bruno, Office.MEMBER)):
@@ -128,7 +142,7 @@ def test_the_sentence_states_only_what_was_entered(club):
     item_id = club.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=club.meeting_id, title="Élection du bureau"))
     club.elect((Office.TREASURER, club.camille), (Office.PRESIDENT, club.alice))
     (election,) = club.app.office_elections.elections(club.meeting_id)
-    names = "Mme Alice Zola comme présidente et Camille Morel au poste de trésorier"
+    names = "Mme Alice Zola comme présidente et Camille Morel (trésorerie)"
 
     def word(**fields):
         return format_office_election(replace(election, **fields)).replace("\xa0", " ")

@@ -31,6 +31,7 @@ class SaveOfficeElection:
     is_accepted: bool = False
     newcomer_ids: frozenset[int] = frozenset()
     spot: MinutesPosition | None = None
+    leaving_ids: frozenset[int] = frozenset()  # plain members of the bureau who do not stay in it
     id: int | None = None
     version: int | None = None
 

@@ -36,10 +36,10 @@ def reapply_office_elections(unit: WriteUnit, since: date) -> Iterator[None]:
     if unit.session.info.get("reapplies_offices"):  # An enclosing block applies them at its end.
         yield
         return
-    applied = [(changes["day"], row.id, row) for row in unit.session.scalars(query) if (changes := row.mandate_changes)]
+    applied = [(changes["day"], row.id, row) for row in unit.session.scalars(query) if (changes := row.applied_changes)]
     for _day, _id, election in sorted(applied, reverse=True):
         unseat_officers(unit, election.mandate_changes or {})
-        election.mandate_changes = None
+        election.mandate_changes = {"leaving": sorted(election.leaving_ids)}
     unit.session.info["reapplies_offices"] = True
     try:
         yield
@@ -51,7 +51,9 @@ def reapply_office_elections(unit: WriteUnit, since: date) -> Iterator[None]:
         for officer in officers:
             elected.setdefault(officer.person_id, []).append(officer.function)
         newcomer_ids = {officer.person_id for officer in officers if officer.is_newcomer}
-        election.mandate_changes = seat_officers(unit, meeting.held_on, elected, newcomer_ids=newcomer_ids)
+        leaving_ids = sorted(election.leaving_ids)
+        changes = seat_officers(unit, meeting.held_on, elected, newcomer_ids=newcomer_ids, leaving_ids=leaving_ids)
+        election.mandate_changes = changes | {"leaving": leaving_ids}
     unit.session.flush()
 
 
@@ -81,7 +83,7 @@ def sync_office_elections(unit: WriteUnit) -> None:
     for meeting_id in unit.find_changed_rows(Meeting, "held_on", "state"):
         if (election := find_record_by(unit.session, OfficeElection.meeting_id, meeting_id)) is None:
             continue
-        meeting, changes = unit.get(Meeting, meeting_id), election.mandate_changes
+        meeting, changes = unit.get(Meeting, meeting_id), election.applied_changes
         applied_on = date.fromisoformat(changes["day"]) if changes else None
         if applied_on != (None if meeting.state is MeetingState.CANCELLED else meeting.held_on):
             with reapply_office_elections(unit, min(meeting.held_on, applied_on or date.max)):

@@ -26,7 +26,16 @@ class OfficeElection(Record):
     abstention_count: Mapped[int | None] = mapped_column(default=None)
     is_accepted: Mapped[bool] = mapped_column(default=False)
     # What it did to mandates and signatories, so that a correction can reverse it. It is not sealed.
+    # Its key "leaving" lists the plain members who leave the bureau, and stays while the election is reversed.
     mandate_changes: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
+
+    @property
+    def applied_changes(self) -> dict[str, Any] | None:
+        return self.mandate_changes if self.mandate_changes and "day" in self.mandate_changes else None
+
+    @property
+    def leaving_ids(self) -> frozenset[int]:
+        return frozenset((self.mandate_changes or {}).get("leaving", ()))
 
 
 class ElectedOfficer(Record):

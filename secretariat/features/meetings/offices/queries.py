@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
@@ -10,7 +12,7 @@ from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.queries import load_mandate_rows, load_person_choices
-from secretariat.features.committees.rules import GOVERNING_KINDS, list_held_offices
+from secretariat.features.committees.rules import GOVERNING_KINDS, CommitteeKind, MandateFunction, list_held_offices
 from secretariat.features.meetings.minutes.rules.names_and_numbers import format_deciding_committee
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.offices.models import ElectedOfficer, OfficeElection
@@ -26,7 +28,11 @@ def load_office_elections(session: Session, meeting_id: int) -> tuple[OfficeElec
         kind = MeetingKind.BOARD if election.is_by_board else session.get_one(Meeting, meeting_id).kind
         officers = load_elected_officers(session, election.id)
         elected_by = format_deciding_committee(kind, "")
-        rows.append(copy_fields(OfficeElectionRow, election, elected_by=elected_by, officers=officers))
+        rows.append(
+            copy_fields(
+                OfficeElectionRow, election, elected_by=elected_by, officers=officers, leaving_ids=election.leaving_ids
+            )
+        )
     return tuple(rows)
 
 
@@ -51,13 +57,27 @@ def load_office_election_choices(session: Session, meeting_id: int) -> OfficeEle
     day = meeting.held_on
     winners = select(Candidate.person_id).join(Election).join(Meeting, Meeting.id == Election.meeting_id)
     winner_ids = set(session.scalars(winners.where(Meeting.held_on == day, Candidate.mandate_id.is_not(None))))
-    mandates = [row for row in load_mandate_rows(session, day) if row.is_sitting and row.body_kind in GOVERNING_KINDS]
+    all_mandates = load_mandate_rows(session, day)
+    mandates = [row for row in all_mandates if row.is_sitting and row.body_kind in GOVERNING_KINDS]
     sitting_ids = {mandate.person_id for mandate in mandates}
     people = sorted(
         load_person_choices(session),
         key=lambda person: (person.person_id not in winner_ids, person.person_id not in sitting_ids),
     )
+    ended_ids = {
+        update[0]
+        for election in load_records_by(session, OfficeElection.meeting_id, meeting_id)
+        for update in (election.mandate_changes or {}).get("updated", ())
+    }
+    plain_members = {
+        row.person_id: row.person
+        for row in all_mandates
+        if (row.body_kind, row.function) == (CommitteeKind.BUREAU, MandateFunction.MEMBER)
+        and row.starts_on < day
+        and (row.id in ended_ids or (row.ended_on or row.planned_end_on or date.max) > day)
+    }
     return OfficeElectionChoices(
+        plain_members=tuple(plain_members.items()),
         is_assembly=meeting.kind in ASSEMBLIES,
         elections=load_office_elections(session, meeting_id),
         people=tuple(people),

@@ -34,6 +34,7 @@ class OfficeElectionRow:
     against_count: int | None
     abstention_count: int | None
     is_accepted: bool
+    leaving_ids: frozenset[int] = frozenset()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,3 +50,4 @@ class OfficeElectionChoices:
     people: tuple[CommitteePersonChoice, ...]
     just_elected: tuple[str, ...]
     undated_offices: frozenset[tuple[MandateFunction, int]]
+    plain_members: tuple[tuple[int, str], ...] = ()  # (person id, name) in the bureau before the meeting

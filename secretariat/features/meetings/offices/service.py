@@ -57,6 +57,7 @@ class OfficeElectionsService(BaseService):
             with reapply_office_elections(unit, meeting.held_on):
                 for name, value in values.items():
                     setattr(election, name, value)
+                election.mandate_changes = {"leaving": sorted(command.leaving_ids)}
                 delete_elected_officers(unit, unit.add(election))
                 for person_id, offices in resolve_officers(unit, command.officers).items():
                     for office in offices:

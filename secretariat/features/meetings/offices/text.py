@@ -7,7 +7,7 @@ import re
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import capitalise_first, normalize
-from secretariat.features.committees.rules import MandateFunction, format_offices_title
+from secretariat.features.committees.rules import MandateFunction, format_offices_title, neutralise_title
 from secretariat.features.meetings.minutes.rules.names_and_numbers import build_formatted_name
 from secretariat.features.meetings.offices.rows import ElectedOfficerRow, OfficeElectionRow
 from secretariat.features.members.rules import Gender, infer_gender
@@ -55,7 +55,7 @@ def _format_officer(officer: ElectedOfficerRow) -> str:
     name = build_formatted_name(officer.name, officer.civility).text
     if officer.offices == (MandateFunction.MEMBER,):
         return _("{name} as a member of the executive committee", name=name)
-    office = format_offices_title(officer.offices, officer.civility).lower()
+    office = neutralise_title(format_offices_title(officer.offices, officer.civility), officer.civility).lower()
     if infer_gender(officer.civility) is Gender.NONE:
-        return _("{name} to the office of {office}", name=name, office=office)
+        return f"{name} ({office})"
     return _("{name} as {office}", name=name, office=office)

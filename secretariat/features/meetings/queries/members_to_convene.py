@@ -41,8 +41,8 @@ def _ignore_own_election(
     session: Session, meeting: Meeting, mandates: tuple[MandateRow, ...]
 ) -> tuple[MandateRow, ...]:
     """Return the mandates as they were before the meeting elected officers: those who voted stay on its list."""
-    query = select(OfficeElection.mandate_changes).where(OfficeElection.meeting_id == meeting.id)
-    applied = [changes for changes in session.scalars(query) if changes]
+    query = select(OfficeElection).where(OfficeElection.meeting_id == meeting.id)
+    applied = [changes for election in session.scalars(query) if (changes := election.applied_changes)]
     added = {mandate_id for changes in applied for mandate_id in changes["added"]}
     ended = {update[0] for changes in applied for update in changes["updated"] if update[1] == "ended_on"}
     return tuple(

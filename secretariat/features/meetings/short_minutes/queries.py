@@ -16,7 +16,7 @@ from secretariat.features.association.queries import load_association_detail, lo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rows import MandateRow
-from secretariat.features.committees.rules import CommitteeKind
+from secretariat.features.committees.rules import CommitteeKind, neutralise_title
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.live_meeting.rules import ParticipationMode, count_quorum
 from secretariat.features.meetings.minute_book.queries import load_signed_document_rows
@@ -41,6 +41,7 @@ from secretariat.features.meetings.short_minutes.rows import (
     ShortMinutes,
     ShortMinutesPage,
 )
+from secretariat.features.members.models import Party
 from secretariat.features.members.queries import resolve_merged_party_id
 from secretariat.features.tasks.models import Task
 
@@ -174,7 +175,14 @@ def _propose_people(
     session: Session, recorded: Sequence[ListedPerson], seats: Sequence[MandateRow], last: Meeting | None
 ) -> list[ListedPerson]:
     """List the sitting members, or else the people of the last meeting, as present unless recorded otherwise."""
-    expected = [ListedPerson(name=seat.person, party_id=seat.person_id, title=seat.title) for seat in seats]
+    expected = [
+        ListedPerson(
+            name=seat.person,
+            party_id=seat.person_id,
+            title=neutralise_title(seat.title, session.get_one(Party, seat.person_id).civility),
+        )
+        for seat in seats
+    ]
     if not expected and last is not None and not recorded:
         expected = [
             replace(

@@ -35,6 +35,11 @@ class OfficeElectionForm(OfficersForm):
         super().__init__(choices.people, pairs, main_span=4)
         newcomers = {(office, row.person_id) for row in officers if row.is_newcomer for office in row.offices}
         self._undated_offices = choices.undated_offices | newcomers
+        self._stay_keys = {person_id: f"stays_{person_id}" for person_id, _name in choices.plain_members}
+        for person_id, name in choices.plain_members:
+            key = self._stay_keys[person_id]
+            self.add(key, name, QCheckBox(_("Stays on the executive committee")), 4)
+            self.initial_values[key] = election is None or person_id not in election.leaving_ids
         self._was_in_office = QCheckBox()
         self.add("was_in_office", "", self._was_in_office).title.hide()
         voters = ComboField([(False, _("The general assembly")), (True, _("The board of directors"))])
@@ -51,8 +56,15 @@ class OfficeElectionForm(OfficersForm):
             self.initial_values |= {key: getattr(election, key) for key in _RESULT_FIELDS}
         for field in self.person_fields.values():
             field.textChanged.connect(self._ask_about_undated)
+            field.textChanged.connect(self._ask_who_stays)
         self.changed.connect(self._ask_about_undated)
         self._ask_about_undated()
+
+    def _ask_who_stays(self) -> None:
+        """Show the tick boxes of the plain members who are not elected again."""
+        elected_ids = {getattr(field.value(), "person_id", None) for field in self.person_fields.values()}
+        for person_id, key in self._stay_keys.items():
+            self.fields[key].setVisible(person_id not in elected_ids)
 
     def _list_undated(self) -> dict[int, str]:
         """Return, by id, the names of the chosen people who were entered as holding that office since always."""
@@ -72,6 +84,7 @@ class OfficeElectionForm(OfficersForm):
         return SaveOfficeElection(
             officers=self.build_command(values).officers,
             newcomer_ids=frozenset(() if values["was_in_office"] else self._list_undated()),
+            leaving_ids=frozenset(person_id for person_id, key in self._stay_keys.items() if not values[key]),
             **{key: values[key] for key in _RESULT_FIELDS},
             **identifiers,
         )
@@ -105,7 +118,7 @@ def open_office_election_dialog(
             make=lambda values: form.build_election(values, meeting_id=meeting_id, **identifiers),
             send=service.save,
             then=then,
-            size=QSize(720, 540 if choices.is_assembly else 470),
+            size=QSize(720, (540 if choices.is_assembly else 470) + (70 if choices.plain_members else 0)),
             draft_name=f"offices:{meeting_id}:{election.id if election else 0}:{item_id or 0}",
         )
         if election is not None:

@@ -5,12 +5,16 @@ from pathlib import Path
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QAbstractButton, QApplication
 
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.committees.commands import NameOfficers
+from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
+from secretariat.features.meetings.ui.minutes.generic_fact_dialog import FactDialog
 from secretariat.features.meetings.ui.page import MeetingsPage
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
@@ -25,9 +29,13 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     create_club(app)
     add_person(app, "Anne Allain", civility="Madame")
     add_person(app, "Bruno Caron", civility="Monsieur")
+    add_person(app, "Anne Denis")
+    leaving_id = add_person(app, "Yves Briand")
+    app.committees.name_officers(NameOfficers(officers=((MandateFunction.MEMBER, leaving_id),)))
     held_on = app.today - timedelta(days=11)
     meeting_id = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=None))
-    item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du bureau"))
+    board_item_id = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du conseil"))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title="Élection du bureau"))
     app.close_without_backup()
     window.open_target(str(home / "club.secretariat"))
     settle(window)
@@ -36,11 +44,46 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
     view = window.findChildren(MeetingsPage)[0].minutes
     view.begin_writing()
     settle(window)
-    view.text.go_to_fact(f"awaited {item_id}")
-    next(addition for addition in view.missing.additions.suggestions if addition.text == "Élection du bureau").take()
+    view.text.go_to_fact(f"awaited {board_item_id}")
+    next(addition for addition in view.missing.additions.suggestions if addition.text == "Élection").take()
+    settle(window)
+    (election,) = (child for child in window.findChildren(FactDialog) if child.isVisible())
+    election.form.fields["person_0"].control.setText("Anne")
+    election.form.fields["person_1"].control.setText("Bruno C")
+    election.submit()
+    settle(window)
+    assert election.form.invalid_keys() == ("person_0",)
+    election.form.fields["person_0"].control.setText("Anne A")
+    election.submit()
+    settle(window)
+    assert "sont élus au conseil d’administration." in editor_text(view)
+    (offer,) = (
+        child
+        for child in window.findChildren(QAbstractButton)
+        if child.isVisible() and child.text() == "Élection du bureau…"
+    )
+    offer.click()
     settle(window)
     (dialog,) = (child for child in window.findChildren(FormDialog) if child.isVisible())
-    dialog.form.fields["president"].control.setText("Anne Allain")
+    president = dialog.form.fields["president"].control
+    president.setText("An A")
+    assert president.value().name == "Anne Allain"
+    president.setText("Anne")
+    assert president.value() is None
+    assert "Plusieurs" in president.check(None)[1]
+    president.setText("Anne Dupont")
+    assert president.value() == "Anne Dupont"
+    president.clear()
+    dialog.activateWindow()
+    president.setFocus()
+    settle(window)
+    QTest.keyClicks(president, "Anne A")
+    QTest.keyClick(QApplication.activePopupWidget() or president, Qt.Key.Key_Tab)
+    assert president.text() == "Anne Allain"
+    stays = dialog.form.fields[f"stays_{leaving_id}"].control
+    assert stays.isVisible()
+    assert stays.isChecked()
+    stays.setChecked(False)
     dialog.form.fields["treasurer"].control.setText("Bruno Caron")
     QTest.keyClick(dialog.form.fields["is_unanimous"].control, Qt.Key.Key_Space)
     dialog.record.click()
@@ -49,4 +92,5 @@ def test_an_agenda_item_waits_for_its_officers_and_the_minutes_then_name_them(wi
         "L’assemblée élit à l’unanimité Mme Anne Allain comme présidente et M. Bruno Caron comme trésorier. "
         "Les personnes élues acceptent leurs fonctions."
     ) in editor_text(view)
+    assert {row.first_name for row in window.context.opened.committees.officers(None)} == {"Anne", "Bruno"}
     assert [row.changed_on for row in window.context.opened.committees.declarations()] == [held_on]

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
-from PySide6.QtGui import QKeyEvent, QMouseEvent
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.i18n import _
@@ -83,6 +85,13 @@ class OfficerField(CommitteePersonField):
             completer.setCompletionPrefix("")
             completer.complete()
 
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Show the whole name of the person that the text selects."""
+        is_left = event.reason() not in (Qt.FocusReason.PopupFocusReason, Qt.FocusReason.ActiveWindowFocusReason)
+        if is_left and (person := super().value()) is not None:
+            self.set_value(person)
+        super().focusOutEvent(event)
+
     def new_name(self) -> str:
         """Return the typed text if it is a full name that nobody has, else an empty string."""
         words = self.text().split()
@@ -107,11 +116,27 @@ class OfficerField(CommitteePersonField):
         return "error", self.ambiguity_message() or _("Type the first name and the family name.")
 
     def _find_matches(self) -> list[CommitteePersonChoice]:
-        """Match several words only as whole words: « Jean Martin » is not « Jean Martinez »."""
-        matches, words = super()._find_matches(), set(normalize(self.text()).split())
-        if len(self.text().split()) < 2:
-            return matches
-        return [choice for choice in matches if words <= set(normalize(_format_choice(choice)).split())]
+        """Match the people whose words begin with those typed. A name typed in full wins over longer ones."""
+        text, words = self.text().strip(), _split_words(self.text())
+        if not words or text in self._choices:
+            return super()._find_matches()
+        matches = [choice for label, choice in self._choices.items() if _begin_words(words, _split_words(label))]
+        exact = [choice for choice in matches if sorted(words) == sorted(_split_words(choice.name))]
+        return exact or matches or (super()._find_matches() if len(text.split()) < 2 else [])
+
+
+def _split_words(text: str) -> list[str]:
+    return re.findall(r"[^\W_]+", normalize(text))
+
+
+def _begin_words(beginnings: Sequence[str], words: list[str]) -> bool:
+    """Return whether each beginning starts a different word."""
+    remaining = list(words)
+    for beginning in sorted(beginnings, key=len, reverse=True):
+        if (word := next((word for word in remaining if word.startswith(beginning)), None)) is None:
+            return False
+        remaining.remove(word)
+    return True
 
 
 def _format_choice(choice: CommitteePersonChoice) -> str:

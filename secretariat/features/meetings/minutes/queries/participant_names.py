@@ -18,6 +18,7 @@ from secretariat.features.committees.rules import (
     FUNCTION_LABELS,
     CommitteeKind,
     MandateFunction,
+    neutralise_title,
     select_in_office,
 )
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
@@ -80,13 +81,15 @@ class ParticipantNames:
         ]
         # An office that ends on the day stands unless somebody takes it over on that day.
         titles = {
-            name_key(row.person): row.title
+            name_key(row.person): neutralise_title(row.title, self._get_party(row.person_id)[1])
             for function in MandateFunction
             for row in select_in_office([row for row in held if row.function is function], self._held_on)
         }
         if not self._is_assembly and not load_office_elections(self._session, self._meeting_id):
             titles |= {
-                name_key(elector.name): "" if elector.college in _PLAIN_MEMBER_TITLES else elector.college
+                name_key(elector.name): ""
+                if elector.college in _PLAIN_MEMBER_TITLES
+                else neutralise_title(elector.college, self._get_party(elector.party_id)[1])
                 for elector in self._electors.values()
             }
         return {key: title[:1].lower() + title[1:] for key, title in titles.items()}

@@ -15,6 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.db.statement_cache import load_records_by
 from secretariat.features.association.rules import EmptyCollegePolicy
 from secretariat.features.committees.models import Committee, Mandate
+from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.minutes.queries.attendance import AttendanceTimeline, QuorumTracker
 from secretariat.features.meetings.minutes.queries.participant_names import ParticipantNames
@@ -404,6 +405,7 @@ class VoteFactsLoader:
                 for name in sorted({candidate.list_name for candidate in listed})
             ),
             body=self._session.scalar(select(Committee.name).where(Committee.id == record.body_id)) or "",
+            elected_to=_format_elected_to(self._session.get_one(Committee, record.body_id)),
             candidates=self._format_candidates(
                 candidate
                 for candidate in candidates
@@ -452,3 +454,11 @@ def load_ballot_choices(session: Session, election: Election) -> tuple[tuple[str
         for candidate in candidates
     )
     return names, seats, get_max_names_per_ballot(election.kind, seats)
+
+
+def _format_elected_to(committee: Committee) -> str:
+    if committee.kind is CommitteeKind.BOARD:
+        return _("to the board of directors")
+    if committee.kind is CommitteeKind.BUREAU:
+        return _("to the executive committee")
+    return _("to the group “{name}”", name=committee.name)

@@ -255,6 +255,7 @@ class ElectionFact:
     # Typed up afterwards: winners may have no ``rounds``, and ``seats`` says nothing unless above their number.
     is_typed_up: bool = False
     is_unanimous: bool = False  # The user stated it, with or without figures.
+    elected_to: str = ""  # « au conseil d’administration »
     is_missing: bool = False  # Nobody entered the result: do not say that the election did not take place.
 
 

@@ -234,7 +234,9 @@ def _describe_withdrawals(fact: RoundFact) -> list[str]:
 
 def format_election_winners(fact: ElectionFact) -> str:
     """Format an election's winners with any yes/no counts, the end of their term and the vacant seats."""
-    count, elected = len(fact.elected), inflect_elected(fact.elected)
+    count, elected = len(fact.elected), f"**{inflect_elected(fact.elected)}**"
+    if fact.is_typed_up and fact.elected_to:  # Otherwise the sentence about the seats names the body.
+        elected += f" {fact.elected_to}"
     approved = [
         _(
             "{name} ({yes} yes, {no} no)",
@@ -250,8 +252,8 @@ def format_election_winners(fact: ElectionFact) -> str:
     if approved:
         sentences.append(
             ngettext(
-                "Is **{elected}**: {names}.",
-                "Are **{elected}**: {names}.",
+                "Is {elected}: {names}.",
+                "Are {elected}: {names}.",
                 count,
                 elected=elected,
                 names=format_list(approved),
@@ -260,8 +262,8 @@ def format_election_winners(fact: ElectionFact) -> str:
     elif fact.elected and fact.is_unanimous:
         sentences.append(
             ngettext(
-                "{names} is **{elected}** unanimously.",
-                "{names} are **{elected}** unanimously.",
+                "{names} is {elected} unanimously.",
+                "{names} are {elected} unanimously.",
                 count,
                 names=join_formatted_names(fact.elected),
                 elected=elected,
@@ -270,8 +272,8 @@ def format_election_winners(fact: ElectionFact) -> str:
     elif fact.elected:
         sentences.append(
             ngettext(
-                "{names} is **{elected}**.",
-                "{names} are **{elected}**.",
+                "{names} is {elected}.",
+                "{names} are {elected}.",
                 count,
                 names=join_formatted_names(fact.elected),
                 elected=elected,

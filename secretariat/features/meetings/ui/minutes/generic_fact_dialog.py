@@ -32,6 +32,7 @@ class FactDialog(ModalDialog):
         self._build_command: Callable[[dict[str, Any]], Any] = dict
         self._call: Callable[[Any], object] = id
         self.check_unchanged: Callable[[], None] = lambda: None  # runs in the background, before any saving
+        self.announce: Callable[[], None] | None = None  # replaces the usual notice once the form is saved
         self.form, self.error_strip = FormWidget(), ResultStrip("bad", "")
         fields = Panel("surface", margins=(0,))
         fields.add(self.form, None)
@@ -89,14 +90,20 @@ class FactDialog(ModalDialog):
                 self.form,
                 command,
                 self._save,
-                on_done=self._on_done,
+                on_done=self._on_saved,
                 on_refused=self._on_error,
                 owner=self,
+                is_quiet=self.announce is not None,
             )
 
     def _save(self, command: object) -> object:
         self.check_unchanged()
         return self._call(command)
+
+    def _on_saved(self, _answer: object) -> None:
+        self.accept()
+        if self.announce is not None:
+            self.announce()
 
     def _on_done(self, _answer: object) -> None:
         self.accept()

@@ -13,7 +13,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_time
-from secretariat.features.association.rules import ASSEMBLIES
+from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.committees.ui.shared.person_field import OfficerField
@@ -140,6 +140,13 @@ class _ElectionForm:
             location.build_draft_name(*draft), self._get_values(), self._build_command, call, focus_key
         )
         self._show_lines()
+        if election is None and location.page.facts.kind is not MeetingKind.COMMISSION:
+            self._dialog.announce = lambda: location.context.notify(
+                _("The election is recorded. Were offices filled too?"),
+                undo=True,
+                action=_("Election of officers…"),
+                on_action=lambda: open_office_election_dialog(location.parent, location.meeting_id),
+            )
 
     def _get_values(self) -> dict[str, Any]:
         values: dict[str, Any] = {f"elected_{index}": True for index in range(len(self._fields))}
@@ -165,7 +172,9 @@ class _ElectionForm:
 
     def _build_command(self, typed: dict[str, Any]) -> TypeUpElection:
         rounds, candidates = _ROUNDS if typed["has_second_round"] else _ROUNDS[:1], []
-        for index in range(len(self._fields)):
+        for index, field in enumerate(self._fields):
+            if problem := field.ambiguity_message():
+                raise ValidationError({f"person_{index}": UserError("{problem}", problem=problem)})
             person, votes = typed[f"person_{index}"], tuple(typed[f"votes_{index}_{round_}"] for round_ in rounds)
             if person:
                 candidates.append(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.features.meetings.decisions.rows import DecisionRow
-from secretariat.features.meetings.decisions.rules import HORIZON_LABELS, STATE_LABELS, DecisionState
+from secretariat.features.meetings.decisions.rules import HORIZON_LABELS, STATE_LABELS, DecisionHorizon, DecisionState
 from secretariat.ui.widgets.table_column import TableColumn
 
 _STATE_STYLES = {
@@ -53,7 +53,8 @@ def build_decision_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="horizon",
             title=lambda: pgettext("decision", "Horizon"),
-            text=lambda row: _(HORIZON_LABELS[row.horizon]),
+            # The short term is the default, which nobody may have entered.
+            text=lambda row: "" if row.horizon is DecisionHorizon.SHORT else _(HORIZON_LABELS[row.horizon]),
             width=116,
             kind="muted",
             sort=lambda row: list(HORIZON_LABELS).index(row.horizon),
