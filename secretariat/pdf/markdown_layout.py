@@ -138,7 +138,9 @@ class _MarkdownLayout:
             self._depth, self._pending = outer_depth + 2, (BODY,)
             marker = f"{numbers[rank]}." if numbers else "•"
             before = len(self._strips)
-            self.add_children(item, left + indent)
+            # The marker is placed before the rest is laid out, because a table closes the current block.
+            for child in item.children[:1]:
+                self._add_node(child, left + indent)
             for index in range(before, len(self._strips)):
                 strip = self._strips[index]
                 if strip.texts:
@@ -149,6 +151,8 @@ class _MarkdownLayout:
                     self._strips[index] = strip._replace(texts=(mark, *strip.texts))
                     begins = StructureMark(outer_depth + 1, (ITEM, LABEL))
                     break
+            for child in item.children[1:]:
+                self._add_node(child, left + indent)
         self._depth, self._pending = outer_depth, ()
 
     def _add_table(self, node: SyntaxTreeNode, left: float) -> None:

@@ -128,6 +128,7 @@ def _today(app: Application) -> date:
 # No action above concerns them.
 UNTOUCHED = {
     "features",  # test_navigation.py
+    "meeting notes",  # a blank page until something is typed: test_short_minutes_page.py
     "projects",
     "press releases",
     "press contacts",

@@ -84,11 +84,11 @@ def test_first_step_opens_the_officers_form_which_adds_a_non_member(club: MainWi
     settle(club)
     dialog = find_dialog(club)
     for office in ("treasurer", "secretary"):
-        dialog.form.fields[office].control.setText("Yves Brian")
+        dialog.form.fields[office].control.setText("Yves Brion")
     assert "pas dans la liste" in dialog.form.fields["treasurer"].message
     dialog.record.click()
     settle(club)
-    assert [row.person for row in app.committees.mandates()].count("Yves Brian") == 1
+    assert [row.person for row in app.committees.mandates()].count("Yves Brion") == 1
     assert len(app.overview.rows()) == member_count
     app.undo()
-    assert "Yves Brian" not in [choice.name for choice in app.committees.person_choices()]
+    assert "Yves Brion" not in [choice.name for choice in app.committees.person_choices()]
