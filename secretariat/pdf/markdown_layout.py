@@ -130,14 +130,15 @@ class _MarkdownLayout:
     def _add_list(self, node: SyntaxTreeNode, left: float) -> None:
         # Items keep their own numbers, as in the editor: Markdown would join two lists that follow each other.
         numbers = [int(item.info) for item in node.children if item.info]
-        begins = self._start_element(LIST if node.type == "ordered_list" else BULLETS, ITEM, LABEL)
+        kind = LIST if node.type == "ordered_list" else BULLETS
+        begins = self._start_element(kind, ITEM, LABEL)
         outer_depth = self._depth
         digits = len(str(max(numbers, default=1)))
         indent = _INDENT + (digits - 1) * measure_text("0", Face.REGULAR, BODY_SIZE) / MM
         for rank, item in enumerate(node.children):
             self._depth, self._pending = outer_depth + 2, (BODY,)
             marker = f"{numbers[rank]}." if numbers else "•"
-            before = len(self._strips)
+            before, block_count = len(self._strips), len(self.blocks)
             # The marker is placed before the rest is laid out, because a table closes the current block.
             for child in item.children[:1]:
                 self._add_node(child, left + indent)
@@ -153,6 +154,8 @@ class _MarkdownLayout:
                     break
             for child in item.children[1:]:
                 self._add_node(child, left + indent)
+            if len(self.blocks) > block_count:  # a table has ended the tagged list, so the next item starts another
+                outer_depth, begins = 0, StructureMark(0, (kind, ITEM, LABEL))
         self._depth, self._pending = outer_depth, ()
 
     def _add_table(self, node: SyntaxTreeNode, left: float) -> None:
@@ -185,6 +188,7 @@ class _MarkdownLayout:
         else:
             self.blocks.append(Block((header,)))
         self._strips.append(gap(1.2))
+        self._depth, self._pending = 0, ()  # a table is tagged outside any list
 
     def _add_text(
         self,

@@ -351,7 +351,7 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     counted, needed = quorum.counted, quorum.threshold
     if needed is None:
         sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
-    elif assembly.state is MeetingState.OPEN or (assembly.held_on == today and roll.frozen_at is not None):
+    elif roll.frozen_at is not None and app.live_meeting.detail(assembly.id).movements:
         sentence = _("Quorum: {counted} there, {needed} required", counted=counted, needed=needed)
     else:
         sentence = _("{announced} announced, {needed} required", announced=counted, needed=needed)
