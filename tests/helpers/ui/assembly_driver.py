@@ -226,6 +226,8 @@ class AssemblyDriver:
     def enter_candidates(self, *names: str, **values: Any) -> None:
         """Fill in and save the open candidates dialog."""
         candidates_dialog = dialog(ElectionSetupDialog)
+        if "kind" in values and candidates_dialog.other_methods.isVisible():
+            self.click(candidates_dialog.other_methods)
         self.fill(candidates_dialog.form, **values)
         self.click(candidates_dialog.person)
         for name in names:
@@ -303,12 +305,14 @@ class AssemblyDriver:
 
     # The minutes
 
-    def sign(self, lacks: str = "") -> None:
-        """Sign the minutes, checking that the dialog reports exactly ``lacks`` as missing."""
+    def sign(self, optional: str = "") -> None:
+        """Sign the minutes, checking that nothing is missing and that exactly ``optional`` may be added."""
         self.click(header_of(self.page).sign)
         sign_dialog = dialog(SignDialog)
-        assert visible_text(sign_dialog).partition("Il manque ")[2] == lacks, visible_text(sign_dialog)
-        assert sign_dialog.submit_button.text() == ("Signer quand même" if lacks else "Signer")
+        text = visible_text(sign_dialog)
+        assert "Il manque" not in text
+        assert text.partition("facultative peut être ajoutée")[2].strip(" .") == optional, text
+        assert sign_dialog.submit_button.text() == ("Signer quand même" if optional else "Signer")
         self.click(sign_dialog.submit_button)
         assert self.app.meetings.detail(self.meeting).minutes_state is MinutesState.SIGNED
 

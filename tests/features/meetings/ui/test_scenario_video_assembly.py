@@ -54,16 +54,16 @@ CONVOCATION = (
 MINUTES = (
     "Le 20 mars 2027 à 10 h 05, les membres de l’association Les Cahiers ouverts,"
     " dont le siège est 4, rue des Lices, 49100 Angers, se sont réunis en assemblée générale ordinaire.",
-    "Convocation du bureau adressée le 1er mars 2027 par courriel.",
     "La réunion se tient à distance, par visioconférence.",
     "La séance est présidée par Mme Léa Roux. M. Hugo Perrin assure le secrétariat de séance.",
+    "Convocation du bureau adressée le 1er mars 2027 par courriel.",
     "11 membres présents à distance, 2 représentés et 4 absents.",  # 17 - 11 - 2 = 4
     "M. Hugo Perrin détient le pouvoir de M. Sami Khelif",
     "Mme Léa Roux détient le pouvoir de Mme Eva Lacombe",
     "Le quorum est atteint : 13 présents ou représentés sur 17, pour 9 requis."
     " Il est fixé à la moitié au moins des membres (art. 10).",
-    "Trois cours sont en ligne.",
     "Les résolutions sont votées à distance. Majorité requise : plus de voix pour que de voix contre (art. 12).",
+    "Trois cours sont en ligne.",
     "Première résolution. Le rapport moral est approuvé.",
     "Résolution adoptée par 10 voix pour, une contre et 2 abstentions.",
     "M. Tom Delorme rejoint la séance à distance à 10 h 31.",
@@ -122,7 +122,7 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     hands.press("F9")
     write_below(office.page.minutes, hands, "1. Rapport moral", "Trois cours sont en ligne.")
     office.advance_to(9, 0, date(2027, 3, 23))
-    office.sign(lacks="1 chose Profession, domicile et nationalité des élus")
+    office.sign(optional="Profession, domicile et nationalité des élus")
 
     # A year later the usual agenda begins with these minutes, and its vote approves them.
     first = office.meeting

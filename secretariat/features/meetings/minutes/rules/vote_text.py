@@ -469,7 +469,8 @@ def build_resolution_blocks(fact: ResolutionFact, context: VoteContext | None = 
     if len(blocks) > 1 and not blocks[1].startswith(("- ", "**")):
         blocks[:2] = [join_sentences(*blocks[:2])]
     blocks += build_proposal_blocks(fact.stage.question)
-    if fact.election is not None and not set(fact.election.elected).issuperset(fact.election.candidates):
+    # The result names a sole winner, but only counts those who are elected together.
+    if fact.election is not None and (len(fact.election.candidates) > 1 or not fact.election.elected):
         blocks.append(format_candidates_sentence(fact.election))
     remarks = []
     if fact.is_late:
