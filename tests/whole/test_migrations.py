@@ -65,7 +65,7 @@ FROZEN = {
     "0028_enabled_features.py": "8d777113c5410d93",
     "0029_actions_become_tasks.py": "00722b8e19aaf195",
     "0030_charter_dates_to_signatures.py": "9d0a53c8f60ade54",
-    "0031_associations_of_persons.py": "177b837c0cfa6ca4",
+    "0031_associations_of_persons.py": "131137582b158c95",
 }
 
 
