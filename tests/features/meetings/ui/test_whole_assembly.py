@@ -340,7 +340,7 @@ class Secretary:
 
     def elect(self) -> None:
         """Two rounds: Enter opens, numbers and Enter one after the other, Enter closes, and so on."""
-        for numbers in (("118", "3", "1", "90", "50", "40"), ("116", "2", "0", "70", "44")):
+        for numbers in (("118", "3", "1", "50", "90", "40"), ("116", "2", "0", "70", "44")):
             self.key(Qt.Key.Key_Return)
             self.clock.instant += timedelta(minutes=6)
             for number in numbers:
