@@ -65,7 +65,7 @@ FROZEN = {
     "0028_enabled_features.py": "8d777113c5410d93",
     "0029_actions_become_tasks.py": "00722b8e19aaf195",
     "0030_charter_dates_to_signatures.py": "9d0a53c8f60ade54",
-    "0031_associations_of_persons.py": "131137582b158c95",
+    "0031_associations_of_persons.py": "6af95886f5b5e6a8",
 }
 
 
@@ -274,20 +274,20 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
     store = Store.open(target, actor="Yasmine", workstation="here")
     with store.write("Convocations made") as unit:
         party = unit.add(Party(kind=PartyKind.ORGANISATION, name="Abeille", sort_key="abeille", folded_name="abeille"))
-        body = unit.add(Committee(kind=CommitteeKind.ASSEMBLY, name="AG"))
-        # The model has columns that this revision lacks.
-        columns = {column["name"] for column in sa.inspect(unit.session.connection()).get_columns("meeting")}
-        meetings = sa.Table(
-            "meeting",
-            sa.MetaData(),
-            *(column._copy() for column in Meeting.__table__.columns if column.name in columns),
-        )
+
+        def build_old_table(table: sa.Table) -> sa.Table:
+            """Leave out the model's columns that this revision lacks."""
+            names = {column["name"] for column in sa.inspect(unit.session.connection()).get_columns(table.name)}
+            return sa.Table(table.name, sa.MetaData(), *(column._copy() for column in table.c if column.name in names))
+
+        bodies, meetings = build_old_table(Committee.__table__), build_old_table(Meeting.__table__)
+        unit.session.execute(bodies.insert().values(id=1, version=1, kind=CommitteeKind.ASSEMBLY, name="AG"))
         unit.session.execute(
             meetings.insert().values(
                 id=1,
                 version=1,
                 reference="2027-AGO-01",
-                body_id=body.id,
+                body_id=1,
                 kind=MeetingKind.ORDINARY,
                 title="AG 2027",
                 held_on=date(2027, 6, 17),

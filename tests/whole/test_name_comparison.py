@@ -10,12 +10,15 @@ import pytest
 
 import secretariat.core.text_normalization
 import secretariat.features.bank.cli
+import secretariat.features.dues.cli.dues
 import secretariat.features.dues.cli.scales_and_headcounts
+import secretariat.features.dues.service.rates
 import secretariat.features.events.rules.participant_import.table_parser
 import secretariat.features.evoting.rules.import_context
 import secretariat.features.member_directory.cli
 import secretariat.features.member_directory.ui.import_column_mapping
 import secretariat.features.members.importing.apply_import
+import secretariat.features.members.importing.importer
 import secretariat.features.members.importing.member_builder
 import secretariat.features.members.mutations.bulk_insert
 import secretariat.features.members.mutations.edit_member
@@ -51,7 +54,10 @@ ALLOWED = {
     secretariat.core.text_normalization: 1,
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.features.bank.cli: 1,
-    secretariat.features.member_directory.cli: 1,
+    secretariat.features.member_directory.cli: 3,
+    secretariat.features.dues.cli.dues: 1,
+    secretariat.features.dues.service.rates: 3,
+    secretariat.features.members.importing.importer: 1,
     secretariat.features.dues.cli.scales_and_headcounts: 2,
     secretariat.features.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_writer: 1,

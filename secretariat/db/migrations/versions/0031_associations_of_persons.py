@@ -73,7 +73,7 @@ def _declare_imported_columns() -> None:
     bind = op.get_bind()
     positions: dict[str, int] = dict(bind.execute(sa.text("SELECT name, position FROM own_field")).all())
     extras = bind.scalars(sa.text("SELECT extra FROM party WHERE extra NOT IN ('{}', '') ORDER BY id"))
-    names = dict.fromkeys(name for extra in extras for name in json.loads(extra))
+    names = dict.fromkeys(name for extra in map(json.loads, extras) if isinstance(extra, dict) for name in extra)
     missing = [name for name in names if name not in positions and name != "sponsor"]  # that one is built in
     insert = "INSERT INTO own_field (version, name, kind, choices, position) VALUES (1, :name, 'text', '[]', :position)"
     for position, name in enumerate(missing, start=max(positions.values(), default=0) + 1):
