@@ -371,7 +371,7 @@ def _add_letterhead(header: Any, head: Letterhead) -> None:
     name.paragraph_format.tab_stops.add_tab_stop(Mm(TEXT_WIDTH - width), WD_TAB_ALIGNMENT.RIGHT)
     _add_text(name, head.name, is_bold=True, size=12.0)
     if head.is_demonstration:
-        _add_text(name, f"\t{_('Demonstration').upper()}", is_bold=True, size=8.5, colour=WARNING)
+        _add_text(name, "\t" + _("Demonstration").upper(), is_bold=True, size=8.5, colour=WARNING)
     _add_text(details, " · ".join(text for text in (head.tagline, *head.address_lines[:2]) if text))
     table._tbl.addnext(_set_spacer(header.paragraphs[0], 12.0)._p)  # a header must end with a paragraph
 
@@ -388,6 +388,6 @@ def _fill_footer(footer: Any, head: Letterhead, mark: str) -> None:
             _add_text(paragraph, piece)
     _add_text(paragraph, f"\n{second}", size=6.0 if len(second) > _LONG_FOOTER_LINE else 0.0)
     if head.is_demonstration:
-        _add_text(paragraph, f"\t{_('Demonstration: not a real document')}", is_bold=True, size=6.5, colour=WARNING)
+        _add_text(paragraph, "\t" + _("Demonstration: not a real document"), is_bold=True, size=6.5, colour=WARNING)
     if mark:
         _add_text(paragraph, f"\n{mark}", size=6.5, colour=INK_SOFT)

@@ -117,7 +117,7 @@ def write_minutes_docx(target: Target, minutes: MinutesContent) -> None:
     start: list[str | WordColumns] = [WordColumns(rows=facts, widths=(_LABEL_WIDTH, TEXT_WIDTH - _LABEL_WIDTH))]
     if minutes.agenda:
         items = (f"{number}. {escape(text)}" for number, text in enumerate(minutes.agenda, start=1))
-        start.append("\n".join((f"## {_('Agenda')}", *items)))
+        start.append("\n".join(("## " + _("Agenda"), *items)))
     names = [format_attendee_groups(minutes.attendees)]
     start, names = ([*start, *names], []) if minutes.facts else (start, names)
     body, annexes = split_annexes(minutes.body)

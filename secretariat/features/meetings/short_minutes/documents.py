@@ -36,7 +36,7 @@ def build_short_minutes_document(
         signed_on, earlier = earlier[-1].signed_on, earlier[:-1]
     parts = [*_iter_attendance_lines(content), page.quorum, *_iter_followed_lines(content), content.text.strip()]
     if page.elections:
-        parts += [f"## {_('Election of officers')}", *map(escape_markdown_inline, page.elections)]
+        parts += ["## " + _("Election of officers"), *map(escape_markdown_inline, page.elections)]
     state, signers = _("Draft for review"), []
     if signed_on is not None:
         state = ""

@@ -168,7 +168,7 @@ def _build_check(
     message: str, value: object, goal: MinutesFixTarget, *, key: str = MinutesEntryKind.OPENING.value, hint: str = ""
 ) -> MinutesCheck:
     if message in _ADVISED:
-        hint = f"{hint} · {_('Optional').lower()}"
+        hint = " · ".join((hint, _("Optional").lower()))
     return MinutesCheck(
         reason=(message, {}), is_met=bool(value), goal=goal, key=key, hint=hint, is_required=message not in _ADVISED
     )

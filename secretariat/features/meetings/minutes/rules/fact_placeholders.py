@@ -274,7 +274,8 @@ def expand_fact_references(body: str, entries: Sequence[MinutesEntry]) -> str:
 
 def split_annexes(text: str) -> tuple[str, str]:
     """Split printed minutes into (main text, final list of annexes); the signatures go between the two."""
-    match = re.search(rf"\n#+ {re.escape(_('Annexes'))}(?:\n+- .*)+\n*\Z", text)
+    title = re.escape(_("Annexes"))
+    match = re.search(rf"\n#+ {title}(?:\n+- .*)+\n*\Z", text)
     return (text[: match.start()], match[0]) if match else (text, "")
 
 
