@@ -368,6 +368,20 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
     tried(kind, buffer.getvalue(), app.association.set_logo)
 
 
+@pytest.mark.parametrize("kind", ["PNG", "JPEG"])
+@reads(secretariat.pdf.image_sanitizing.reduce_photo_in_sandbox)
+def test_a_damaged_photo_is_reduced_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
+    create_association(app)
+    buffer, file = io.BytesIO(), tmp_path / "photo.jpg"
+    Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
+
+    def read(data: bytes) -> None:
+        file.write_bytes(data)
+        app.reports.add_photo(app.today.year, "events", file)
+
+    tried(kind, buffer.getvalue(), read)
+
+
 @reads(secretariat.pdf.merge_and_sanitize.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
