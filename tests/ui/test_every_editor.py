@@ -45,7 +45,9 @@ import secretariat.features.meetings.ui.meeting_actions
 import secretariat.features.meetings.ui.meeting_forms
 import secretariat.features.meetings.ui.minutes.fact_actions
 import secretariat.features.meetings.ui.minutes.fact_dialogs
+import secretariat.features.meetings.ui.minutes.typed_up_dialogs
 import secretariat.features.meetings.ui.minutes.vote_dialogs
+import secretariat.features.meetings.ui.office_election_dialog
 import secretariat.features.meetings.ui.resolution_editor
 import secretariat.features.member_directory.ui.contact_dialog
 import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
@@ -107,6 +109,7 @@ from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
+from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.live_meeting.commands import (
     CorrectRoll,
@@ -124,9 +127,13 @@ from secretariat.features.meetings.minutes.commands import (
     CorrectRollCall,
     CorrectVote,
     RecordExternalConvocation,
+    StatedBallots,
+    StatedCandidate,
+    TypeUpElection,
     WriteResolution,
 )
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
+from secretariat.features.meetings.offices.commands import SaveOfficeElection
 from secretariat.features.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
 from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
@@ -932,6 +939,7 @@ BLIND = {
     RegisterParticipant,
     DuplicateEvents,
     RecordSignatures,
+    (secretariat.features.meetings.ui.minutes.typed_up_dialogs, SaveDecision),
     RecordExternalConvocation,
     (secretariat.features.tasks.ui.shared.note_composer, SaveTask),
     (secretariat.features.meetings.ui.election_setup_dialog, SaveCandidate),
@@ -987,6 +995,10 @@ BLIND = {
     CorrectMovement,
     CorrectPause,
     CorrectVote,
+    StatedBallots,
+    StatedCandidate,
+    TypeUpElection,
+    (secretariat.features.meetings.ui.office_election_dialog, SaveOfficeElection),
     (secretariat.features.meetings.ui.minutes.vote_dialogs, RecordRound),
     (secretariat.features.meetings.ui.live_meeting.election_view, RecordRound),
     # Records nothing.
