@@ -31,6 +31,7 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.accounting.ui.export_and_lock_page import PeriodField
 from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
+from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, OtherMemberLine
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
@@ -82,6 +83,7 @@ ELSEWHERE = {
     ExtractDialog: "below: gives a paper, and records nothing",
     LabelSheetDialog: "below: gives a paper, and records nothing",
     OfficeElectionForm: "test_office_election_dialog.py: it needs a meeting that was held and is not signed",
+    CommitteesPage._ask_past_day: "test_committees_page.py: one date, of a ratification or a declaration",
     OfficersForm: "test_first_assembly.py: the demonstration has its officers",
     ask_missing_sender: "test_first_assembly.py: the demonstration has its address",
     WorkstationSection: "no button: each field holds as soon as it is chosen",
