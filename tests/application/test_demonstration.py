@@ -185,9 +185,9 @@ def test_last_years_assembly_was_really_held(shown: Application) -> None:
     (election,) = shown.voting.elections(meeting)
     assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
     body = shown.meetings.minutes(meeting).body
-    (candidates_line,) = (line for line in body.splitlines() if line.startswith("Candidats"))
+    first_round = body[body.index("**Premier tour**") : body.index("**Deuxième tour**")]
     assert all(
-        candidate.name in candidates_line for candidate in election.candidates
+        candidate.name in first_round for candidate in election.candidates
     )  # even the one who withdrew after a round
     elected = {candidate.person_id for candidate in election.candidates if candidate.elected_in}
     seated = {row.person_id for row in shown.committees.mandates(election.body_id) if row.is_sitting}

@@ -101,10 +101,7 @@ class MemberCategoryCard(_GroupCard):
         votes = WholeNumberEdit(may_be_none=False)
         votes.set_value(record.votes if record else 1)
         self.form.add("votes", _("Number of votes"), votes, 4)
-        self.is_voting, self.is_honorary = (
-            QCheckBox(_("has the right to vote")),
-            QCheckBox(_("honorary, never owes dues")),
-        )
+        self.is_voting, self.is_honorary = QCheckBox(_("votes")), QCheckBox(_("honorary, never owes dues"))
         self.is_voting.setChecked(record is None or record.is_voting)
         self.is_honorary.setChecked(record is not None and record.is_honorary)
         remove = self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
