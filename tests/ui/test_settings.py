@@ -230,7 +230,7 @@ def test_a_number_out_of_bounds_is_refused_in_its_field(opened: MainWindow, sett
     settle(opened)
     form = section.card.form
     assert form is not None
-    form.restore_draft({"value": "999"})
+    form.restore_draft({"value": "999", "effective_on": "01/06/2026"})
     section.card.save()
     assert form.invalid_keys() == ("value",)
 
