@@ -107,7 +107,8 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
     for phrase in (
         f"Documents remis : {typed}.",
         f"Scrutateurs : {typed}.",
-        f"4. {typed} Rapporteur : {typed}. Résolution. Texte.",
+        f"4. {typed} Rapporteur : {typed}.",
+        "Résolution. Texte.",
         f"n’est pas mise aux voix. {typed[0].upper()}{typed[1:]}.",  # the reason, a sentence of its own
         f"{typed} Bureau : un siège est à pourvoir.",
         f"Candidat : {typed}.",
