@@ -137,7 +137,11 @@ def test_a_dated_rule_is_added_explained_and_taken_back(
     section: StatutesSection = _section(settings, opened, "statutes")
     app = opened.context.app
     assert app is not None
-    section.kind.set_value(MeetingKind.BUREAU)
+    for rule in app.association.statute_rows():
+        if (rule.meeting_kind, rule.name) == (MeetingKind.COMMISSION, "quorum"):
+            app.association.remove_statute(rule.id)
+    settle(opened)
+    section.kind.set_value(MeetingKind.COMMISSION)
     section._show_rules()
     section.view.select_id("quorum")
     until(opened, lambda: section.card.heading.text() == "Quorum", qtbot)
@@ -149,11 +153,11 @@ def test_a_dated_rule_is_added_explained_and_taken_back(
     form.restore_draft({"article": "art. 99"})
     section.card.save()
     settle(opened)
-    assert str(app.association.statutes(MeetingKind.BUREAU, long_ago).quorum) == "1/3"
+    assert str(app.association.statutes(MeetingKind.COMMISSION, long_ago).quorum) == "1/3"
     assert "art. 99" in section.card.meaning.accessibleName() or "art. 99" in _texts(section.card.meaning)
     assert "Un tiers au moins, soit" in _texts(section.card.meaning)
     app.undo()
-    assert str(app.association.statutes(MeetingKind.BUREAU, long_ago).quorum) != "1/3"
+    assert str(app.association.statutes(MeetingKind.COMMISSION, long_ago).quorum) != "1/3"
     settle(opened)
 
 
