@@ -33,11 +33,13 @@ class Record(Base):
 
     Use a singular ``__tablename__`` and put indexes and constraints in the tuple ``__extra__``.
     An untranslated ``__label__`` names the rows that users should check on paper after a repair lost some.
+    Subclasses may share a table that has a ``kind`` column: each class gives its value as ``__identity__``.
     """
 
     __abstract__ = True
     __label__: ClassVar[str] = ""
     __extra__: ClassVar[tuple[Any, ...]] = ()
+    __identity__: ClassVar[str | None] = None
 
     id: Mapped[int] = mapped_column(Identifier, primary_key=True, sort_order=-2)
     version: Mapped[int] = mapped_column(default=1, sort_order=-1)
@@ -68,11 +70,14 @@ class Record(Base):
 
     @declared_attr.directive
     def __mapper_args__(cls) -> dict[str, Any]:
-        return {"version_id_col": cls.__table__.c.version} if "__tablename__" in cls.__dict__ else {}
+        identity = {"polymorphic_identity": cls.__identity__} if cls.__identity__ else {}
+        if "__tablename__" not in cls.__dict__:
+            return identity
+        return {"version_id_col": cls.__table__.c.version, **(identity and {"polymorphic_on": "kind", **identity})}
 
     @declared_attr.directive
-    def __table_args__(cls) -> tuple[Any, ...]:
-        return (*cls.__extra__, {"sqlite_autoincrement": True})
+    def __table_args__(cls) -> tuple[Any, ...] | None:
+        return (*cls.__extra__, {"sqlite_autoincrement": True}) if "__tablename__" in cls.__dict__ else None
 
 
 def _trim(value: Any, kind: TypeEngine[Any]) -> Any:

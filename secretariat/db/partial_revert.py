@@ -21,7 +21,7 @@ from secretariat.db.unit_of_work import WriteUnit
 @cache
 def get_model_class(table: str) -> type[Record]:
     """Return the ORM class mapped to a table name."""
-    return next(mapper.class_ for mapper in Base.registry.mappers if mapper.class_.__tablename__ == table)
+    return next(kind for kind in Record.__subclasses__() if kind.__tablename__ == table)
 
 
 def find_inserting_entry(session: Session, kind: type[Record], row_id: int) -> int | None:

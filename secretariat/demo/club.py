@@ -21,10 +21,10 @@ from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAY
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rules import MandateFunction
 from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScale
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands import BulkEvent, EventFields
 from secretariat.features.events.rules import EventKind
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.features.meetings.demo.statutes import iter_customary_statutes

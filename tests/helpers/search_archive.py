@@ -24,8 +24,8 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.dues.models import Payment
 from secretariat.features.events.models import Event
+from secretariat.features.finance.models import Payment
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.members.models import Category, Contact, Membership, Party, PartyName

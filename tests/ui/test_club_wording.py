@@ -13,7 +13,7 @@ from secretariat.__main__ import main
 from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.shell.help_and_about_dialogs import PAGES as HELP_PAGES
 from secretariat.ui.shell.help_and_about_dialogs import list_passage_names, read_help_page
 from secretariat.ui.shell.main_window import MainWindow

@@ -95,7 +95,6 @@ from secretariat.features.dues.commands import (
     StartSeason,
 )
 from secretariat.features.dues.models import Scale
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.events.commands import CreateEvent, DuplicateEvents, RegisterParticipant, SaveHalfDay
 from secretariat.features.events.commands.tickets import (
@@ -106,6 +105,7 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument

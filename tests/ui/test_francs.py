@@ -29,8 +29,8 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.documents import build_payment_instructions
 from secretariat.features.dues.documents.scale_handout import build_scale_handout
-from secretariat.features.dues.rules import PaymentMethod
-from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.pdf.letter_content import PaymentInstructions

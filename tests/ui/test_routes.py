@@ -21,8 +21,8 @@ from secretariat.core.routes import (
 )
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.routes import MemberDuesRoute
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.evoting.routes import OnlineVotingRoute
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import SendInvoicesRoute
 from secretariat.features.invoices.service import InvoicesService

@@ -21,8 +21,8 @@ from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import EndMandate
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.commands import CreateEvent
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.grants.commands import SaveGrant
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.meetings.decisions.commands import SaveDecision

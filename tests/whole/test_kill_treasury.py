@@ -19,7 +19,7 @@ from secretariat.features.accounting.models import AccountantExport
 from secretariat.features.accounting.rows import AccountingDocumentKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 from tests.helpers.random_kills import kill_during, open_with_fixed_clock
 from tests.helpers.services.accounting_sample import YEAR
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines, statement

@@ -21,11 +21,13 @@ from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.accounting.rules.bank_lines import REVERSAL_KINDS, MatchKind
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import add_switch_hint, load_first_unlocked_date, load_today
-from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment, Refund
-from secretariat.features.dues.queries import check_not_refunded, load_open_charges
-from secretariat.features.dues.rules import PaymentMethod, split_payment
-from secretariat.features.dues.service.payments import reverse_payment
-from secretariat.features.dues.service.refunds import delete_credit_refund
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries import load_open_charges
+from secretariat.features.dues.rules import split_payment
+from secretariat.features.finance.models import DepositSlip, Payment, Refund
+from secretariat.features.finance.mutations import reverse_payment
+from secretariat.features.finance.queries.allocations import check_not_refunded
+from secretariat.features.finance.rules import PaymentMethod
 
 UNMATCH_ACTION = "bank.unmatch"
 _BATCH_SIZE = 5_000

@@ -17,7 +17,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.accounting.rows import AccountingDocumentKind
-from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.finance.rules.periods import AccountingPeriod
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -11,7 +11,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,30 +7,28 @@ from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
-from sqlalchemy import Table, exists, select
+from sqlalchemy import Table, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.db.change_journal import RowChange, from_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.models import BankLine, BankMatch
+from secretariat.features.accounting.models import BankLine
 from secretariat.features.accounting.rules import LockedDateError, PeriodLockedError
 from secretariat.features.association.models import PeriodLock
-from secretariat.features.association.queries import load_and_hold_active_locks, load_enabled_features
-from secretariat.features.dues.models import (
-    Allocation,
-    Campaign,
-    DepositSlip,
-    Due,
-    DueLine,
-    Instalment,
+from secretariat.features.association.queries import load_and_hold_active_locks
+from secretariat.features.dues.models import Campaign, Instalment
+from secretariat.features.finance.models import (
     Invoice,
-    Payment,
-    Refund,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
 )
+from secretariat.features.finance.rules import ReceivableKind, TransactionKind
 
 _CHUNK = 500
 
@@ -52,49 +50,30 @@ class _FactExtractor:
     def iter_campaign_facts(self, row: Any) -> Iterator[_Fact]:
         yield _Fact(row.called_on, (row.year, row.starts_on), "called_on")
 
-    def iter_due_facts(self, row: Any) -> Iterator[_Fact]:
-        value = (row.reference, row.booked_to or row.party_id, row.campaign_id, row.amount, row.due_on)
-        yield _Fact(row.called_on, value, "called_on")
-        yield _Fact(row.cancelled_on, None)
+    def iter_receivable_facts(self, row: Any) -> Iterator[_Fact]:
+        if row.kind not in (ReceivableKind.CREDIT, ReceivableKind.VAT):  # these have no amount of their own
+            value = (row.reference, row.booked_to or row.party_id, row.finance_category_id, row.amount, row.due_on)
+            yield _Fact(row.called_on, value, "called_on")
+            yield _Fact(row.cancelled_on, None)
 
-    def iter_due_line_facts(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(row.noted_on, (row.due_id, row.kind, row.amount))
+    def iter_adjustment_facts(self, row: Any) -> Iterator[_Fact]:
+        yield _Fact(row.noted_on, (row.receivable_id, row.kind, row.amount))
 
     def iter_instalment_facts(self, row: Any) -> Iterator[_Fact]:
         yield _Fact(row.agreed_on, (row.due_id, row.due_on, row.amount))
         yield _Fact(row.ended_on, None)
 
     def iter_invoice_facts(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(row.issued_on, (row.number, row.due_id, row.cancels_id, row.net, row.tax))
+        yield _Fact(row.issued_on, (row.number, row.receivable_id, row.cancels_id, row.net, row.tax))
 
-    def iter_deposit_slip_facts(self, row: Any) -> Iterator[_Fact]:
-        if row.cancelled_on is None:
-            yield _Fact(row.deposited_on, (row.number, row.cheque_count, row.total), "deposited_on")
+    def iter_transaction_facts(self, row: Any) -> Iterator[_Fact]:
+        value = (row.number, row.account_id, row.booked_to or row.party_id, row.payer, row.amount, row.method)
+        field = "ended_on" if row.kind == TransactionKind.REVERSAL else "paid_on"
+        yield _Fact(row.booked_on, value, "refunded_on" if row.kind == TransactionKind.REFUND else field)
 
-    def iter_payment_facts(self, row: Any) -> Iterator[_Fact]:
-        value = (row.number, row.booked_to or row.party_id, row.payer, row.amount, row.method)
-        yield _Fact(row.paid_on, value, "paid_on")
-        yield _Fact(self._load_date(DepositSlip.deposited_on, row.slip_id), row.slip_id)
-        was_received = exists().where(Allocation.payment_id == row.id, Allocation.begins_on <= self.until)
-        if row.deposit_from is not None and row.paid_on <= self.until and self._session.scalar(select(was_received)):
-            yield _Fact(row.paid_on, ("waits for its slip", row.deposit_from))
-
-    def iter_refund_facts(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(row.refunded_on, (row.payment_id, row.amount, row.method), "refunded_on")
-
-    def iter_allocation_facts(self, row: Any) -> Iterator[_Fact]:
-        if row.begins_on is not None and (row.ends_on is None or row.ends_on > row.begins_on):
-            yield _Fact(row.begins_on, (row.payment_id, row.due_id, row.amount), "banked_on")
-            yield _Fact(row.ends_on, None, "ended_on")
-
-    def iter_bank_line_facts(self, row: Any) -> Iterator[_Fact]:
-        yield _Fact(
-            PeriodLock.compute_accounting_date(self._locks, row.id, row.booked_on), (row.account_id, row.amount)
-        )
-
-    def iter_bank_match_facts(self, row: Any) -> Iterator[_Fact]:
-        value = (row.line_id, row.kind, row.amount, row.payment_id, row.slip_id, row.refund_id, row.heading)
-        yield _Fact(row.counts_on or self._load_date(BankLine.booked_on, row.line_id), value)
+    def iter_split_facts(self, row: Any) -> Iterator[_Fact]:
+        value = (row.transaction_id, row.receivable_id, row.category_id, row.account_id, row.event_id, row.amount)
+        yield _Fact(self._load_date(Transaction.booked_on, row.transaction_id), value)
 
     def iter_external_payment_facts(self, row: Any) -> Iterator[_Fact]:
         yield _Fact(row.paid_on, (row.amount, row.method), "paid_on")
@@ -105,17 +84,13 @@ class _FactExtractor:
 
 _Tables = Mapping[type[Record], Callable[[_FactExtractor, Any], Iterator[_Fact]]]
 LOCKED_TABLES: _Tables = {
-    DepositSlip: _FactExtractor.iter_deposit_slip_facts,
-    Payment: _FactExtractor.iter_payment_facts,
+    Transaction: _FactExtractor.iter_transaction_facts,
     Campaign: _FactExtractor.iter_campaign_facts,
-    Due: _FactExtractor.iter_due_facts,
-    DueLine: _FactExtractor.iter_due_line_facts,
+    Receivable: _FactExtractor.iter_receivable_facts,
+    ReceivableAdjustment: _FactExtractor.iter_adjustment_facts,
     Instalment: _FactExtractor.iter_instalment_facts,
     Invoice: _FactExtractor.iter_invoice_facts,
-    Refund: _FactExtractor.iter_refund_facts,
-    Allocation: _FactExtractor.iter_allocation_facts,
-    BankLine: _FactExtractor.iter_bank_line_facts,
-    BankMatch: _FactExtractor.iter_bank_match_facts,
+    Split: _FactExtractor.iter_split_facts,
 }
 """Fact extractor for each table protected by locks. Tables with user-entered dates precede dependent ones."""
 
@@ -221,42 +196,3 @@ def _get_previous_values(table: Table, change: RowChange) -> dict[int, dict[str,
 
 def _as_namespace(values: dict[str, Any] | None) -> SimpleNamespace | None:
     return None if values is None else SimpleNamespace(**values)
-
-
-_MATCH_TABLES = (Payment.__tablename__, BankMatch.__tablename__)
-
-
-def sync_matches_with_payments(unit: WriteUnit) -> None:
-    """Unmatch the bank lines of payments cancelled in a unit of work.
-
-    After an undo or a redo, also checks the matches. Raises ``UserError`` if a bank line prevents the change.
-    """
-    cancelled = {
-        id_
-        for id_, (_before, after) in unit.find_changed_rows(Payment, "cancelled_on").items()
-        if after["cancelled_on"]
-    }
-    if cancelled:
-        from secretariat.features.accounting.bank_matches import unmatch_cancelled_payments
-
-        unit.session.info["released"] = unmatch_cancelled_payments(unit, cancelled)
-    if unit.kind != "do" and any(change.table in _MATCH_TABLES for change in unit.row_changes):
-        from secretariat.features.accounting.bank_matches import check_matches_still_valid
-
-        check_matches_still_valid(unit)
-
-
-def reopen_unlocked_bank_lines(unit: WriteUnit) -> None:
-    """Book bank lines on their own dates again after a unit of work has unlocked their period."""
-    if unit.find_changed_rows(PeriodLock, "unlocked_on"):
-        from secretariat.features.accounting.bank_matches import redate_unlocked_matches
-
-        redate_unlocked_matches(unit)
-
-
-def build_bank_line_notices(unit: WriteUnit) -> Iterator[str]:
-    """Yield a notice for each bank line that the unit of work unmatched, if bank statements are in use."""
-    days = unit.session.info.get("released", ())
-    if days and "bank" in load_enabled_features(unit.session):
-        for day in days:
-            yield _("The bank line of {day} is to be decided again.", day=format_short_date(day))

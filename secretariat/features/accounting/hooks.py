@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.features.accounting import FEATURE
 from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.dues.hookspecs import BANK_MATCHES
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
@@ -19,10 +18,7 @@ from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from sqlalchemy import Select
-
     from secretariat.db.personal_data import PersonalDataSpec
-    from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -47,37 +43,6 @@ def _validate_commit(unit: WriteUnit) -> None:
     from secretariat.features.accounting.commit_hooks import check_period_unlocked
 
     check_period_unlocked(unit)
-
-
-@UNDO_HANDLERS.implement(FEATURE)
-def _get_undo_handlers() -> dict[str, UndoHandler]:
-    from secretariat.features.accounting.bank_matches import UNMATCH_ACTION, undo_matches
-
-    return {UNMATCH_ACTION: undo_matches}
-
-
-@BEFORE_COMMIT.implement(FEATURE, order=10)  # other features read the matches
-def _before_commit(unit: WriteUnit) -> None:
-    from secretariat.features.accounting.commit_hooks import reopen_unlocked_bank_lines, sync_matches_with_payments
-
-    sync_matches_with_payments(unit)
-    reopen_unlocked_bank_lines(unit)
-
-
-@NOTICES.implement(FEATURE, order=60)
-def _iter_notices(unit: WriteUnit) -> Iterator[str]:
-    from secretariat.features.accounting.commit_hooks import build_bank_line_notices
-
-    yield from build_bank_line_notices(unit)
-
-
-@BANK_MATCHES.implement(FEATURE)
-def _select_matched_ids() -> Select[int | None, int | None, int | None]:
-    from sqlalchemy import select
-
-    from secretariat.features.accounting.models import BankMatch
-
-    return select(BankMatch.slip_id, BankMatch.payment_id, BankMatch.refund_id)
 
 
 def _add_commands(commands: Any) -> None:

@@ -56,20 +56,6 @@ class AccountantExport(Record):
     is_withdrawn: Mapped[bool] = mapped_column(default=False)
 
 
-class BankAccount(Record):
-    """Store a bank account, or the association's HelloAsso account if ``is_online``.
-
-    ``number`` comes from the imported files: an IBAN, an account number or its last digits; empty until known.
-    """
-
-    __tablename__ = "bank_account"
-
-    name: Mapped[str]
-    number: Mapped[str] = mapped_column(default="")
-    currency: Mapped[str] = mapped_column(default="")
-    is_online: Mapped[bool] = mapped_column(default=False)
-
-
 class BankStatement(Record):
     """Store the period, line count, total and balances of one account in one imported file.
 
@@ -143,16 +129,14 @@ class BankMatch(Record):
     __extra__ = (
         UniqueConstraint("line_id", "rank"),
         UniqueConstraint("payment_id", "kind"),
-        UniqueConstraint("slip_id"),
     )
 
     line_id: Mapped[int] = mapped_column(ForeignKey("bank_line.id"))
+    transaction_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
     rank: Mapped[int] = mapped_column(default=0)
     kind: Mapped[MatchKind] = mapped_column(EnumType(MatchKind))
     amount: Mapped[Decimal] = mapped_column(Cents)
     payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), default=None)
-    slip_id: Mapped[int | None] = mapped_column(ForeignKey("slip.id"), default=None)
-    refund_id: Mapped[int | None] = mapped_column(ForeignKey("refund.id"), index=True, default=None)
     registration_id: Mapped[int | None] = mapped_column(ForeignKey("registration.id"), index=True, default=None)
     heading: Mapped[BankCategory | None] = mapped_column(EnumType(BankCategory), default=None)
     label: Mapped[str] = mapped_column(default="")
@@ -169,7 +153,7 @@ PERSONAL_DATA_SPECS = (
         BankMatch,
         "",
         (kept_column(BankMatch.label), kept_column(BankMatch.matched_by)),
-        whose=(BankMatch.payment_id, BankMatch.refund_id, BankMatch.registration_id),
+        whose=(BankMatch.transaction_id, BankMatch.payment_id, BankMatch.registration_id),
     ),
     PersonalDataSpec(
         BankLine,
@@ -200,5 +184,5 @@ PERSONAL_DATA_SPECS = (
         dated=AccountantExport.last_on,
         file=AccountantExport.digest,
     ),
-    *ownerless_tables(N_("Dues"), BankAccount, BankLayout, AccountNumber),
+    *ownerless_tables(N_("Dues"), BankLayout, AccountNumber),
 )

@@ -10,11 +10,11 @@ from decimal import Decimal
 
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import AccountingEntry, DuesBalanceTerm
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.rows.invoices import InvoiceRow
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rows.invoices import InvoiceRow
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
 class AccountingDocumentKind(enum.StrEnum):

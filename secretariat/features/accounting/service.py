@@ -24,13 +24,14 @@ from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAc
 from secretariat.features.accounting.documents import AccountantArchive
 from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankLine
 from secretariat.features.accounting.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.accounting.text import format_accounting_period
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import load_and_hold_active_locks, load_locked_until, load_logo
-from secretariat.features.dues.models import Due, Payment
+from secretariat.features.dues.models import Due
+from secretariat.features.finance.models import Payment
+from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
 class InvalidLockDateError(UserError):

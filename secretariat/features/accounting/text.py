@@ -23,8 +23,8 @@ from secretariat.features.accounting.rows import (
 )
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
-from secretariat.features.accounting.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 from secretariat.features.association.rules import Territory
+from secretariat.features.finance.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 
 _MAX_NUMBERS = 5  # payment numbers listed per issue
 

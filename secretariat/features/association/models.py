@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Text, UniqueConstraint
+from sqlalchemy import String, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
@@ -66,6 +66,8 @@ class Association(Record):
     member_kind: Mapped[MemberKind] = mapped_column(EnumType(MemberKind), default=MemberKind.BOTH)
     # Members owe their rate without a call in the years from this date on. Set only in an association of persons.
     automatic_dues_from: Mapped[date | None] = mapped_column(default=None)
+    # An ``AccountingBasis`` of the finance feature; by default it follows the kind of members.
+    accounting_basis: Mapped[str | None] = mapped_column(String(32), default=None)
 
 
 class AssociationSignatory(Record):

@@ -14,6 +14,7 @@ from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.money import EUR, Currency, get_currency
 from secretariat.core.registry import get_features
 from secretariat.core.signed_qr_codes import ScannedCodeVerifier
 from secretariat.db.attachments import attachment, load_attachment_content
@@ -247,3 +248,9 @@ def add_switch_hint(session: Session, feature_name: str, error: UserError) -> Us
         return error
     message = N_("{problem} To do so, switch on “{title}” in Settings › Features.")
     return type(error)(message, problem=str(error), title=_(feature.title))
+
+
+def load_currency(session: Session) -> Currency:
+    """Load the association's currency; euros if none is set."""
+    code = session.scalar(select(Association.currency))
+    return get_currency(code) if code else EUR

@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "dues", "events", "members"),
+    depends_on=("accounting", "association", "dues", "events", "finance", "members"),
     is_optional=True,
     title=N_("Bank statements"),
     summary=N_("Import your statements and match their lines with payments."),

@@ -22,13 +22,15 @@ from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, store_attachment
 from secretariat.db.bulk_insert import iter_id_ranges
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankStatement
+from secretariat.features.accounting.models import BankLayout, BankLine, BankStatement
 from secretariat.features.association.models import Association
 from secretariat.features.bank.rows import StatementImportResult
 from secretariat.features.bank.rules import is_same_account
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
+from secretariat.features.finance.models import Account
+from secretariat.features.finance.rules import AccountKind
 from secretariat.formats.statements.statement_types import (
     StatementFile,
     StatementLine,
@@ -52,7 +54,7 @@ class AccountFit(enum.IntEnum):
 
 def compute_account_fit(
     session: Session,
-    account: BankAccount,
+    account: Account,
     section: StatementSection,
     lines: Sequence[StatementLine],
     layout: str | None,
@@ -86,7 +88,7 @@ def compute_account_fit(
 
 
 def _does_balance_agree(
-    session: Session, account: BankAccount, statements: Sequence[BankStatement], section: StatementSection
+    session: Session, account: Account, statements: Sequence[BankStatement], section: StatementSection
 ) -> bool | None:
     """Return whether a balance in the file equals the account's on that date; None if either has none."""
     closed = [
@@ -130,7 +132,7 @@ class DuplicateLineDetector:
     separately, so its lines also need the same payer and, in the same layout, the same order.
     """
 
-    def __init__(self, session: Session, account: BankAccount, layout: str) -> None:
+    def __init__(self, session: Session, account: Account, layout: str) -> None:
         self._session, self._is_online = session, account.is_online
         statements = session.scalars(select(BankStatement).filter_by(account_id=account.id)).all()
         self._periods = {(statement.first_on, statement.last_on) for statement in statements}
@@ -303,14 +305,18 @@ class StatementImporter:
         # Serialise concurrent imports, so that the later one sees these lines.
         unit.session.execute(select(Association.id).with_for_update())
         self._unit, self._file, self._file_name = unit, file, file_name
-        self._chosen_account = None if account_id is None else unit.get(BankAccount, account_id)
-        query = select(BankAccount).where(BankAccount.is_online == file.is_online).order_by(BankAccount.id)
-        self._existing_accounts: Sequence[BankAccount] = list(unit.session.scalars(query))
+        self._chosen_account = None if account_id is None else unit.get(Account, account_id)
+        query = (
+            select(Account)
+            .where((Account.kind == AccountKind.ONLINE).label("is_online") == file.is_online)
+            .order_by(Account.id)
+        )
+        self._existing_accounts: Sequence[Account] = list(unit.session.scalars(query))
         self._may_add_account = may_add_account or not self._existing_accounts
         self._layout = unit.session.scalar(select(BankLayout).where(BankLayout.layout == file.layout))
-        self._new_accounts: list[BankAccount] = []
+        self._new_accounts: list[Account] = []
         self._first_blocks = list(islice(file.blocks, 1))
-        accounts_by_key: dict[tuple[str, str], BankAccount] = {}
+        accounts_by_key: dict[tuple[str, str], Account] = {}
         for index, section in enumerate(file.sections):
             if section.last_on is not None and section.last_on > unit.now.date() + _MAX_FUTURE:
                 message = N_("“{file}” goes until {day}: check its days, and the date of this computer.")
@@ -419,7 +425,7 @@ class StatementImporter:
             row.account_id, row.answers = account_id, saved_answers
             self._unit.add(row)
 
-    def _resolve_account(self, index: int, section: StatementSection) -> BankAccount:
+    def _resolve_account(self, index: int, section: StatementSection) -> Account:
         """Find or create the account of a section. Raises ``AmbiguousAccountError`` if the user must choose."""
         candidates = [
             account
@@ -466,7 +472,7 @@ class StatementImporter:
         self._new_accounts.append(self._unit.add(self._build_account(section)))
         return self._new_accounts[-1]
 
-    def _infer_account(self, index: int, accounts: Sequence[BankAccount]) -> BankAccount | None:
+    def _infer_account(self, index: int, accounts: Sequence[Account]) -> Account | None:
         """Return the single account that best fits a section without an account number, or None."""
         usual = self._layout.account_id if self._layout else None
         if self._file.is_online:  # each form has its own export
@@ -485,7 +491,7 @@ class StatementImporter:
             ]
         return candidates[0] if len(candidates) == 1 else None
 
-    def _build_account(self, section: StatementSection) -> BankAccount:
+    def _build_account(self, section: StatementSection) -> Account:
         currency = section.currency or self._unit.session.scalar(select(Association.currency)) or ""
         end = section.number[-4:]
         name = "HelloAsso" if self._file.is_online else _("Account …{end}", end=end) if end else _("Bank account")
@@ -493,7 +499,7 @@ class StatementImporter:
         if name in names:
             others = (_("Account {number}", number=suffix) for suffix in chain([section.number] * bool(end), count(2)))
             name = next(candidate for candidate in others if candidate not in names)
-        return BankAccount(name=name, number=section.number, currency=currency, is_online=self._file.is_online)
+        return Account(name=name, number=section.number, currency=currency, is_online=self._file.is_online)
 
     def _load_ids_by_fingerprint(self, index: int, lines: Sequence[StatementLine]) -> dict[int, int]:
         """Return the ids of those lines that are already stored, by fingerprint."""
@@ -551,7 +557,7 @@ class StatementImporter:
         )
 
 
-def _is_currency_compatible(account: BankAccount, section: StatementSection) -> bool:
+def _is_currency_compatible(account: Account, section: StatementSection) -> bool:
     return not section.currency or account.currency in ("", section.currency)
 
 

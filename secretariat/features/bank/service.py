@@ -28,11 +28,11 @@ from secretariat.features.accounting.bank_matches import (
     build_payment_received_filter,
     revert_matches_and_refunds,
 )
-from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankMatch, BankStatement
+from secretariat.features.accounting.models import BankLayout, BankLine, BankMatch, BankStatement
 from secretariat.features.accounting.rules.bank_lines import CHEQUE_PATTERN, REVERSAL_KINDS, MatchKind
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_first_unlocked_date, load_year_starting_in
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_year_starting_in
 from secretariat.features.bank import queries
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.importing import StatementImporter, UnansweredImportQuestionError
@@ -43,13 +43,15 @@ from secretariat.features.bank.rows import AccountFinding, BankImportResult, Ban
 from secretariat.features.bank.rules.line_text_parsing import extract_payer_name
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, BankMovement
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.models import DepositSlip, Due, Payment, Refund
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_open_charges
-from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rules import OverAllocationError, PaymentMethod, PaymentReversal, split_payment
+from secretariat.features.dues.rules import OverAllocationError, split_payment
 from secretariat.features.dues.service.due_creation import insert_planned_dues
-from secretariat.features.dues.service.payments import insert_payments, reverse_payment
-from secretariat.features.dues.service.refunds import create_credit_refund
+from secretariat.features.dues.service.payments import insert_payments
+from secretariat.features.finance.mutations import refund_credit as create_credit_refund
+from secretariat.features.finance.models import Account, DepositSlip, Payment, Refund
+from secretariat.features.finance.mutations import reverse_payment
+from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
 from secretariat.features.members.models import Party
 from secretariat.formats.sandboxed_readers import open_statement
 
@@ -77,7 +79,7 @@ class BankMatchRecorder:
             if (existing := unit.session.execute(done.limit(1)).first()) is not None:
                 message = N_("The line of {day} was explained meanwhile, by {name}: look at the list again.")
                 raise AlreadyMatchedError(message, day=format_short_date(existing[0]), name=existing[1])
-            for *line, currency in unit.session.execute(select_bank_movements(BankAccount.currency).where(condition)):
+            for *line, currency in unit.session.execute(select_bank_movements(Account.currency).where(condition)):
                 self.lines[line[0]] = BankMovement(*line)
                 self._foreign.update(() if currency in ("", self._currency.code) else line[:1])
         if len(self.lines) != len(commands):
@@ -408,7 +410,7 @@ def delete_statement(unit: WriteUnit, statement: BankStatement) -> None:
         for layout in session.scalars(select(BankLayout).filter_by(account_id=statement.account_id)).all():
             layout.account_id = None
         session.flush()
-        unit.delete(unit.get(BankAccount, statement.account_id))
+        unit.delete(unit.get(Account, statement.account_id))
 
 
 def check_no_shared_lines(unit: WriteUnit, changes: Sequence[RowChange]) -> None:

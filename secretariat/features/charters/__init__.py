@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "mail", "meetings", "members", "reports", "tasks"),
+    depends_on=("accounting", "association", "finance", "mail", "meetings", "members", "reports", "tasks"),
     is_optional=True,
     title=N_("Charters"),
     summary=N_("Have a charter signed and see who has signed it."),

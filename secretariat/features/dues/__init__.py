@@ -2,4 +2,4 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(package=__name__, depends_on=("association", "mail", "members", "tasks"))
+FEATURE = Feature(package=__name__, depends_on=("association", "finance", "mail", "members", "tasks"))

@@ -11,11 +11,12 @@ from decimal import Decimal
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
+from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
+from secretariat.features.finance.rules import AdjustmentKind, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
 
 INVALID_PERCENT_MESSAGE = N_("Type a whole percentage from 1 to 100, for example 50.")
@@ -167,6 +168,7 @@ class RecordPayment:
 
     party_id: int | None = None
     payer: str = ""
+    account_id: int | None = None  # by default the account of the method
     operation: str | None = None
     deposit_from: date | None = None
     paid_on: date
@@ -311,7 +313,7 @@ class AddDueLines:
 
     id: int
     version: int
-    amounts: Mapping[DueLineKind, Decimal] = field(default_factory=dict)
+    amounts: Mapping[AdjustmentKind, Decimal] = field(default_factory=dict)
     vat_rate: Decimal | None = None
     reason: str = ""
 

@@ -16,8 +16,9 @@ from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.dues.models import Allocation, Campaign, Due, DueCover, Invoice, Payment, Scale, ScaleLine
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.dues.models import Campaign, Due, DueCover, Scale, ScaleLine
+from secretariat.features.finance.models import Invoice, Payment, Split
+from secretariat.features.finance.rules import ZERO, TransactionKind
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party, PartyMerge
@@ -36,7 +37,8 @@ def update_dues_before_commit(unit: WriteUnit) -> None:
     first = len(unit.row_changes)
     party_ids = _find_changed_members(unit)
     has_lost_payment = any(
-        change.table in (Payment.__tablename__, Allocation.__tablename__) and change.before
+        change.table in (Payment.__tablename__, Split.__tablename__)
+        and (change.before or (change.after or {}).get("kind") == TransactionKind.REALLOCATION)
         for change in unit.row_changes
     )
     if party_ids == set() and not has_lost_payment:
@@ -157,7 +159,7 @@ def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice about printed invoices that were cancelled; only the user knows if they were posted."""
     if not any(change.table == Invoice.__tablename__ for change in unit.row_changes):
         return
-    from secretariat.features.dues.queries.invoices import is_credited
+    from secretariat.features.finance.queries.invoices import is_credited
 
     printed = select(Message.paper).where(Message.state == MessageState.PRINTED)
     query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)
@@ -175,8 +177,8 @@ def _build_archived_debt_notices(unit: WriteUnit) -> Iterator[str]:
     }
     if not archived:
         return
+    from secretariat.features.association.queries import load_currency
     from secretariat.features.dues.queries import load_unpaid_dues  # every action comes here, and few need it
-    from secretariat.features.dues.queries.scales import load_currency
 
     of_archived = Due.party_id.in_(select(Party.id).where(Party.is_archived).correlate(None))
     if owed := [

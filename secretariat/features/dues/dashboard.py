@@ -32,10 +32,10 @@ from secretariat.features.dues.rows import CampaignDetail, CampaignRow
 from secretariat.features.dues.rows.debts import DebtRow, DebtsDetail, count_owing_members
 from secretariat.features.dues.rows.deposit_slips_and_batches import UndepositedCheques
 from secretariat.features.dues.rows.scales_and_headcounts import HeadcountTally
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.headcount_corrections import REQUEST
 from secretariat.features.dues.rules.reminder_schedule import CALL
 from secretariat.features.dues.text import format_held_cheque, format_signed_money
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.rows import MailingRow
 from secretariat.hookspecs.dashboard import (
     ChartShare,

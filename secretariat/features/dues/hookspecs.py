@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 from secretariat.core.registry import Hook
 
 if TYPE_CHECKING:
-    from sqlalchemy import Select
     from sqlalchemy.orm import Session
 
     from secretariat.db.store import Store
@@ -18,9 +17,6 @@ if TYPE_CHECKING:
     from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
     from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
     from secretariat.features.mail.rows import Enclosure
-
-BANK_MATCHES: Hook[Callable[[], Select[int | None, int | None, int | None]]] = Hook()
-"""Select the ``slip_id``, ``payment_id`` and ``refund_id`` of what the bank has confirmed, which is then final."""
 
 PROBABLE_PAYMENTS: Hook[Callable[[Session], Mapping[int, date]]] = Hook()
 """Return by party id the date of money that probably pays the member's dues, to hold back reminders."""

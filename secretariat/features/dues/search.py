@@ -16,12 +16,12 @@ from secretariat.core.locale_formatting import (
     join_details,
 )
 from secretariat.core.routes import Route
-from secretariat.features.dues.models import Payment
-from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.routes import LateDuesRoute, PaymentRoute, SendRemindersRoute
 from secretariat.features.dues.rows.debts import DebtRow, count_owing_members
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.finance.models import Payment
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import (
     Party,
 )

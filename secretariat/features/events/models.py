@@ -17,9 +17,9 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.tickets import RegistrationChannel
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.models import FOLLOWS_MERGE
 
 

@@ -19,8 +19,7 @@ from secretariat.core.locale_formatting import (
     join_details,
 )
 from secretariat.core.routes import EventRoute
-from secretariat.features.association.queries import load_time_zone
-from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.association.queries import load_currency, load_time_zone
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.letter_templates import REMINDER
 from secretariat.features.events.models import CustomEventKind, Event, Registration

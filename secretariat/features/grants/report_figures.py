@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_list, format_short_money
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.queries import load_association
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.grants.models import Expense, Grant
 from secretariat.features.grants.queries import load_received_instalments
 from secretariat.features.grants.routes import GrantsRoute

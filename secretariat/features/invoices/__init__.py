@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "dues", "mail", "member_directory", "members"),
+    depends_on=("association", "dues", "finance", "mail", "member_directory", "members"),
     is_optional=True,
     title=N_("Invoices"),
     summary=N_("Issue numbered invoices and credit notes for dues."),

@@ -20,13 +20,13 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency
 from secretariat.features.dues.cli.dues import find_due_by_reference
-from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.rules import RECOVERY_FEE, compute_late_penalty
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.dues.rows.invoices import InvoiceRow
+    from secretariat.features.finance.rows.invoices import InvoiceRow
     from secretariat.features.invoices.service import InvoicesService
 
 _RATE = re.compile(r"[0-9]{1,2}([.,][0-9]{1,3})?")
@@ -115,7 +115,7 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
     app, invoice = context.app, _find_invoice(context.app, arguments.number)
     if not _RATE.fullmatch(arguments.rate):
         raise UserError(N_("Type the rate as a number, for example 12.15."))
-    (due,) = (row for row in app.dues.member_dues(invoice.party_id) if row.id == invoice.due_id)
+    (due,) = (row for row in app.dues.member_dues(invoice.party_id) if row.id == invoice.receivable_id)
     if not (invoice.is_active and due.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
         raise UserError(N_("Nothing is late of {number}."), number=invoice.number)
     currency_unit = get_currency(_get_service(app).invoices().currency)

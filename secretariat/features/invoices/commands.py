@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.features.dues.commands import REASON_REQUIRED
-from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules.invoice_tax import Taxation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

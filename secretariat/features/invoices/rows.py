@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rows.invoices import InvoiceRow
+from secretariat.features.finance.rows.invoices import InvoiceRow
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,8 +9,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import Currency, round_half_up
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rules import ZERO, compute_vat
-from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.rules import compute_vat
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.rows import InvoiceBook
 
 RECOVERY_FEE = Decimal(40)

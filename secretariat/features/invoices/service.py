@@ -25,16 +25,13 @@ from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.queries import (
     load_association_detail,
+    load_currency,
     load_territory,
 )
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
-from secretariat.features.dues.models import Campaign, Due, Invoice
-from secretariat.features.dues.queries.invoices import load_invoice_rows
-from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rules import ZERO, DueLineKind
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.service.invoiced_dues import (
     INVOICES_COUNTER,
     InvoiceImmutableError,
@@ -42,6 +39,10 @@ from secretariat.features.dues.service.invoiced_dues import (
     take_invoice_number,
 )
 from secretariat.features.dues.text import format_due_period
+from secretariat.features.finance.models import Invoice
+from secretariat.features.finance.queries.invoices import load_invoice_rows
+from secretariat.features.finance.rules import ZERO, AdjustmentKind
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.documents import InvoiceLetters
 from secretariat.features.invoices.routes import SendInvoicesRoute
@@ -59,9 +60,9 @@ from secretariat.features.members.rules import PartyKind
 from secretariat.formats.facturx_xml_writer import FacturXParty
 
 _LINE_LABELS = {
-    DueLineKind.ENTRY_FEE: N_("Entry fee"),
-    DueLineKind.COMPLEMENT: N_("Complement"),
-    DueLineKind.REDUCTION: N_("Reduction"),
+    AdjustmentKind.ENTRY_FEE: N_("Entry fee"),
+    AdjustmentKind.COMPLEMENT: N_("Complement"),
+    AdjustmentKind.REDUCTION: N_("Reduction"),
 }
 
 
@@ -90,10 +91,10 @@ class InvoicesService(LetterServiceBase):
         """Return the invoices and credit notes with the present state of their dues, latest first."""
         with self._store.read() as unit:
             session, code = unit.session, load_currency(unit.session).code
-            is_invoiced = Due.id.in_(select(Invoice.due_id).correlate(None))
+            is_invoiced = Due.id.in_(select(Invoice.receivable_id).correlate(None))
             dues = {due.id: due for due in queries.load_due_rows(session, self._today(unit), is_invoiced)}
             return tuple(
-                ListedInvoice(id=row.id, invoice=row, due=dues[row.due_id], currency=code)
+                ListedInvoice(id=row.id, invoice=row, due=dues[row.receivable_id], currency=code)
                 for row in reversed(load_invoice_rows(session))
             )
 
@@ -109,7 +110,9 @@ class InvoicesService(LetterServiceBase):
             _check_seller(association, command.taxation)
             session.execute(select(Due.id).where(Due.id.in_(command.due_ids)).with_for_update())
             existing = {
-                row.due_id: row.id for row in load_invoice_rows(session, due_ids=command.due_ids) if row.is_active
+                row.receivable_id: row.id
+                for row in load_invoice_rows(session, receivable_ids=command.due_ids)
+                if row.is_active
             }
             uninvoiced = Due.id.in_(set(command.due_ids) - existing.keys())
             dues = queries.load_due_rows(session, today, uninvoiced, order_by=(Due.reference,))
@@ -159,7 +162,7 @@ class InvoicesService(LetterServiceBase):
             currency, on = load_currency(session), self._today(unit)
             sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
             previous: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
-            dues = queries.load_due_rows(session, on, Due.id.in_([row.due_id for row in by_party.values()]))
+            dues = queries.load_due_rows(session, on, Due.id.in_([row.receivable_id for row in by_party.values()]))
 
             def to_addressee(reader: MemberAddressee) -> Addressee:
                 row = by_party[reader.party_id]
@@ -172,7 +175,7 @@ class InvoicesService(LetterServiceBase):
                 **self._load_letter_fields(unit, kind, people, with_bank=not last.cancels),
                 title=f"{_(kind.label)} {last.number}" if len(by_party) == 1 else _("Invoices"),
                 about_table=Campaign.__tablename__,
-                about_id=unit.get(Due, last.due_id).campaign_id,
+                about_id=unit.get(Due, last.receivable_id).campaign_id,
                 detail_title=_("Total"),
                 invoices=by_party,
                 dues={due.party_id: due for due in dues},
@@ -228,7 +231,7 @@ def _issue_invoice(
         raise CannotInvoiceError(
             N_("An invoice names the address of {name}: complete the record first."), name=due.name
         )
-    changes = [line for line in due.lines if line.kind is not DueLineKind.VAT]
+    changes = [line for line in due.lines if line.kind is not AdjustmentKind.VAT]
     texts = [
         _("Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference)
     ]
@@ -252,7 +255,7 @@ def _issue_invoice(
     return unit.add(
         Invoice(
             number=take_invoice_number(unit, "FAC", today),
-            due_id=due.id,
+            receivable_id=due.id,
             party_id=due.party_id,
             issued_on=today,
             due_on=max(today, due.due_on, *(part.due_on for part in due.instalments)),

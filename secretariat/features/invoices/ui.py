@@ -13,10 +13,10 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.routes import DuesRoute, MemberRoute
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rows.invoices import InvoiceRow
-from secretariat.features.dues.rules import ZERO
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
+from secretariat.features.finance.rows.invoices import InvoiceRow
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.routes import SendInvoicesRoute
 from secretariat.features.invoices.rows import InvoiceBook, ListedInvoice
@@ -144,9 +144,9 @@ class InvoiceMenu:
         if (book := self._book) is None:
             return []
         context, due_ids = self._context, {due.id for due in dues}
-        documents = [row for row in book.rows if row.due_id in due_ids]
+        documents = [row for row in book.rows if row.receivable_id in due_ids]
         active = [row for row in documents if row.is_active]
-        invoiced = {row.due_id for row in active}
+        invoiced = {row.receivable_id for row in active}
         actions: list[DueMenuAction] = []
         if uninvoiced := [due for due in dues if due.called and not due.is_cancelled and due.id not in invoiced]:
             text = ngettext("Issue the invoice…", "Issue the {count} invoices of this list…", len(uninvoiced))

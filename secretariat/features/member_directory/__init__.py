@@ -12,6 +12,7 @@ FEATURE = Feature(
         "committees",
         "dues",
         "events",
+        "finance",
         "mail",
         "meetings",
         "members",

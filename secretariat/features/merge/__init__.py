@@ -4,5 +4,16 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "committees", "dues", "events", "mail", "meetings", "members", "privacy", "tasks"),
+    depends_on=(
+        "association",
+        "committees",
+        "dues",
+        "events",
+        "finance",
+        "mail",
+        "meetings",
+        "members",
+        "privacy",
+        "tasks",
+    ),
 )

@@ -20,11 +20,10 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.queries import load_currency, load_time_zone
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, format_mandate_title
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.events.models import Event, Registration, RegistrationPayment
 from secretariat.features.events.rules import EXPECTED, EventState, RegistrationState, local_time_to_utc
 from secretariat.features.events.service.registration_and_check_in import promote_waiting

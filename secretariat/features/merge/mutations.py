@@ -27,10 +27,11 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import get_mandate_end
-from secretariat.features.dues.models import Due, Payment
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.due_adjustment_and_collection import reassign_due_or_payment
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
+from secretariat.features.finance.models import Payment
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.features.meetings.models import Attendance, RollLine

@@ -19,16 +19,15 @@ from secretariat.db.change_journal import RowChange, journal_change, load_journa
 from secretariat.db.model_base import Record
 from secretariat.db.partial_revert import find_inserting_entry, get_model_class, get_row_values, is_change_current
 from secretariat.db.statement_cache import alias
-from secretariat.features.association.queries import load_enabled_features, load_first_unlocked_date
+from secretariat.features.association.queries import load_currency, load_enabled_features, load_first_unlocked_date
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.models import Mandate
-from secretariat.features.dues.models import Allocation, Due, Invoice, Payment
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
-from secretariat.features.dues.queries.balance_sql import LATEST
-from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
+from secretariat.features.finance.models import Invoice, Payment, Split
+from secretariat.features.finance.rules import LATEST, ZERO
 from secretariat.features.mail.models import Message
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy
@@ -369,7 +368,9 @@ def find_duplicate_dues(session: Session, kept_id: int, absorbed_id: int) -> tup
     """
     dues = load_due_rows(session, LATEST, Due.party_id.in_((kept_id, absorbed_id)), Due.cancelled_on.is_(None))
     invoices = {
-        row.due_id: row.number for row in load_invoice_rows(session, due_ids=[due.id for due in dues]) if row.is_active
+        row.receivable_id: row.number
+        for row in load_invoice_rows(session, receivable_ids=[due.id for due in dues])
+        if row.is_active
     }
     kept_dues, absorbed_dues = (
         {due.year: due for due in dues if due.party_id == id_} for id_ in (kept_id, absorbed_id)
@@ -580,7 +581,7 @@ class RevertibleMerge:
         cancelled = [
             change for change in all_changes if change.table == Due.__tablename__ and "cancelled_on" in change.after
         ]
-        money_changes = [*cancelled, *(change for change in all_changes if change.table == Allocation.__tablename__)]
+        money_changes = [*cancelled, *(change for change in all_changes if change.table == Split.__tablename__)]
         is_open = merge.merged_on >= load_first_unlocked_date(session) and all(
             is_change_current(session, change) for change in money_changes
         )

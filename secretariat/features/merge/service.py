@@ -11,8 +11,9 @@ from sqlalchemy import select
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.finance.models import Invoice
 from secretariat.features.members import queries as members
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
 from secretariat.features.members.mutations.edit_member import load_latest_membership

@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "events", "mail", "meetings", "members", "reports"),
+    depends_on=("accounting", "association", "events", "finance", "mail", "meetings", "members", "reports"),
     is_optional=True,
     title=N_("Newsletter"),
     summary=N_("Send your news and upcoming dates to your members each week."),

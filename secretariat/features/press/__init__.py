@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "mail", "reports"),
+    depends_on=("accounting", "association", "finance", "mail", "reports"),
     is_optional=True,
     title=N_("Press"),
     summary=N_("Send press releases to journalists and keep the articles published."),

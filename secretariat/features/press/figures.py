@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.queries import load_time_zone
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.press.queries import load_coverage
 from secretariat.features.press.records import PressFigures
 from secretariat.features.press.routes import PressRoute

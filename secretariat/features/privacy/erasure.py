@@ -29,7 +29,7 @@ from secretariat.db.journal_reading import Values, chunk_ids, unpack_block_rows
 from secretariat.db.personal_data import ErasurePolicy, PersonalDataSpec, get_erased_value
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.models import AccountantExport, BankStatement
-from secretariat.features.dues.models import Invoice
+from secretariat.features.finance.models import Invoice
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.members.models import Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import State

@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "committees", "mail", "meetings", "members", "reports"),
+    depends_on=("accounting", "association", "committees", "finance", "mail", "meetings", "members", "reports"),
     is_optional=True,
     title=N_("Labelled projects"),
     summary=N_("Review the projects of your members and award them a label."),

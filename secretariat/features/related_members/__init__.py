@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "dues", "meetings", "members"),
+    depends_on=("accounting", "association", "dues", "finance", "meetings", "members"),
     is_optional=True,
     title=N_("Related members"),
     summary=N_("Before an assembly, see which voters are linked to each other."),

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 from datetime import date, datetime, timedelta
 from typing import Any
 
-from sqlalchemy import or_, select
+from sqlalchemy import func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
@@ -15,14 +15,25 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import name_key, split_words
+from secretariat.db.statement_cache import alias
 from secretariat.db.version_conflicts import check_value_unchanged
-from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules import ASSEMBLIES
-from secretariat.features.dues.models import Allocation, Due, Payment
+from secretariat.features.dues.models import Due
+from secretariat.features.finance.models import (
+    Account,
+    Payment,
+    Split,
+)
+from secretariat.features.finance.queries.allocations import (
+    original_payment_id,
+    select_splits,
+)
+from secretariat.features.finance.rules import AccountKind
 from secretariat.features.meetings.live_meeting.queries import load_live_meeting_detail
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.live_meeting.rules import PresenceSnapshot, count_quorum
@@ -225,17 +236,20 @@ def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -
 
     A ticket site's account is ignored because it pays for everybody.
     """
+    payment = alias(Payment, "original")
+    columns = (Due.party_id, payment.party_id, payment.payer, BankLine.iban, Account.kind)
     query = (
-        select(Due.party_id, Payment.party_id, Payment.payer, BankLine.iban, BankAccount.is_online)
-        .select_from(Allocation)
-        .join(Due, Due.id == Allocation.due_id)
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .outerjoin(BankMatch, BankMatch.payment_id == Payment.id)
+        select_splits(*columns)
+        .join(Due, Due.id == Split.receivable_id)
+        .join(payment, payment.id == original_payment_id())
+        .outerjoin(BankMatch, BankMatch.transaction_id == payment.id)
         .outerjoin(BankLine, BankLine.id == BankMatch.line_id)
-        .outerjoin(BankAccount, BankAccount.id == BankLine.account_id)
-        .where(Allocation.ends_on.is_(None), Payment.paid_on > on - timedelta(days=730))
+        .outerjoin(Account, Account.id == BankLine.account_id)
+        .where(payment.cancelled_on.is_(None), payment.paid_on > on - timedelta(days=730))
+        .group_by(payment.id, *columns)
+        .having(func.sum(Split.amount) > 0)
     )
-    for debtor_id, payer_id, payer, iban, is_online in session.execute(query):
+    for debtor_id, payer_id, payer, iban, account_kind in session.execute(query):
         if payer_id is None:
             yield debtor_id, MemberRelationKind.PAYER, name_key(payer), payer
         elif payer_id != debtor_id:
@@ -243,7 +257,7 @@ def _iter_payment_facts(session: Session, parties: dict[int, Party], on: date) -
                 (party_id, MemberRelationKind.PAYER, payer_id, parties[payer_id].name)
                 for party_id in (debtor_id, payer_id)
             )
-        if iban and not is_online:
+        if iban and account_kind is not AccountKind.ONLINE:
             yield debtor_id, MemberRelationKind.PAYER, iban, _mask_iban(iban)
 
 

@@ -19,7 +19,6 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import split_words
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association import queries as association
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_enabled_features, load_time_zone
@@ -29,6 +28,7 @@ from secretariat.features.committees.rules import is_mandate_active
 from secretariat.features.dues.queries import load_year_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import OCCUPYING_STATES, EventState, RegistrationState
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.mail.rows import Enclosure, MailAttachment
 from secretariat.features.members.models import CompetenceDomain, Membership, Party, PartyDomain
 from secretariat.features.members.queries import select_current_memberships

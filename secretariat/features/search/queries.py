@@ -18,15 +18,14 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import attachment_text
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.change_polling import POLL_OVERLAP
-from secretariat.features.association.queries import load_time_zone
+from secretariat.features.association.queries import load_currency, load_time_zone
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.dues.queries import load_member_dues
-from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.tickets import load_party_registration_balances
 from secretariat.features.events.rows import format_ticket_balance
 from secretariat.features.events.rules import EXPECTED, NOT_COUNTED, RegistrationState
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.proxies.models import Proxy
 from secretariat.features.meetings.routes import MeetingRoute

@@ -5,7 +5,17 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "committees", "dues", "events", "meetings", "members", "reports"),
+    depends_on=(
+        "accounting",
+        "association",
+        "committees",
+        "dues",
+        "events",
+        "finance",
+        "meetings",
+        "members",
+        "reports",
+    ),
     is_optional=True,
     title=N_("Commissions and volunteer hours"),
     summary=N_("Follow your commissions and count the hours given by volunteers."),

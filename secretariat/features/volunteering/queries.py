@@ -17,11 +17,10 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.accounting.rows import VolunteerPeriodRow
-from secretariat.features.association.queries import load_time_zone, load_year_starting_in
+from secretariat.features.association.queries import load_currency, load_time_zone, load_year_starting_in
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction, is_mandate_active
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import NOT_COUNTED, RegistrationState
 from secretariat.features.meetings.models import Attendance, Meeting

@@ -13,8 +13,7 @@ from secretariat.core.money import InvalidAmountError, check_amount
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_stationery, load_year_starting_in
-from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.association.queries import load_currency, load_stationery, load_year_starting_in
 from secretariat.features.meetings.live_meeting.queries import load_meeting_durations
 from secretariat.features.members.models import Party
 from secretariat.features.volunteering import documents, queries

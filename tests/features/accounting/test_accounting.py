@@ -18,16 +18,16 @@ from secretariat.features.accounting.rows import AccountingDocumentKind, Closing
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import EntryCause
-from secretariat.features.accounting.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 from secretariat.features.accounting.service import EmptyPeriodError
 from secretariat.features.accounting.text import format_gift_declaration_reminder
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind, Territory
 from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPayment
-from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import RecordTicketPayment
+from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
+from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.commands import ChangeState

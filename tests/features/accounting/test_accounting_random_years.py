@@ -22,12 +22,12 @@ from secretariat.features.accounting.queries.money_history import MoneyHistory
 from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.bank.queries.closing_checks import compute_bank_discrepancy
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues import commands
-from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
-from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
+from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from tests.helpers.services import accounting_sample as sample

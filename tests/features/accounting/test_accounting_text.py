@@ -13,7 +13,7 @@ from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccoun
 from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.text import format_balance_term, format_closing_issue
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.accounting_sample import YEAR, files_in, pay, statement
 from tests.helpers.services.bank_sample import statement as bank_file

@@ -21,15 +21,16 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.commit_hooks import LOCKED_TABLES
-from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
 from secretariat.features.accounting.rules import LockedDateError, PeriodLockedError
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.service import InvalidLockDateError
 from secretariat.features.association.models import Association
 from secretariat.features.dues.commands import AdjustDue, CancelPayment, RecordPayment
-from secretariat.features.dues.models import DepositSlip, Due, DueLine, Instalment, Invoice, Payment, Refund
-from secretariat.features.dues.rules import DueLineKind, PaymentMethod
-from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.dues.models import Due, Instalment
+from secretariat.features.finance.models import Account, DepositSlip, Invoice, Payment, ReceivableAdjustment, Refund
+from secretariat.features.finance.rules import AdjustmentKind, PaymentMethod
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
 from tests.helpers.tables import dump_tables
 
@@ -124,7 +125,9 @@ def test_on_a_server_what_was_under_way_when_another_seat_locked_is_refused(
         unit.session.execute(select(Association.id).with_for_update())
         pay(app, members["Caillou"], "300")
     with pytest.raises(PeriodLockedError), other.store.write("Under way") as unit:
-        unit.add(DueLine(due_id=1, kind=DueLineKind.COMPLEMENT, amount=Decimal(1), noted_on=JUNE))
+        unit.add(
+            ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=Decimal(1), noted_on=JUNE)
+        )
         lock(app, clock)
     other.close_without_backup()
 
@@ -189,7 +192,7 @@ def _add_all_record_types(app: Application) -> None:
     payment = pay(app, prepare_with_dues(app)["Caillou"], "300", method=PaymentMethod.CHEQUE)
     with app.store.write("All") as unit:
         due, one = unit.get(Due, 1), Decimal(1)
-        unit.add(DueLine(due_id=1, kind=DueLineKind.COMPLEMENT, amount=one, noted_on=JUNE))
+        unit.add(ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=one, noted_on=JUNE))
         unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
         unit.add(
             Invoice(
@@ -208,7 +211,7 @@ def _add_all_record_types(app: Application) -> None:
             DepositSlip(number="R", deposited_on=JUNE, cheque_count=1, total=one)
         ).id
         unit.add(Refund(payment_id=payment, refunded_on=JUNE, amount=one, method=PaymentMethod.CASH))
-        unit.add(BankAccount(name="Banque"))
+        unit.add(Account(name="Banque"))
         unit.add(
             BankStatement(account_id=1, file_name="", layout="", first_on=JUNE, last_on=JUNE, line_count=1, total=one)
         )
@@ -241,7 +244,7 @@ def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Applicatio
                 with pytest.raises(PeriodLockedError), app.store.write("Changed") as unit:
                     setattr(unit.session.scalar(select(kind).order_by(kind.id)), column.name, value)
     assert walked > 25
-    for kind in (DueLine, Instalment, Invoice, Refund, BankMatch):
+    for kind in (ReceivableAdjustment, Instalment, Invoice, Refund, BankMatch):
         with pytest.raises(PeriodLockedError), app.store.write("Removed") as unit:
             unit.delete(unit.get(kind, 1))
     with pytest.raises(PeriodLockedError), app.store.write("Off its slip") as unit:

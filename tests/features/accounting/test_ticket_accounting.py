@@ -24,8 +24,8 @@ from secretariat.features.bank.rules.matching_types import (
 )
 from secretariat.features.bank.service import BankService
 from secretariat.features.bank.text import format_shares_summary
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.finance.rules import PaymentMethod
 from tests.helpers.services.accounting import YEAR, cheque, lacking
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay

@@ -16,14 +16,14 @@ from secretariat.features.accounting.rows import AccountingDocumentKind, Closing
 from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.service import AlreadyMatchedError, BankService
 from secretariat.features.dues.commands import CancelPayment, RefundCredit
-from secretariat.features.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.features.dues.service.payments import PaymentNotEditableError
+from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay
 from tests.helpers.services.bank_sample import BRUME, accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues

@@ -19,10 +19,10 @@ from secretariat.features.bank.rules.matching_types import BankLineShare, build_
 from secretariat.features.bank.service import AlreadyMatchedError, BankService, LineNotMatchedError
 from secretariat.features.bank.text import format_bank_amount
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
-from secretariat.features.dues.models import DepositSlip
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.finance.models import DepositSlip
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.models import Party
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_sample import COMPANIES, build_dues_call, prepare, prepare_with_dues, save_scale

@@ -13,10 +13,10 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import store_attachment
 from secretariat.features.accounting.models import BankStatement
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import files_in, set_clock_date
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.privacy_sample import GUEST, find_person, find_values_in_tables

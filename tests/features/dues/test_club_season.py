@@ -9,8 +9,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues.commands import StartSeason
-from secretariat.features.dues.rules import DuesStatus, PaymentMethod
+from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.meetings.commands import CompleteSender, SaveMeeting
 from secretariat.features.meetings.statutes.commands import AnswerQuestion
 from secretariat.features.member_directory.ui.list_totals_text import format_member_totals

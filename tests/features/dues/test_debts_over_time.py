@@ -21,10 +21,10 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.db.store import Store
 from secretariat.features.dues.commands import AdjustDue, CallMissingDues, CancelDue, CancelPayment, RecordPayment
-from secretariat.features.dues.models import Allocation, Payment
 from secretariat.features.dues.queries import load_dues_statuses
-from secretariat.features.dues.queries.balance_sql import is_allocation_active
-from secretariat.features.dues.rules import DueLineKind, DuesStatus
+from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.finance.models import Payment
+from secretariat.features.finance.rules import AdjustmentKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules import State
@@ -97,8 +97,8 @@ def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clo
     (row,) = app.dues.member_dues(members["Brume"])
     assert (row.called, row.full_amount, row.reason) == (500, 600, "Effectif")
     assert [(line.kind, line.amount, line.noted_on) for line in row.lines] == [
-        (DueLineKind.REDUCTION, -150, JANUARY.date()),
-        (DueLineKind.COMPLEMENT, 50, JANUARY.date()),
+        (AdjustmentKind.REDUCTION, -150, JANUARY.date()),
+        (AdjustmentKind.COMPLEMENT, 50, JANUARY.date()),
     ]
 
 

@@ -16,7 +16,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError
-from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
 from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
@@ -25,6 +25,7 @@ from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentNotEditableError,
 )
+from secretariat.features.finance.models import Account
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.deposit_slips import cheque
@@ -49,7 +50,7 @@ def three(app: Application) -> list[int]:
 def credit(app: Application, **what: Any) -> None:
     """Create a bank line matched to the given record."""
     with app.store.write("Matched") as unit:
-        account = unit.add(BankAccount(name="Compte")).id
+        account = unit.add(Account(name="Compte")).id
         values = {"file_name": "", "layout": "", "first_on": TODAY, "last_on": TODAY, "line_count": 1}
         statement = unit.add(BankStatement(account_id=account, total=Decimal(1), **values)).id
         line = BankLine(account_id=account, statement_id=statement, booked_on=TODAY, amount=Decimal(1), fingerprint=1)

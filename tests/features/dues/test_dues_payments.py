@@ -18,8 +18,9 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
-from secretariat.features.dues.rules import Charge, DuesStatus, PaymentMethod
+from secretariat.features.dues.rules import Charge, DuesStatus
 from secretariat.features.dues.service.payments import OverpaidError, PaymentCancelledError
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.rules import State
 from tests.helpers.dues_status import Receipt, compute_status_on

@@ -22,11 +22,12 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.importing.headcount_spreadsheet import NoHeadcountsError
 from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow
-from secretariat.features.dues.rules import DueLineKind, DuesStatus
+from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST, HeadcountOutcome
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.service.campaigns import YearClosedError
 from secretariat.features.dues.service.declared_headcounts import CallsChangedError
+from secretariat.features.finance.rules import AdjustmentKind
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.commands import SetHeadcount
@@ -291,7 +292,7 @@ def test_credit_pays_whatever_raises_a_due(app: Application, members: dict[str, 
             "headcount": lambda: app.dues.correct_calls(correction(app)),
             "amount": lambda: app.dues.adjust_due(AdjustDue(**which, amount=Decimal(600))),
             "line": lambda: app.dues.add_due_lines(
-                AddDueLines(**which, amounts={DueLineKind.COMPLEMENT: Decimal(300)})
+                AddDueLines(**which, amounts={AdjustmentKind.COMPLEMENT: Decimal(300)})
             ),
         }[way],
     )

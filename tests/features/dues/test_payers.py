@@ -20,10 +20,11 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rules import DueLineKind, DuesStatus, PaymentMethod
+from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.service.due_adjustment_and_collection import DuePaidError
 from secretariat.features.dues.service.payments import NoFundsAvailableError
+from secretariat.features.finance.rules import AdjustmentKind, PaymentMethod
 from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues
 from tests.helpers.services.payers import JULY, KEPT_UNTIL, TODAY, due_of
 from tests.helpers.tables import assert_undoable, dump_tables
@@ -163,7 +164,7 @@ def test_a_cheque_that_was_kept_and_given_back_was_never_received(app: Applicati
 def test_lines_are_added_to_a_due_and_taken_off(app: Application) -> None:
     members = prepare_with_dues(app)
     due = due_of(app, members["Brume"])
-    amounts = {DueLineKind.ENTRY_FEE: Decimal(100), DueLineKind.REDUCTION: Decimal(220)}
+    amounts = {AdjustmentKind.ENTRY_FEE: Decimal(100), AdjustmentKind.REDUCTION: Decimal(220)}
     command = AddDueLines(
         id=due.id, version=due.version, amounts=amounts, vat_rate=Decimal(20), reason="Première année"
     )
@@ -171,17 +172,17 @@ def test_lines_are_added_to_a_due_and_taken_off(app: Application) -> None:
     due = due_of(app, members["Brume"])
     assert due.called == 576
     assert [(line.kind, line.amount) for line in due.lines] == [
-        (DueLineKind.ENTRY_FEE, 100),
-        (DueLineKind.REDUCTION, -220),
-        (DueLineKind.VAT, 96),
+        (AdjustmentKind.ENTRY_FEE, 100),
+        (AdjustmentKind.REDUCTION, -220),
+        (AdjustmentKind.VAT, 96),
     ]
     pay(app, "500", party_id=members["Brume"])
     due = due_of(app, members["Brume"])
     with pytest.raises(DuePaidError):
         app.dues.add_due_lines(
-            AddDueLines(id=due.id, version=due.version, amounts={DueLineKind.REDUCTION: Decimal(100)})
+            AddDueLines(id=due.id, version=due.version, amounts={AdjustmentKind.REDUCTION: Decimal(100)})
         )
-    for wrong in ({}, {DueLineKind.REDUCTION: Decimal(-5)}):
+    for wrong in ({}, {AdjustmentKind.REDUCTION: Decimal(-5)}):
         with pytest.raises(ValidationError):
             AddDueLines(id=due.id, version=due.version, amounts=wrong)
 

@@ -13,8 +13,8 @@ from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AssignPayment, CancelPayment
-from secretariat.features.dues.rules import PartlyRefundedError, PaymentMethod
 from secretariat.features.dues.service.payments import PaymentCancelledError
+from secretariat.features.finance.rules import PartlyRefundedError, PaymentMethod
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, MARCH, MAY, moves, overpaid, refund

@@ -17,9 +17,9 @@ from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, RecordPayment, SaveScale, SimulateScale
 from secretariat.features.dues.documents.scale_handout import build_scale_handout
 from secretariat.features.dues.rules import Prorata
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.models import Membership, Party

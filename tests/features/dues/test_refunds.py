@@ -22,7 +22,7 @@ from secretariat.features.dues.commands import (
     RecordPayment,
 )
 from secretariat.features.dues.documents import build_payments_table
-from secretariat.features.dues.rules import PartlyRefundedError, PaymentMethod, PaymentReversal
+from secretariat.features.finance.rules import PartlyRefundedError, PaymentMethod, PaymentReversal
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.services.refunds import APRIL, MARCH, MAY, moves, overpaid, refund

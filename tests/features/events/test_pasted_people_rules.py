@@ -9,7 +9,6 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.participant_import.import_planner import plan_participant_import
 from secretariat.features.events.rules.participant_import.person_matching import (
@@ -31,6 +30,7 @@ from secretariat.features.events.rules.tickets import (
     count_catering_requests,
     sum_ticket_payments,
 )
+from secretariat.features.finance.rules import PaymentMethod
 
 TODAY = date(2027, 6, 1)
 DIRECTORY = DirectoryIndex(

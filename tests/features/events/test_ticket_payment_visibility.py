@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.rows import AccountingDocumentKind
-from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from tests.helpers.dashboard import load_todos
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import listed, pay

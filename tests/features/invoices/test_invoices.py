@@ -19,9 +19,9 @@ from secretariat.db.change_feed import Changes
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue
-from secretariat.features.dues.rules import DueLineKind
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.service.invoiced_dues import InvoiceImmutableError
+from secretariat.features.finance.rules import AdjustmentKind
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice
 from secretariat.features.invoices.rules import compute_late_penalty, compute_net_amounts
 from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
@@ -226,7 +226,7 @@ def test_what_is_missing_issues_nothing_and_leaves_no_gap(app: Application, memb
 def test_tax_that_was_added_to_a_due_is_the_tax_of_its_invoice(app: Application, members: dict[str, int]) -> None:
     settle(app, siret=SIRET)
     due = due_of(app, members["Écume"])
-    fee = {DueLineKind.ENTRY_FEE: Decimal(50)}
+    fee = {AdjustmentKind.ENTRY_FEE: Decimal(50)}
     app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, amounts=fee, vat_rate=Decimal(20)))
     with pytest.raises(ValidationError):
         issue(app, members["Écume"])

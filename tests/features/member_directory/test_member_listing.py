@@ -18,10 +18,12 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.dues.models import Allocation, Campaign, Due, Payment, Scale
-from secretariat.features.dues.rules import DuesStatus, PaymentMethod
+from secretariat.features.dues.models import Campaign, Due, Scale
+from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import RegistrationState
+from secretariat.features.finance.models import Payment
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting
 from secretariat.features.meetings.rules import AttendanceStatus

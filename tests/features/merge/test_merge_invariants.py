@@ -14,8 +14,8 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.db.partial_revert import get_model_class
 from secretariat.db.store import Store
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.commands import CreateAssociation
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import OnMerge, Party
 from secretariat.features.merge.policies import get_merge_policies

@@ -13,11 +13,11 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, StaleRecordError
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.db.store import Store
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.dues.commands import AdjustDue
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn

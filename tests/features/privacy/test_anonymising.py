@@ -20,8 +20,8 @@ from secretariat.features.accounting.models import BankStatement
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.dues.commands import CallMissingDues
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.mail.mail_merge import queue_mailing

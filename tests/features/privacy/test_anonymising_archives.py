@@ -14,7 +14,7 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
-from secretariat.features.accounting.rules.periods import AccountingPeriod
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from tests.helpers.services.accounting_sample import set_clock_date

@@ -15,7 +15,6 @@ from secretariat.core.errors import ValidationError
 from secretariat.core.money import EUR
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.rows import AccountingDocumentKind
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
@@ -24,6 +23,7 @@ from secretariat.features.committees.rules import CommitteeKind, MandateFunction
 from secretariat.features.events.commands import CreateEvent
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import RegistrationState
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.live_meeting.models import LiveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting

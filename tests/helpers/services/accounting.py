@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from secretariat.application import Application
 from secretariat.features.accounting.rows import ClosingIssueKind
-from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import (
     YEAR,
     pay,

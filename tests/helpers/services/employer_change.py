@@ -12,9 +12,9 @@ from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.models import RegistrationPayment
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.rules import ContactRoleKind
 from secretariat.features.merge.commands import ChangeFirm

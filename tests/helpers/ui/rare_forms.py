@@ -15,8 +15,6 @@ from secretariat.features.accounting.ui.export_and_lock_page import open_account
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import PaymentRoute
-from secretariat.features.dues.rules import PaymentMethod
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_assign_payment_form,
     build_cancel_due_form,
@@ -27,6 +25,8 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.features.grants.rules import GrantStepKind
 from secretariat.features.grants.service import GrantsService

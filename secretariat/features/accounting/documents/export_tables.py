@@ -12,8 +12,8 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind, PeriodAccounts
 from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.finance.rules import ZERO
 from secretariat.formats.fec_writer import FecLine
 
 Cell = str | int | Decimal | date | None

@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
-from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankAccount, BankStatement
+from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankStatement
 from secretariat.features.accounting.queries.closing_checks import find_closing_issues
 from secretariat.features.accounting.queries.money_history import MoneyHistory
 from secretariat.features.accounting.queries.period_transactions_and_totals import (
@@ -30,15 +30,17 @@ from secretariat.features.accounting.rules.journal_entries import (
     build_journal_entries,
     select_period_entries,
 )
-from secretariat.features.accounting.rules.periods import (
+from secretariat.features.association.queries import load_active_locks, load_association_detail, load_enabled_features
+from secretariat.features.association.rules import compute_membership_period
+from secretariat.features.dues.queries import load_invoice_rows
+from secretariat.features.finance.models import Account
+from secretariat.features.finance.rules import AccountKind
+from secretariat.features.finance.rules.periods import (
     AccountingPeriod,
     choose_default_year,
     list_recent_quarters,
     list_years_since,
 )
-from secretariat.features.association.queries import load_active_locks, load_association_detail, load_enabled_features
-from secretariat.features.association.rules import compute_membership_period
-from secretariat.features.dues.queries import load_invoice_rows
 
 
 def load_period_accounts(session: Session, span: AccountingPeriod | None, today: date) -> PeriodAccounts:
@@ -115,7 +117,9 @@ def load_original_statements(session: Session, span: AccountingPeriod) -> list[t
     """Load ``(name, content)`` of the original bank files that overlap a period, earliest first."""
     overlaps = (BankStatement.first_on <= span.last_on, BankStatement.last_on >= span.first_on)
     query = (
-        select(BankStatement.digest, BankStatement.file_name).join(BankAccount).where(~BankAccount.is_online, *overlaps)
+        select(BankStatement.digest, BankStatement.file_name)
+        .join(Account)
+        .where(~(Account.kind == AccountKind.ONLINE).label("is_online"), *overlaps)
     )
     names = {row[0]: row[1] for row in session.execute(query.order_by(BankStatement.first_on, BankStatement.id))}
     return [(name, load_attachment_content(session, digest)) for digest, name in names.items() if digest]

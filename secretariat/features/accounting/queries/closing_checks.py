@@ -12,12 +12,11 @@ from secretariat.features.accounting.hookspecs import CLOSING_CHECKS
 from secretariat.features.accounting.queries.money_history import MoneyHistory
 from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_unpaid_dues
-from secretariat.features.dues.queries.balance_sql import LATEST
 from secretariat.features.dues.queries.deposit_slips_and_batches import load_held_cheques
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.finance.rules import LATEST, ZERO
+from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
 def _collect_open_amounts(

@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
-from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch, BankStatement
+from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
 from secretariat.features.accounting.rules.bank_lines import PAYOUT_PATTERN, BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import (
@@ -27,8 +27,16 @@ from secretariat.features.accounting.rules.journal_entries import (
 )
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import load_active_locks, load_association
-from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, DueLine, Invoice, Payment, Refund
-from secretariat.features.dues.rules import DueLineKind, PaymentMethod
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.finance.models import (
+    Account,
+    DepositSlip,
+    Invoice,
+    Payment,
+    ReceivableAdjustment,
+    Refund,
+)
+from secretariat.features.finance.rules import AccountKind, AdjustmentKind, PaymentMethod
 from secretariat.features.members.models import Membership, Party
 
 _ACCOUNT_BY_METHOD = {PaymentMethod.CASH: LedgerAccount.CASH, PaymentMethod.CARD: LedgerAccount.CARDS}
@@ -92,8 +100,10 @@ class MoneyHistory:
             )
             for id_, row in self._load_rows(Due).items()
         }
-        for line in self._load_rows(DueLine).values():
-            dues[line.due_id].changes.append(DueAmountChange(line.noted_on, line.amount, line.kind is DueLineKind.VAT))
+        for line in self._load_rows(ReceivableAdjustment).values():
+            dues[line.due_id].changes.append(
+                DueAmountChange(line.noted_on, line.amount, line.kind is AdjustmentKind.VAT)
+            )
         for row in self._load_rows(Invoice).values():
             dues[row.due_id].invoices.append(
                 DueInvoiceEvent(row.issued_on, row.number, None if row.cancels_id else row.tax)
@@ -192,13 +202,13 @@ class MoneyHistory:
                 BankLine.amount,
                 BankLine.text,
                 BankLine.payer,
-                BankAccount.name,
-                BankAccount.is_online,
+                Account.name,
+                (Account.kind == AccountKind.ONLINE).label("is_online"),
                 BankStatement.file_name,
             )
-            .join(BankAccount, BankAccount.id == BankLine.account_id)
+            .join(Account, Account.id == BankLine.account_id)
             .join(BankStatement, BankStatement.id == BankLine.statement_id)
-            .where(BankAccount.currency.in_(("", load_association(session).currency)))
+            .where(Account.currency.in_(("", load_association(session).currency)))
             .order_by(BankLine.booked_on, BankLine.id)
         )
         return {row.id: row for row in session.execute(query)}

@@ -19,12 +19,12 @@ from secretariat.features.accounting.rows import (
     PeriodPaymentRow,
 )
 from secretariat.features.accounting.rules.journal_entries import AccountingEntry, DuesBalanceTerm, compute_dues_balance
-from secretariat.features.accounting.rules.periods import AccountingPeriod
-from secretariat.features.dues.models import Allocation, Due
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_due_rows, load_unpaid_dues
-from secretariat.features.dues.queries.balance_sql import is_allocation_active, is_due_active
+from secretariat.features.dues.queries.balance_sql import is_due_active
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rules import ZERO, PaymentReversal
+from secretariat.features.finance.rules import ZERO, PaymentReversal
+from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
 def list_period_dues(session: Session, history: MoneyHistory, span: AccountingPeriod) -> tuple[PeriodDueRow, ...]:

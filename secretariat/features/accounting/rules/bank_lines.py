@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.text_normalization import normalize
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 
 
 class MatchKind(enum.StrEnum):

@@ -17,7 +17,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.accounting.rules.chart_of_accounts import JournalCode, LedgerAccount
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.finance.rules import ZERO
 
 _CARRIED = frozenset(
     (

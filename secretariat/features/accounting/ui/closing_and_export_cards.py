@@ -15,7 +15,6 @@ from secretariat.features.accounting.documents import get_export_extension, get_
 from secretariat.features.accounting.documents.export_tables import AccountingTable
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
-from secretariat.features.accounting.rules.periods import DAY
 from secretariat.features.accounting.text import (
     format_balance_term,
     format_closing_issue,
@@ -23,6 +22,7 @@ from secretariat.features.accounting.text import (
     format_lock_status,
 )
 from secretariat.features.dues.routes import LateDuesRoute, NewDepositSlipRoute
+from secretariat.features.finance.rules.periods import DAY
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     Pill,

@@ -25,7 +25,6 @@ from secretariat.features.accounting.documents.export_tables import AccountingTa
 from secretariat.features.accounting.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.accounting.text import build_archive_name, format_accounting_period
 from secretariat.features.accounting.ui.closing_and_export_cards import (
     ClosingIssuesCard,
@@ -37,6 +36,7 @@ from secretariat.features.accounting.ui.closing_and_export_cards import (
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.dues.routes import CampaignYearRoute, LateDuesRoute
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.formats.eml_writer import Attachment, ComposedMail, write_mail
 from secretariat.ui import theme
 from secretariat.ui.actions import act

@@ -8,11 +8,12 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.accounting.models import BankAccount, BankLayout, BankLine, BankStatement
+from secretariat.features.accounting.models import BankLayout, BankLine, BankStatement
 from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.bank.rows import AccountFinding, AccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
 from secretariat.features.bank.rules.matching_types import BankMovement
+from secretariat.features.finance.models import Account
 
 
 def load_bank_accounts(session: Session) -> tuple[AccountRow, ...]:
@@ -25,7 +26,7 @@ def load_bank_accounts(session: Session) -> tuple[AccountRow, ...]:
         for statement in session.scalars(with_balance.order_by(BankStatement.last_on, BankStatement.id))
     }
     rows = []
-    for account in session.scalars(select(BankAccount).order_by(BankAccount.id)):
+    for account in session.scalars(select(Account).order_by(Account.id)):
         (count, last_on), closed = lines.get(account.id, (0, None)), latest.get(account.id)
         rows.append(
             copy_fields(
@@ -51,8 +52,8 @@ def load_bank_lines(
     session: Session, account_id: int | None = None, year: int | None = None
 ) -> tuple[BankLineRow, ...]:
     """Load the bank lines by date, optionally for one account or one year."""
-    query = select(BankLine, BankAccount.name, BankAccount.currency)
-    query = query.join(BankAccount, BankAccount.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
+    query = select(BankLine, Account.name, Account.currency)
+    query = query.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
     if account_id is not None:
         query = query.where(BankLine.account_id == account_id)
     if year is not None:

@@ -17,13 +17,12 @@ from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind,
 from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.accounting.rules.journal_entries import AccountingEntry, BankLineHistory, RecordedMovement
-from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.features.bank import queries as bank
 from secretariat.features.bank.queries.reconciliation_lines import find_already_recorded_lines
 from secretariat.features.bank.rules import FindingKind
 from secretariat.features.bank.rules.line_text_parsing import BOUNCE_PATTERN
-from secretariat.features.dues.queries.balance_sql import LATEST
-from secretariat.features.dues.rules import ZERO, PaymentMethod
+from secretariat.features.finance.rules import LATEST, ZERO, PaymentMethod
+from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
 
 
 def compute_bank_discrepancy(

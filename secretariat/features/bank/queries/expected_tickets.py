@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.bank.rules.matching_types import ExpectedTicketPayment
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.models import Event, Registration, RegistrationPayment
 from secretariat.features.events.queries.tickets import load_registration_payments
 from secretariat.features.events.rules import RegistrationState
@@ -24,6 +23,7 @@ from secretariat.features.events.rules.tickets import (
     find_unbanked_payments,
     sum_ticket_payments,
 )
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.models import Party
 
 _AmountsByRegistration = dict[int, Decimal]

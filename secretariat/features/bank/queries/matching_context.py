@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.accounting.bank_matches import build_payment_received_filter
-from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.bank.queries.expected_tickets import load_expected_ticket_payments
@@ -30,19 +30,15 @@ from secretariat.features.bank.rules.matching_types import (
     UncalledDue,
     UnmatchedDeposit,
 )
-from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, DueCover, Invoice, Payment, Refund
-from secretariat.features.dues.queries.balance_sql import (
-    LATEST,
-    DuesBalanceSql,
-    is_allocation_active,
-    is_due_active,
-    load_instalment_plans,
-)
+from secretariat.features.dues.models import Campaign, Due, DueCover
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, CallTerms, plan_calls
 from secretariat.features.dues.queries.deposit_slips_and_batches import load_held_cheques
-from secretariat.features.dues.queries.invoices import is_credited
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO, PaymentMethod
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.finance.models import Account, DepositSlip, Invoice, Payment, Refund
+from secretariat.features.finance.queries.invoices import is_credited
+from secretariat.features.finance.rules import LATEST, ZERO, AccountKind, PaymentMethod
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries import select_absorbed_ids
 
@@ -54,8 +50,10 @@ _HISTORY_PERIOD = timedelta(days=3 * 366)
 def select_bank_movements(*extra_columns: Any) -> Select[Any]:
     """Build a query for the columns of ``BankMovement`` and any extra columns, ordered by date."""
     columns = (getattr(BankLine, name) for name in BankMovement._fields[:-1])
-    joined = select(*columns, BankAccount.is_online, *extra_columns).select_from(BankLine)
-    return joined.join(BankAccount, BankAccount.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
+    joined = select(*columns, (Account.kind == AccountKind.ONLINE).label("is_online"), *extra_columns).select_from(
+        BankLine
+    )
+    return joined.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
 
 
 def load_matching_context(
@@ -117,7 +115,11 @@ def _iter_uncalled_dues(year: int, label: str, plan: CallPlan) -> Iterator[Uncal
 
 def load_online_daily_totals(session: Session) -> list[tuple[date, Decimal]]:
     """Load the ``(date, total)`` of HelloAsso lines for each date, in order."""
-    days = select(BankLine.booked_on, func.sum(BankLine.amount)).join(BankAccount).where(BankAccount.is_online)
+    days = (
+        select(BankLine.booked_on, func.sum(BankLine.amount))
+        .join(Account)
+        .where((Account.kind == AccountKind.ONLINE).label("is_online"))
+    )
     return [
         (day, total) for day, total in session.execute(days.group_by(BankLine.booked_on).order_by(BankLine.booked_on))
     ]
@@ -142,7 +144,7 @@ def _iter_members(session: Session) -> Iterator[MatchableMember]:
 
 
 def _iter_dues(session: Session, covers: Mapping[int, list[int]]) -> Iterator[MatchableDue]:
-    valid_invoices = select(Invoice.due_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
+    valid_invoices = select(Invoice.receivable_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
     invoices, instalment_plans, ledger = (
         dict(session.execute(valid_invoices).all()),
         load_instalment_plans(session, LATEST),

@@ -10,9 +10,9 @@ from decimal import Decimal
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.association.queries import load_association, load_first_unlocked_date
+from secretariat.features.association.queries import load_association, load_currency, load_first_unlocked_date
 from secretariat.features.bank.queries import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.queries.matching_context import (
     load_matching_context,
@@ -22,9 +22,8 @@ from secretariat.features.bank.queries.matching_context import (
 from secretariat.features.bank.rows import BankAccountDetail, BankOverview, ReconciliationLineRow, StatementRow
 from secretariat.features.bank.rules.matching_engine import PayoutFinder, propose_matches, propose_member_matches
 from secretariat.features.bank.rules.matching_types import NAMED_SCORE, BankLineShare, BankMatchProposal, BankMovement
-from secretariat.features.dues.models import DepositSlip, Payment, Refund
-from secretariat.features.dues.queries.scales import load_currency
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.finance.models import Account, DepositSlip, Payment, Refund
+from secretariat.features.finance.rules import ZERO, AccountKind
 from secretariat.features.members.models import Party
 
 _MAX_UNMATCHED_LINES = 20_000  # lines that get proposals, the oldest first
@@ -74,7 +73,7 @@ def _load_match_rows(
 ) -> list[ReconciliationLineRow]:
     own_currency, open_on = load_currency(session).code, load_first_unlocked_date(session)
     result = session.execute(
-        select_bank_movements(BankLine.account_id, BankAccount.currency).where(*conditions).limit(limit)
+        select_bank_movements(BankLine.account_id, Account.currency).where(*conditions).limit(limit)
     )
     lines = ((BankMovement(*line), account_id, currency) for *line, account_id, currency in result)
     return [
@@ -231,7 +230,9 @@ def _find_payout_date(session: Session, last_on: date) -> date | None:
     payouts = PayoutFinder(load_online_daily_totals(session))
     is_transfer = exists().where(BankMatch.line_id == BankLine.id, BankMatch.heading == BankCategory.TRANSFER)
     query = select_bank_movements().where(
-        ~BankAccount.is_online, BankLine.booked_on >= last_on, build_unmatched_filter() | is_transfer
+        ~(Account.kind == AccountKind.ONLINE).label("is_online"),
+        BankLine.booked_on >= last_on,
+        build_unmatched_filter() | is_transfer,
     )
     for line in map(BankMovement._make, session.execute(query.limit(_MAX_UNMATCHED_LINES))):
         if (days := payouts.find_period(line)) and days[1] >= last_on:

@@ -37,7 +37,7 @@ from secretariat.features.bank.rules.matching_types import (
     build_name_clue,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.dues.rules import ZERO, PaymentMethod
+from secretariat.features.finance.rules import ZERO, PaymentMethod
 
 USUAL_GAP_DAYS, MAX_GAP_DAYS = 15, 180
 """Usual and maximum number of days between a payment entered by hand and its bank line."""

@@ -10,7 +10,7 @@ from typing import Any, Literal, NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 
 
 class BankMovement(NamedTuple):

@@ -24,9 +24,10 @@ from secretariat.core.money import EUR, get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.features.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment, StartSeason
 from secretariat.features.dues.rows import DueRow, format_due_status
-from secretariat.features.dues.rules import ZERO, DueLineKind, PaymentMethod, split_payment
+from secretariat.features.dues.rules import split_payment
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.finance.rules import ZERO, AdjustmentKind, PaymentMethod
 from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
@@ -82,7 +83,7 @@ def add_commands(commands: Any) -> None:
 
     change_parser = add_command(dues, "change", change_due, _("add an amount to a due, or take one off"))
     change_parser.add_argument("reference", metavar=_("REFERENCE"))
-    for kind in DueLineKind:
+    for kind in AdjustmentKind:
         change_parser.add_argument(
             f"--{kind.replace('_', '-')}", dest=kind, metavar="%" if kind == "vat" else _("AMOUNT")
         )
@@ -272,8 +273,8 @@ def change_due(context: CommandContext, arguments: Any) -> None:
     app = context.app
     row = find_due_by_reference(app, arguments.reference)
     currency_unit = get_currency(app.association.detail().currency)
-    amount_texts = {kind: text for kind in DueLineKind if (text := getattr(arguments, kind))}
-    rate = amount_texts.pop(DueLineKind.VAT, None)
+    amount_texts = {kind: text for kind in AdjustmentKind if (text := getattr(arguments, kind))}
+    rate = amount_texts.pop(AdjustmentKind.VAT, None)
     command = AddDueLines(
         id=row.id,
         version=row.version,

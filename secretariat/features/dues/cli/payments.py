@@ -20,7 +20,8 @@ from secretariat.features.dues.commands import (
     RefundCredit,
 )
 from secretariat.features.dues.rows import PaymentRow
-from secretariat.features.dues.rules import PaymentReversal, split_payment
+from secretariat.features.dues.rules import split_payment
+from secretariat.features.finance.rules import PaymentReversal
 from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:

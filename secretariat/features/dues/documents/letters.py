@@ -19,7 +19,7 @@ from secretariat.features.dues.documents import (
 )
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
 from secretariat.features.dues.text import (
@@ -32,6 +32,7 @@ from secretariat.features.dues.text import (
     format_reminders_phrase,
 )
 from secretariat.features.dues.text.letter_template_types import COUPON, DUES_TABLE, PAYMENT_INSTRUCTIONS, PAYMENTS
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
 from secretariat.features.mail.text.template_engine import Placeholder

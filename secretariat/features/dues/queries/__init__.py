@@ -14,12 +14,11 @@ from secretariat.features.dues.queries.due_balances import (
     load_year_dues,
 )
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
-from secretariat.features.dues.queries.invoices import load_invoice_rows
 from secretariat.features.dues.queries.payments_and_credits import (
-    check_not_refunded,
     load_open_charges,
     load_payment_draft,
     load_payment_rows,
 )
 from secretariat.features.dues.queries.scales import load_scale_detail, load_scale_rows
+from secretariat.features.finance.queries.invoices import load_invoice_rows
 from secretariat.features.members.queries.addressees import load_payer_rows

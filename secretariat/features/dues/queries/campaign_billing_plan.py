@@ -13,16 +13,15 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.db.column_types import Cents
 from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
-from secretariat.features.dues.models import Allocation, Campaign, Payment
-from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.dues_status import is_uncalled
 from secretariat.features.dues.queries.rates import find_year_scale, load_period
-from secretariat.features.dues.queries.scales import load_currency, load_scale_lines, load_scale_reductions
+from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
 from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO, Charge, DuesOrigin, Prorata, prorate_dues
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM, Charge, DuesOrigin, Prorata, prorate_dues
 from secretariat.features.dues.rules.reductions import (
     ReductionCriteria,
     apply_discount,
@@ -35,6 +34,10 @@ from secretariat.features.dues.rules.scale_brackets import (
     find_scale_line,
     group_lines_by_category,
 )
+from secretariat.features.finance.queries.allocations import (
+    load_credits,
+)
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.age import AGE_OF_MAJORITY, is_younger_than
@@ -63,13 +66,10 @@ def load_reduction_criteria(session: Session) -> dict[int, ReductionCriteria]:
             select(Membership.party_id).group_by(Membership.party_id).having(func.count(Membership.joined_on) > 1)
         )
     )
-    credit_query = (
-        select(Payment.party_id, func.sum(Allocation.amount, type_=Cents), func.max(Payment.amount))
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .where(Allocation.due_id.is_(None), is_allocation_active())
-        .group_by(Payment.party_id)
-    )
-    prepayments = {party_id: (credit, advance) for party_id, credit, advance in session.execute(credit_query)}
+    prepayments = {
+        party_id: (sum((credit.amount for credit in credits), ZERO), max(credit.payment_amount for credit in credits))
+        for party_id, credits in load_credits(session).items()
+    }
     criteria = {}
     for id_, kind, founded_on, joined_on in members:
         credit, advance = prepayments.get(id_, (ZERO, ZERO))

@@ -10,12 +10,13 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign, Due, Scale
 from secretariat.features.dues.queries.due_balances import load_due_rows, load_unpaid_dues, load_year_dues
 from secretariat.features.dues.queries.dues_status import is_uncalled, load_exempt_category_ids
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal, OverdueYear
-from secretariat.features.dues.rules import ZERO, DuesOrigin, DuesStatus
+from secretariat.features.dues.rules import DuesOrigin, DuesStatus
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State
 

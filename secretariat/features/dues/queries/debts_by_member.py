@@ -11,23 +11,29 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import search_key
-from secretariat.features.dues.models import Allocation, Due, Payment
-from secretariat.features.dues.queries.balance_sql import is_due_active
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.balance_sql import is_due_active, select_payments_of_dues
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors
-from secretariat.features.dues.queries.payments_and_credits import load_credits, load_payment_rows
-from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.dues.queries.payments_and_credits import load_payment_rows
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.reminder_schedule import (
     ReminderHold,
     ReminderHoldReason,
     ReminderLevel,
     list_reminder_dates,
 )
+from secretariat.features.finance.models import (
+    Payment,
+)
+from secretariat.features.finance.queries.allocations import (
+    load_credits,
+)
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.queries import load_bounced_addresses
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
@@ -73,7 +79,7 @@ def load_debtor_summary(session: Session, on: date) -> tuple[int, str]:
 
 def load_member_payments(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
     """Load the payments made by a member or by others for its dues, latest first."""
-    allocated_ids = select(Allocation.payment_id).join(Due).where(is_due_of([party_id]))
+    allocated_ids = select_payments_of_dues(is_due_of([party_id]))
     payment_ids = session.scalars(
         select(Payment.id).where((Payment.party_id == party_id) | Payment.id.in_(allocated_ids))
     )

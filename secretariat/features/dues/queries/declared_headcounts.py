@@ -13,15 +13,16 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.column_types import Cents
+from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.due_balances import load_due_rows
-from secretariat.features.dues.queries.scales import load_currency, load_scale_lines
+from secretariat.features.dues.queries.scales import load_scale_lines
 from secretariat.features.dues.rows import CampaignRow, DueRow, DuesTotal
 from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
-from secretariat.features.dues.rules import ZERO, DueLineKind
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, HeadcountOutcome, get_headcount_date
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, group_lines_by_category
+from secretariat.features.finance.rules import ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Membership, Party
 from secretariat.features.members.rules import ENDED
 
@@ -143,8 +144,8 @@ def _build_row(detail: HeadcountDetail, due: DueRow, record: Any) -> DueHeadcoun
         prorata=detail.campaign.prorata,
         joined_on=record.joined_on,
         is_invoiced=bool(due.invoice),
-        tax=_sum_lines(due.lines, DueLineKind.VAT),
-        by_hand=_sum_lines(later, DueLineKind.COMPLEMENT, DueLineKind.REDUCTION),
+        tax=_sum_lines(due.lines, AdjustmentKind.VAT),
+        by_hand=_sum_lines(later, AdjustmentKind.COMPLEMENT, AdjustmentKind.REDUCTION),
     )
     row = copy_fields(
         DueHeadcountRow,
@@ -173,5 +174,5 @@ def _build_row(detail: HeadcountDetail, due: DueRow, record: Any) -> DueHeadcoun
     )
 
 
-def _sum_lines(lines: Sequence[Any], *kinds: DueLineKind) -> Decimal:
+def _sum_lines(lines: Sequence[Any], *kinds: AdjustmentKind) -> Decimal:
     return sum((line.amount for line in lines if line.kind in kinds), ZERO)

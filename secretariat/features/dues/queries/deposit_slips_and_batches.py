@@ -6,15 +6,14 @@ from collections.abc import Collection
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, Subquery, exists, func, select, union_all
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.dues.hookspecs import BANK_MATCHES
-from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, Payment
-from secretariat.features.dues.queries.balance_sql import LATEST, DuesBalanceSql, is_allocation_held
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql
 from secretariat.features.dues.queries.payments_and_credits import load_bank_names, load_open_charges
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
     HeldCheque,
@@ -23,7 +22,21 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PaymentShare,
     UndepositedCheques,
 )
-from secretariat.features.dues.rules import ZERO, PaymentMethod
+from secretariat.features.finance.models import (
+    DepositSlip,
+    Payment,
+    Split,
+)
+from secretariat.features.finance.queries.allocations import (
+    is_of_payments,
+    load_allocations,
+    select_splits,
+)
+from secretariat.features.finance.rules import (
+    LATEST,
+    ZERO,
+    PaymentMethod,
+)
 from secretariat.features.members.models import Party
 
 _LATEST_DEPOSIT_SLIPS = 3
@@ -39,15 +52,9 @@ def format_deposit_slip_number(on: date, rank: int) -> str:
     return f"{format_deposit_slip_prefix(on)}-{rank:03d}"
 
 
-def select_bank_matches() -> Subquery:
-    """Select the ``slip_id``, ``payment_id`` and ``refund_id`` of what the bank has confirmed."""
-    return union_all(*(select_ids() for select_ids in BANK_MATCHES.all())).subquery()
-
-
 def is_undeposited() -> ColumnElement[bool]:
-    """Build the SQL condition that a payment is not cancelled, on a deposit slip or bank-matched."""
-    is_matched = exists().where(select_bank_matches().c.payment_id == Payment.id)
-    return Payment.cancelled_on.is_(None) & Payment.slip_id.is_(None) & ~is_matched
+    """Build the SQL condition that a payment is not cancelled, on a deposit slip or seen on a statement."""
+    return Payment.cancelled_on.is_(None) & Payment.slip_id.is_(None) & ~Payment.is_cleared
 
 
 def is_awaiting_deposit(on: date) -> ColumnElement[bool]:
@@ -59,14 +66,17 @@ def load_deposit_slip_rows(
     session: Session, *conditions: ColumnElement[bool], limit: int | None = None
 ) -> tuple[DepositSlipRow, ...]:
     """Load the deposit slips matching SQL conditions, latest first."""
-    query = (
-        select(DepositSlip, exists().where(select_bank_matches().c.slip_id == DepositSlip.id))
-        .where(*conditions)
-        .order_by(DepositSlip.id.desc())
-    )
+    query = select(DepositSlip).where(*conditions).order_by(DepositSlip.id.desc())
     return tuple(
-        copy_fields(DepositSlipRow, deposit_slip, is_matched=bool(is_matched))
-        for deposit_slip, is_matched in session.execute(query.limit(limit))
+        copy_fields(
+            DepositSlipRow,
+            slip,
+            deposited_on=slip.paid_on,
+            account=slip.reference,
+            total=slip.amount,
+            is_matched=slip.is_cleared,
+        )
+        for slip in session.scalars(query.limit(limit))
     )
 
 
@@ -89,11 +99,11 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
     Runs two SQL statements, or one if there is no such cheque.
     """
     query = (
-        select(Payment, func.coalesce(Party.name, Payment.payer), Allocation.due_id, Allocation.amount, Due.party_id)
-        .join(Allocation, Allocation.payment_id == Payment.id)
+        select(Payment, func.coalesce(Party.name, Payment.payer), Due.id.label("due_id"), Split.amount, Due.party_id)
+        .join(Split, Split.transaction_id == Payment.id)
         .outerjoin(Party, Party.id == Payment.party_id)
-        .outerjoin(Due, Due.id == Allocation.due_id)
-        .where(is_allocation_held())
+        .outerjoin(Due, Due.id == Split.receivable_id)
+        .where(Payment.booked_on.is_(None), Payment.cancelled_on.is_(None))
         .order_by(Payment.deposit_from, Payment.id)
     )
     if not (parts := session.execute(query).all()):
@@ -119,38 +129,25 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
 
 def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[PaymentBatchLine, ...]:
     """Load the payments matching SQL conditions with their allocations, in order of entry."""
-    allocation_filter = (Allocation.payment_id.in_(select(Payment.id).where(*conditions)), Allocation.ends_on.is_(None))
-    ledger = DuesBalanceSql(LATEST, Due.id.in_(select(Allocation.due_id).where(*allocation_filter).correlate(None)))
-    parts = (
-        ledger.select_dues(
-            Allocation.payment_id,
-            Due.party_id,
-            Party.name,
-            Campaign.label,
-            Campaign.year,
-            Due.reference,
-            Allocation.amount,
-            ledger.amount.label("called"),
-            ledger.paid.label("paid"),
-            Allocation.begins_on,
-        )
-        .join(Allocation, Allocation.due_id == Due.id)
-        .join(Party, Party.id == Due.party_id)
-        .where(*allocation_filter)
-        .order_by(Allocation.id)
-    )
+    of_payments = is_of_payments(select(Payment.id).where(*conditions).correlate(None))
+    ledger = DuesBalanceSql(LATEST, Due.id.in_(select_splits(Split.receivable_id).where(of_payments).correlate(None)))
+    columns = (Due.id, Due.party_id, Party.name, Campaign.label, Campaign.year, Due.reference)
+    rows = ledger.select_dues(*columns, ledger.balance.label("balance")).join(Party, Party.id == Due.party_id)
+    dues = {row.id: row for row in session.execute(rows)}
     shares: dict[int, list[PaymentShare]] = {}
-    for payment_id, party_id, name, label, year, reference, amount, called, paid, since in session.execute(parts):
-        shares.setdefault(payment_id, []).append(
-            PaymentShare(
-                party_id=party_id,
-                name=name,
-                label=label or str(year),
-                reference=reference,
-                amount=amount,
-                left=called - paid if since else max(called - paid - amount, ZERO),
-            )  # for a held cheque, the balance after its deposit
-        )
+    for allocation in load_allocations(session, of_payments):
+        if (due := dues.get(allocation.receivable_id)) is not None:
+            shares.setdefault(allocation.payment_id, []).append(
+                PaymentShare(
+                    party_id=due.party_id,
+                    name=due.name,
+                    label=due.label or str(due.year),
+                    reference=due.reference,
+                    amount=allocation.amount,
+                    # for a held cheque, the balance after its deposit
+                    left=max(due.balance - allocation.amount, ZERO) if allocation.is_held else due.balance,
+                )
+            )
     query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*conditions)
     return tuple(
         copy_fields(

@@ -13,18 +13,11 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
 from secretariat.db.statement_cache import alias, cache_statement
-from secretariat.features.dues.models import Allocation, Campaign, Due, DueLine, Instalment, Invoice, Payment
-from secretariat.features.dues.queries.balance_sql import (
-    DuesBalanceSql,
-    is_allocation_active,
-    is_allocation_held,
-    is_due_active,
-    load_instalment_plans,
-)
+from secretariat.features.dues.models import Campaign, Due, Instalment
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
-from secretariat.features.dues.queries.invoices import is_credited
 from secretariat.features.dues.rows import DueChange, DueRow
-from secretariat.features.dues.rules import ZERO, DuesOrigin, DuesStatus, compute_single_due_status
+from secretariat.features.dues.rules import DuesOrigin, DuesStatus, compute_single_due_status
 from secretariat.features.dues.rules.expected_payments import (
     compute_overdue_amount,
     find_next_due_date,
@@ -32,6 +25,21 @@ from secretariat.features.dues.rules.expected_payments import (
 )
 from secretariat.features.dues.rules.reminder_schedule import NOTICE, REMINDER
 from secretariat.features.dues.rules.scale_brackets import format_bracket
+from secretariat.features.finance.models import (
+    Invoice,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.queries.allocations import (
+    is_booked,
+    is_held,
+    is_of_payments,
+    original_payment_id,
+    select_splits,
+)
+from secretariat.features.finance.queries.invoices import is_credited
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.rules import ENDED
@@ -62,7 +70,8 @@ def _build_unpaid_conditions(ledger: DuesBalanceSql, on: date) -> tuple[ColumnEl
 
 def load_dues_paid_by(session: Session, payment_ids: Collection[int], on: date) -> tuple[DueRow, ...]:
     """Load the dues to which the payments are allocated, oldest first."""
-    paid = select(Allocation.due_id).where(Allocation.payment_id.in_(payment_ids), is_allocation_active())
+    paid = select_splits(Split.receivable_id).where(is_of_payments(payment_ids), is_booked())
+    paid = paid.group_by(original_payment_id(), Split.receivable_id).having(func.sum(Split.amount) > 0)
     return load_due_rows(session, on, Due.id.in_(paid))
 
 
@@ -245,10 +254,12 @@ def _load_adjustments(
     session: Session, on: date, conditions: Sequence[ColumnElement[bool]]
 ) -> dict[int, tuple[DueChange, ...]]:
     """Load the adjustments made to the dues up to a date, by due id, oldest first."""
-    query = select(DueLine).where(DueLine.noted_on <= on, DueLine.due_id.in_(select(Due.id).where(*conditions)))
+    query = select(ReceivableAdjustment).where(
+        ReceivableAdjustment.noted_on <= on, ReceivableAdjustment.receivable_id.in_(select(Due.id).where(*conditions))
+    )
     adjustments: dict[int, tuple[DueChange, ...]] = {}
-    for line in session.scalars(query.order_by(DueLine.id)):
-        adjustments[line.due_id] = (*adjustments.get(line.due_id, ()), copy_fields(DueChange, line))
+    for line in session.scalars(query.order_by(ReceivableAdjustment.id)):
+        adjustments[line.receivable_id] = (*adjustments.get(line.receivable_id, ()), copy_fields(DueChange, line))
     return adjustments
 
 
@@ -261,13 +272,9 @@ def _build_due_subqueries() -> tuple[ColumnElement[Any], ...]:
         .where(Message.party_id == Due.party_id, Mailing.kind.in_((REMINDER, NOTICE)))
         .scalar_subquery()
     )
-    held_until = (
-        select(func.max(Payment.deposit_from))
-        .join(Allocation, Allocation.payment_id == Payment.id)
-        .where(Allocation.due_id == Due.id, is_allocation_held())
-        .scalar_subquery()
-    )
+    held = select_splits(func.max(Transaction.deposit_from)).where(Split.receivable_id == Due.id, is_held())
+    held_until = held.scalar_subquery()
     other = alias(Membership, "other")
     has_membership = exists().where(other.party_id == Due.party_id, other.state.not_in(ENDED))
-    is_current_invoice = (Invoice.due_id == Due.id, Invoice.cancels_id.is_(None), ~is_credited())
+    is_current_invoice = (Invoice.receivable_id == Due.id, Invoice.cancels_id.is_(None), ~is_credited())
     return reminded, held_until, has_membership, select(Invoice.number).where(*is_current_invoice).scalar_subquery()

@@ -20,8 +20,8 @@ from secretariat.features.dues.queries.declared_headcounts import load_headcount
 from secretariat.features.dues.queries.scales import load_scale_detail
 from secretariat.features.dues.rows import CampaignRow
 from secretariat.features.dues.rows.scales_and_headcounts import DuesYearResult, ForecastDetail, ScaleDetail
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.income_forecast import LiableMember, Tariff, compute_forecast
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.queries.households import load_household_ids
 from secretariat.features.members.rules import State

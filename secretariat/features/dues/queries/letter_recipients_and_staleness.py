@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import (
     has_automatic_dues,
     load_association,
@@ -19,16 +20,32 @@ from secretariat.features.association.queries import (
     load_time_zone,
 )
 from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
-from secretariat.features.dues.models import Allocation, Due, Invoice, Payment, Refund
-from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.due_balances import load_dues_paid_by
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.invoices import is_credited
 from secretariat.features.dues.queries.payments_and_credits import load_open_charges, load_payment_rows
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import BouncedPayment, Debtor
-from secretariat.features.dues.rules import PaymentReversal
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER, PastReminder, ReminderSchedule
+from secretariat.features.finance.models import (
+    Invoice,
+    Payment,
+    Refund,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.queries.allocations import (
+    is_booked,
+    is_of_payments,
+    load_allocations,
+    select_splits,
+)
+from secretariat.features.finance.queries.invoices import is_credited
+from secretariat.features.finance.rules import (
+    PaymentReversal,
+    TransactionKind,
+)
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, has_changed_since_mailing
 from secretariat.features.mail.rules import SENT_STATES, UNDELIVERED_STATES, MessageState
@@ -83,12 +100,18 @@ def _list_reminders(
 
 def _load_bounced_payments(session: Session, on: date) -> dict[int, list[BouncedPayment]]:
     """Load the payments that bounced up to a date, by the debtor's party id."""
-    query = select(Due.party_id, Due.id, Allocation.ends_on, Payment.amount, Payment.method, Payment.cheque_number)
-    unpaid = (Payment.ending == PaymentReversal.BOUNCED, Allocation.ends_on <= on)
+    payment = alias(Payment, "original")
+    query = (
+        select_splits(
+            Due.party_id, Due.id, Transaction.booked_on, payment.amount, payment.method, payment.cheque_number
+        )
+        .join(payment, payment.id == Transaction.payment_id)
+        .join(Due, Due.id == Split.receivable_id)
+        .where(Transaction.kind == TransactionKind.REVERSAL, payment.ending == PaymentReversal.BOUNCED, is_booked(on))
+    )
     bounces: defaultdict[int, list[BouncedPayment]] = defaultdict(list)
-    query = query.select_from(Allocation).join(Payment).join(Due).where(*unpaid)
     for party_id, due_id, ended_on, amount, method, number in session.execute(query):
-        bounces[party_id].append(BouncedPayment(due_id, ended_on or on, amount, method, number))
+        bounces[party_id].append(BouncedPayment(due_id, ended_on, amount, method, number))
     return bounces
 
 
@@ -108,10 +131,10 @@ def load_payers(
     """
     payments = {row.id: row for row in reversed(load_payment_rows(session, ids=payment_ids)) if row.is_received}
     dues = {row.id: row for row in load_dues_paid_by(session, payment_ids, on)}
-    paid = select(Allocation.payment_id, Allocation.due_id).where(
-        Allocation.payment_id.in_(payments), is_allocation_active()
-    )
-    links = [(payments[payment_id], dues.get(due_id or 0)) for payment_id, due_id in session.execute(paid)]
+    links = [
+        (payments[allocation.payment_id], dues.get(allocation.receivable_id or 0))
+        for allocation in load_allocations(session, is_of_payments(list(payments)))
+    ]
     ids_by_party: dict[int, tuple[set[int], set[int]]] = {}
     for payment, due in links:
         party_ids = [payment.party_id]
@@ -143,7 +166,7 @@ def load_payment_request_ids(session: Session, people: Iterable[Debtor]) -> dict
         .join(Mailing, (Mailing.kind == CALL) & (Mailing.about_id == Due.campaign_id))
         .join(Message, (Message.mailing_id == Mailing.id) & (Message.party_id == Due.party_id))
     )
-    invoices = select(Invoice.due_id, Message.id).join(Message, Message.paper == Invoice.number)
+    invoices = select(Invoice.receivable_id, Message.id).join(Message, Message.paper == Invoice.number)
     invoices = invoices.where(Invoice.cancels_id.is_(None), ~is_credited())
     sent = (session.execute(query.where(*reached).order_by(Message.id)) for query in (calls, invoices))
     latest: dict[int, int] = {due_id: message_id for rows in sent for due_id, message_id in rows}
@@ -189,9 +212,9 @@ def has_new_headcounts(outgoing: PendingMessage) -> bool:
 
 def has_reversed_payment(outgoing: PendingMessage) -> bool:
     """Return whether a payment by or for the recipients was cancelled or refunded since queuing."""
-    allocated_ids = select(Allocation.payment_id).join(Due).where(is_due_of(outgoing.party_ids))
+    allocated_ids = select_payments_of_dues(is_due_of(outgoing.party_ids))
     of_recipients = Payment.party_id.in_(outgoing.party_ids) | Payment.id.in_(allocated_ids)
-    is_reversed = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id))
+    is_reversed = Payment.cancelled_on.is_not(None) | Payment.id.in_(select(Refund.payment_id).correlate(None))
     return outgoing.has_changed(Payment, of_recipients & is_reversed)
 
 

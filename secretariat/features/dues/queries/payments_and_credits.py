@@ -18,22 +18,34 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.column_types import Cents
-from secretariat.features.dues.models import Allocation, Campaign, DepositSlip, Due, DueCover, Payment, Refund
-from secretariat.features.dues.queries.balance_sql import (
-    LATEST,
-    DuesBalanceSql,
-    is_allocation_active,
-    is_allocation_held,
-    is_due_active,
-    load_instalment_plans,
-)
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import Campaign, Due, DueCover
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
 from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentRow, RefundRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount
-from secretariat.features.dues.rules import ZERO, Charge, PartlyRefundedError, apply_allocations
+from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
+from secretariat.features.finance.models import (
+    DepositSlip,
+    Payment,
+    Receivable,
+    Refund,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.queries.allocations import (
+    is_booked,
+    is_of_payments,
+    load_allocations,
+    load_credits,
+    load_held_amounts,
+    original_payment_id,
+    select_splits,
+)
+from secretariat.features.finance.rules import LATEST, ZERO, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Membership, Party
 
 _MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
@@ -55,6 +67,7 @@ _PAYMENT_COLUMNS = (
     Payment.deposit_from,
     Payment.slip_id,
     Payment.ending,
+    Payment.booked_on,
 )
 
 
@@ -113,51 +126,6 @@ def load_open_charges(
     return {party_id: tuple(party_charges) for party_id, party_charges in charges.items()}
 
 
-def load_held_amounts(session: Session, *conditions: ColumnElement[bool]) -> dict[int, Decimal]:
-    """Load the amounts that held cheques will pay, by due id.
-
-    ``conditions`` filter the allocations and payments.
-    """
-    query = (
-        select(Allocation.due_id, func.sum(Allocation.amount, type_=Cents))
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .where(is_allocation_held(), *conditions)
-        .group_by(Allocation.due_id)
-    )
-    return {due_id: part for due_id, part in session.execute(query) if due_id is not None}
-
-
-def load_credits(session: Session, party_ids: Collection[int] | None = None) -> dict[int, list[Allocation]]:
-    """Load the money received but not allocated to a due, by the payer's party id, oldest first.
-
-    Unknown payers are under the key 0.
-    """
-    query = (
-        select(Payment.party_id, Allocation)
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .where(Allocation.due_id.is_(None), is_allocation_active())
-        .order_by(Payment.paid_on, Payment.id)
-    )
-    if party_ids is not None:
-        query = query.where(Payment.party_id.in_(party_ids))
-    by_party: dict[int, list[Allocation]] = {}
-    for party_id, credit in session.execute(query):
-        by_party.setdefault(party_id or 0, []).append(credit)
-    return by_party
-
-
-def check_not_refunded(session: Session, payment_ids: Collection[int]) -> None:
-    """Raise ``PartlyRefundedError`` if one of the payments has a refund."""
-    query = select(Refund.amount, Refund.refunded_on, Payment.number).join(Payment).where(Payment.id.in_(payment_ids))
-    if (refund := session.execute(query.limit(1)).first()) is not None:
-        raise PartlyRefundedError(
-            N_("{amount} of the payment {number} were refunded on {date}: first take that refund away."),
-            amount=format_money(refund.amount, load_currency(session)),
-            number=refund.number,
-            date=format_short_date(refund.refunded_on),
-        )
-
-
 def load_payment_rows(
     session: Session, since: date | None = None, ids: Collection[int] | None = None, waiting: Container[int] = ()
 ) -> tuple[PaymentRow, ...]:
@@ -166,41 +134,41 @@ def load_payment_rows(
     ``waiting`` holds the ids of the cheques to flag as awaiting deposit. Runs five SQL statements.
     """
     currency = load_currency(session)
+    slip, payment = alias(DepositSlip, "slip"), alias(Payment, "original")
     query = (
-        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, DepositSlip.number)
+        select(*_PAYMENT_COLUMNS, Party.name, Party.sort_key, slip.number)
         .outerjoin(Party, Party.id == Payment.party_id)
-        .outerjoin(DepositSlip, DepositSlip.id == Payment.slip_id)
+        .outerjoin(slip, slip.id == Payment.slip_id)
         .order_by(Payment.paid_on.desc(), Payment.id.desc())
     )
-    # A cancelled payment still shows the dues that it was allocated to.
+    # Without its reversal, a cancelled payment still shows what it paid.
     parts = (
-        select(Allocation.payment_id, Due.reference, Allocation.amount, Allocation.begins_on)
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .outerjoin(Due, Due.id == Allocation.due_id)
-        .where(Allocation.ends_on.is_(None) | Payment.cancelled_on.is_not(None))
+        select_splits(payment.id, Receivable.kind, Receivable.reference, Split.amount)
+        .join(payment, payment.id == original_payment_id())
+        .join(Receivable, Receivable.id == Split.receivable_id)
+        .where(Transaction.kind != TransactionKind.REVERSAL)
     )
     numbers = select(Membership.party_id, func.max(Membership.number)).group_by(Membership.party_id)
-    refunded = select(Refund).order_by(Refund.refunded_on, Refund.id)
+    refunded = select(Refund).order_by(Refund.paid_on, Refund.id)
     if since is not None:
         query = query.where(Payment.paid_on >= since)
-        parts = parts.where(Payment.paid_on >= since)
+        parts = parts.where(payment.paid_on >= since)
     if ids is not None:
-        query, parts = query.where(Payment.id.in_(ids)), parts.where(Allocation.payment_id.in_(ids))
+        query, parts = query.where(Payment.id.in_(ids)), parts.where(is_of_payments(ids))
         numbers = numbers.where(Membership.party_id.in_(select(Payment.party_id).where(Payment.id.in_(ids))))
         refunded = refunded.where(Refund.payment_id.in_(ids))
-    refunds: dict[int, tuple[RefundRow, ...]] = {}
+    refunds: dict[int | None, tuple[RefundRow, ...]] = {}
     for refund in session.scalars(refunded):
-        refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), copy_fields(RefundRow, refund))
-    references: dict[int, dict[str, None]] = {}
+        row = copy_fields(RefundRow, refund, refunded_on=refund.paid_on, amount=-refund.amount)
+        refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), row)
+    references: dict[int, dict[str, Decimal]] = {}
     credits: dict[int, Decimal] = {}
-    received = set(refunds)
-    for payment_id, due, amount, begins_on in session.execute(parts.order_by(Allocation.id)):
-        if begins_on is not None:
-            received.add(payment_id)
-        if due is None:
+    for payment_id, kind, due, amount in session.execute(parts.order_by(Split.id)):
+        if kind is ReceivableKind.CREDIT:
             credits[payment_id] = credits.get(payment_id, ZERO) + amount
         else:
-            references.setdefault(payment_id, {})[due] = None
+            amounts = references.setdefault(payment_id, {})
+            amounts[due] = amounts.get(due, ZERO) + amount
     number_of = dict(session.execute(numbers).all())
     rows = []
     for (
@@ -221,13 +189,14 @@ def load_payment_rows(
         deposit_from,
         slip_id,
         ending,
+        booked_on,
         name,
         sort_key,
         deposit_slip,
     ) in session.execute(query):
         member_number = number_of.get(party_id or 0, "")
         name = name or payer
-        allocated_to = ", ".join(references.get(id_, ()))
+        allocated_to = ", ".join(due for due, part in references.get(id_, {}).items() if part)
         rows.append(
             PaymentRow(
                 id=id_,
@@ -246,7 +215,7 @@ def load_payment_rows(
                 note=note,
                 allocated_to=allocated_to,
                 credit=ZERO if cancelled_on else credits.get(id_, ZERO),
-                kept_until=None if cancelled_on or id_ in received else deposit_from,
+                kept_until=None if cancelled_on or booked_on else deposit_from,
                 slip_id=slip_id,
                 deposit_slip=deposit_slip or "",
                 cancelled_on=cancelled_on,
@@ -282,7 +251,7 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
     names = {id_: (reference, label) for id_, reference, label in name_rows}
     for uncalled in load_uncalled_charges(session, on, [party_id]).values():
         charges, names[uncalled.id] = (*charges, uncalled), ("", uncalled.label)
-    held = load_held_amounts(session, Allocation.due_id.in_(ids))
+    held = load_held_amounts(session, Split.receivable_id.in_(ids))
     remaining = apply_allocations(charges, held)
     return PaymentDraft(
         party_id=party_id,
@@ -328,7 +297,8 @@ def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int
 
     Each row has ``id``, ``amount``, ``received`` and ``ever``, the total received including payments cancelled since.
     """
-    ever = select(func.coalesce(func.sum(Allocation.amount), 0, type_=Cents)).where(Allocation.due_id == Due.id)
+    ever = select_splits(func.coalesce(func.sum(Split.amount), 0, type_=Cents))
+    ever = ever.where(Split.receivable_id == Due.id, Transaction.kind != TransactionKind.REVERSAL)
     ledger = DuesBalanceSql()
     query = ledger.select_dues(
         Due.party_id,
@@ -360,15 +330,12 @@ def load_payer_accounts(
     """
     conditions = () if party_ids is None else (is_due_of(party_ids),)
     reversals: defaultdict[int, Decimal] = defaultdict(Decimal)
-    allocations = select(Allocation.due_id, Allocation.amount).where(
-        Allocation.payment_id == without, is_allocation_active()
-    )
-    for due_id, part in session.execute(allocations) if without else ():
-        reversals[due_id or 0] -= part
+    for allocation in load_allocations(session, is_of_payments([without]), is_booked()) if without else ():
+        reversals[allocation.receivable_id or 0] -= allocation.amount
     charges = load_open_charges(session, party_ids, settled=reversals, with_covered=True)
     for party_id, uncalled in load_uncalled_charges(session, on, party_ids).items():
         charges[party_id] = (*charges.get(party_id, ()), uncalled)
-    held_amounts = load_held_amounts(session, Payment.id != (without or 0))
+    held_amounts = load_held_amounts(session, Transaction.id != (without or 0))
     instalments = load_instalment_plans(session, LATEST, *conditions)
     labels = dict(session.execute(select(Campaign.year, Campaign.label)).all())
     references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
@@ -402,18 +369,21 @@ def _load_last_banks(session: Session, party_ids: Collection[int] | None) -> dic
 
 def _load_other_payers(session: Session, party_ids: Collection[int] | None) -> dict[int, dict[str, int]]:
     """Load by party id the third parties who paid a member's dues, as {name: latest year}."""
+    payment = alias(Payment, "original")
+    columns = (Due.party_id, Party.name, payment.payer, payment.paid_on)
     query = (
-        select(Due.party_id, func.coalesce(Party.name, Payment.payer), Payment.paid_on)
-        .select_from(Allocation)
-        .join(Due, Due.id == Allocation.due_id)
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .outerjoin(Party, Party.id == Payment.party_id)
-        .where(is_allocation_active(), Payment.party_id.is_distinct_from(Due.party_id))
-        .order_by(Payment.paid_on)
+        select_splits(*columns)
+        .join(Due, Due.id == Split.receivable_id)
+        .join(payment, payment.id == original_payment_id())
+        .outerjoin(Party, Party.id == payment.party_id)
+        .where(is_booked(), payment.party_id.is_distinct_from(Due.party_id))
+        .group_by(payment.id, *columns)
+        .having(func.sum(Split.amount) > 0)
+        .order_by(payment.paid_on)
     )
     if party_ids is not None:
         query = query.where(Due.party_id.in_(party_ids))
     payers: dict[int, dict[str, int]] = {}
-    for party_id, name, paid_on in session.execute(query):
-        payers.setdefault(party_id, {})[name] = paid_on.year
+    for party_id, name, payer, paid_on in session.execute(query):
+        payers.setdefault(party_id, {})[name or payer] = paid_on.year
     return payers

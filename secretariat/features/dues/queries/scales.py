@@ -6,28 +6,26 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.money import EUR, Currency, get_currency
 from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MembershipYearKind
-from secretariat.features.dues.models import Campaign, Due, Payment, Scale, ScaleLine, ScaleReduction
+from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.rows import ScaleRow
 from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ScaleDetail
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.finance.models import (
+    Receivable,
+    Transaction,
+)
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules import State
 
 
-def load_currency(session: Session) -> Currency:
-    """Load the association's currency; euros if none is set."""
-    code = session.scalar(select(Association.currency))
-    return get_currency(code) if code else EUR
-
-
 def has_amounts(session: Session) -> bool:
-    """Return whether any scale line, due or payment exists, which prevents changing the currency."""
-    queries = (select(ScaleLine.id), select(Due.id), select(Payment.id))
+    """Return whether any scale line, receivable or transaction exists, which prevents changing the currency."""
+    queries = (select(ScaleLine.id), select(Receivable.id), select(Transaction.id))
     return any(session.scalar(query.limit(1)) is not None for query in queries)
 
 

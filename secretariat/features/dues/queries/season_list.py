@@ -9,16 +9,18 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import search_key
-from secretariat.features.dues.models import Allocation, Campaign, Payment
-from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues, load_year_dues
 from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.finance.queries.allocations import (
+    load_credits,
+)
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules import ENDED, State
@@ -104,16 +106,11 @@ def _list_other_names(due: DueRow, party_id: int) -> tuple[str, ...]:
 
 def _load_credits(session: Session, on: date) -> dict[int, tuple[Decimal, date]]:
     """Load by party id the unused credit, with the date of the latest payment that it comes from."""
-    query = (
-        select(Payment.party_id, Allocation.amount, Payment.paid_on)
-        .join(Payment, Payment.id == Allocation.payment_id)
-        .where(Allocation.due_id.is_(None), is_allocation_active(), Payment.paid_on <= on)
-        .order_by(Payment.paid_on)
-    )
-    credits: dict[int, tuple[Decimal, date]] = {}
-    for party_id, amount, paid_on in session.execute(query):
-        credits[party_id or 0] = credits.get(party_id or 0, (ZERO,))[0] + amount, paid_on
-    return credits
+    return {
+        party_id: (sum((credit.amount for credit in received), ZERO), received[-1].paid_on)
+        for party_id, credits in load_credits(session).items()
+        if (received := [credit for credit in credits if credit.paid_on <= on])
+    }
 
 
 def _is_new_season_due(session: Session, on: date) -> bool:

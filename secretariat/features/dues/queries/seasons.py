@@ -7,11 +7,11 @@ from datetime import date, timedelta
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.queries.due_balances import load_year_dues
 from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import SeasonDraft
 from secretariat.features.dues.rules import DuesStatus, Prorata
 from secretariat.features.members.models import Membership

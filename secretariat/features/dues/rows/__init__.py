@@ -12,20 +12,12 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import pgettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.rules import (
-    ZERO,
-    Charge,
-    DueLineKind,
-    DuesOrigin,
-    DuesStatus,
-    PaymentMethod,
-    PaymentReversal,
-    Prorata,
-)
+from secretariat.features.dues.rules import Charge, DuesOrigin, DuesStatus, Prorata
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.features.finance.rules import ZERO, AdjustmentKind, PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
 
 
@@ -33,7 +25,7 @@ from secretariat.features.members.rows import MemberAddressee
 class DueChange:
     """Hold a dated increase or decrease of a due."""
 
-    kind: DueLineKind
+    kind: AdjustmentKind
     amount: Decimal
     reason: str
     noted_on: date

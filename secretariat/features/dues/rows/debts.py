@@ -9,7 +9,6 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 from secretariat.features.dues.rows import DueRow, DuesTotal
-from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.dues.rules.reminder_schedule import (
     REMINDER_GRACE_PERIOD,
     PastReminder,
@@ -19,6 +18,7 @@ from secretariat.features.dues.rules.reminder_schedule import (
     find_reminder_hold,
     list_reminder_dates,
 )
+from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.features.members.rows import MemberAddressee
 
 

@@ -7,7 +7,8 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.features.dues.rules import ZERO, Charge, PaymentMethod
+from secretariat.features.dues.rules import Charge
+from secretariat.features.finance.rules import ZERO, PaymentMethod
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

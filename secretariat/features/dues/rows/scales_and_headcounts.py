@@ -10,10 +10,10 @@ from decimal import Decimal
 from secretariat.core.money import get_currency
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
 from secretariat.features.dues.rows import CampaignRow, DuesTotal, ScaleRow
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.headcount_corrections import BULK_CORRECTABLE, DueBasis, HeadcountOutcome
 from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line
+from secretariat.features.finance.rules import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

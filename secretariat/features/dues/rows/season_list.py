@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rules import ZERO
+from secretariat.features.finance.rules import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,8 +11,8 @@ from decimal import Decimal
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, round_half_up
+from secretariat.features.finance.rules import ZERO
 
-ZERO = Decimal("0.00")
 MIN_PAYMENT_TERM = timedelta(days=30)
 """Minimum time allowed to pay a call for dues."""
 Reason = tuple[str, Mapping[str, object]]
@@ -27,38 +27,12 @@ class Prorata(enum.StrEnum):
     DAY = "day"
 
 
-class PaymentMethod(enum.StrEnum):
-    TRANSFER = "transfer"
-    CHEQUE = "cheque"
-    CARD = "card"
-    DEBIT = "debit"
-    CASH = "cash"
-    UNKNOWN = "unknown"
-    """Used for imported payments without a method; no form offers it."""
-
-
-class PaymentReversal(enum.StrEnum):
-    """List the ways a payment is returned. A payment cancelled without one was an entry mistake."""
-
-    BOUNCED = "bounced"
-    REFUNDED = "refunded"
-
-
 class DuesOrigin(enum.StrEnum):
     """List the ways in which a due, or the campaign that holds it, comes to exist (decision 067)."""
 
     CALL = "call"
     AUTOMATIC = "automatic"  # owed without a call, in an association of persons
     PAYMENT = "payment"  # paid before any call; such a campaign is not listed
-
-
-class DueLineKind(enum.StrEnum):
-    """Kind of amount added to or deducted from a called due."""
-
-    ENTRY_FEE = "entry_fee"
-    COMPLEMENT = "complement"
-    REDUCTION = "reduction"
-    VAT = "vat"
 
 
 class DuesStatus(enum.StrEnum):
@@ -75,10 +49,6 @@ class DuesStatus(enum.StrEnum):
     def is_up_to_date(self) -> bool:
         """Return whether nothing is overdue; dues called but not yet payable do not count (AG-12)."""
         return self is not DuesStatus.LATE
-
-
-class PartlyRefundedError(UserError):
-    """Raised when a payment cannot be changed or cancelled because part of it was refunded."""
 
 
 class OverAllocationError(UserError):

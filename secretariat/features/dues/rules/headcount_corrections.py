@@ -8,8 +8,9 @@ from decimal import Decimal
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import Currency
-from secretariat.features.dues.rules import ZERO, Prorata, compute_vat, prorate_dues
+from secretariat.features.dues.rules import Prorata, compute_vat, prorate_dues
 from secretariat.features.dues.rules.reductions import apply_discount
+from secretariat.features.finance.rules import ZERO
 
 REQUEST, CORRECTION = "headcount_request", "dues_correction"
 """Template names, also used as mailing kinds."""

@@ -12,7 +12,6 @@ from functools import cached_property
 from secretariat.core.errors import UserError
 from secretariat.core.money import Currency, round_half_up
 from secretariat.core.text_normalization import search_key
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.reductions import Reduction, ReductionCriteria, apply_discount, find_best_reduction
 from secretariat.features.dues.rules.scale_brackets import (
     MissingHeadcountError,
@@ -20,6 +19,7 @@ from secretariat.features.dues.rules.scale_brackets import (
     find_scale_line,
     group_lines_by_category,
 )
+from secretariat.features.finance.rules import ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

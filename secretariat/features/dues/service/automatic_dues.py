@@ -6,24 +6,22 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.db.statement_cache import alias, load_records_by
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
-from secretariat.features.dues.models import Allocation, Campaign, Due, DueCover, DueLine, Instalment, Invoice, Payment
-from secretariat.features.dues.queries.balance_sql import is_allocation_active, is_allocation_held
+from secretariat.features.dues.models import Campaign, Due, DueCover, Instalment
 from secretariat.features.dues.queries.campaign_billing_plan import CallTerms, PlannedDue, price_members
-from secretariat.features.dues.queries.invoices import is_credited
-from secretariat.features.dues.queries.payments_and_credits import load_credits
 from secretariat.features.dues.queries.rates import find_year_scale, load_period
-from secretariat.features.dues.rules import ZERO, DueLineKind, DuesOrigin, PaymentReversal
-from secretariat.features.dues.service.allocations import reallocate
+from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.service.due_adjustment_and_collection import (
     load_amount_and_paid,
     merge_dues,
@@ -35,6 +33,29 @@ from secretariat.features.dues.service.due_creation import (
     create_dues_before_call,
     insert_planned_dues,
     lock_due_creation,
+)
+from secretariat.features.finance.models import (
+    Invoice,
+    Payment,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.mutations import (
+    reallocate,
+)
+from secretariat.features.finance.queries.allocations import (
+    load_allocations,
+    load_credits,
+    original_payment_id,
+    select_splits,
+)
+from secretariat.features.finance.queries.invoices import is_credited
+from secretariat.features.finance.rules import (
+    ZERO,
+    AdjustmentKind,
+    PaymentReversal,
+    TransactionKind,
 )
 from secretariat.features.members.models import Category, Membership, Party
 from secretariat.features.members.queries import select_current_memberships
@@ -95,9 +116,9 @@ def create_dues_to_pay(unit: WriteUnit, party_ids: Collection[int], paid_on: dat
 
 def withdraw_unpaid_uncalled_dues(unit: WriteUnit) -> None:
     """Withdraw the dues that existed only through a payment that has been cancelled or moved."""
-    is_paid = exists().where(Allocation.due_id == Due.id, Allocation.payment_id == Payment.id, _was_received())
-    is_changed = exists().where(DueLine.due_id == Due.id, ~DueLine.is_automatic)
-    is_invoiced = exists().where(Invoice.due_id == Due.id)
+    is_paid = _select_received(Split.receivable_id).where(Split.receivable_id == Due.id).exists()
+    is_changed = exists().where(ReceivableAdjustment.receivable_id == Due.id, ~ReceivableAdjustment.is_automatic)
+    is_invoiced = exists().where(Invoice.receivable_id == Due.id)
     query = select(Due).where(Due.origin == DuesOrigin.PAYMENT, Due.cancelled_on.is_(None))
     for due in unit.session.scalars(query.where(~is_paid, ~is_changed, ~is_invoiced)).all():
         _withdraw(unit, due, _("Payment cancelled"))
@@ -116,7 +137,7 @@ def release_automatic_dues(unit: WriteUnit, party_ids: Collection[int]) -> None:
             due.membership_id = max(session.scalars(memberships))
             due.party_id = heir.party_id
             unit.delete(heir)
-        elif not _has_rows(session, due, Allocation, Invoice):
+        elif not _was_paid_or_invoiced(session, due):
             _delete(unit, due)
 
 
@@ -133,7 +154,7 @@ def remove_later_dues(
             unit.delete(cover)
     for due in session.scalars(select(Due).join(Membership).where(in_range, Due.origin == DuesOrigin.AUTOMATIC)).all():
         is_later = due.membership_id in membership_ids and due.id not in own_due_ids
-        if is_later and not _has_rows(session, due, Allocation, Invoice):
+        if is_later and not _was_paid_or_invoiced(session, due):
             _delete(unit, due)
 
 
@@ -164,18 +185,27 @@ def _open_running_campaign(unit: WriteUnit, today: date, automatic_from: date) -
     return campaign
 
 
-def _was_received() -> ColumnElement[bool]:
-    """Build the SQL condition that an allocation stands, or ended only because its payment bounced."""
-    return Allocation.ends_on.is_(None) | (Payment.ending == PaymentReversal.BOUNCED)
+def _select_received(*columns: Any) -> Select[Any]:
+    """Select one row for each payment that pays a receivable, or stopped only because it bounced."""
+    payment = alias(Payment, "original")
+    stands = payment.cancelled_on.is_(None) | (payment.ending == PaymentReversal.BOUNCED)
+    return (
+        select_splits(*columns)
+        .join(payment, payment.id == original_payment_id())
+        .where(stands, Transaction.kind != TransactionKind.REVERSAL)
+        .group_by(Split.receivable_id, payment.id, payment.party_id)
+        .having(func.sum(Split.amount) > 0)
+    )
 
 
-def _has_rows(session: Session, due: Due, *kinds: type[Allocation | Invoice | DueLine | Instalment]) -> bool:
-    return any(session.scalar(select(kind.id).where(kind.due_id == due.id).limit(1)) for kind in kinds)
+def _was_paid_or_invoiced(session: Session, due: Due) -> bool:
+    queries = (select(kind.id).where(kind.receivable_id == due.id) for kind in (Split, Invoice))
+    return any(session.scalar(query.limit(1)) for query in queries)
 
 
 def _delete(unit: WriteUnit, due: Due) -> None:
-    for kind in (DueCover, DueLine, Instalment):
-        for row in unit.session.scalars(select(kind).where(kind.due_id == due.id)).all():
+    for key in (DueCover.due_id, ReceivableAdjustment.receivable_id, Instalment.due_id):
+        for row in load_records_by(unit.session, key, due.id):
             unit.delete(row)
     unit.delete(due)
 
@@ -184,7 +214,7 @@ def _withdraw(unit: WriteUnit, due: Due, reason: str) -> None:
     """Remove a due that is not owed after all, or cancel it if it left a trace; what was paid becomes credit."""
     session, today = unit.session, load_today(unit)
     can_rewrite = due.origin is not DuesOrigin.CALL and due.called_on >= load_first_unlocked_date(session)
-    if can_rewrite and not _has_rows(session, due, Allocation, Invoice):
+    if can_rewrite and not _was_paid_or_invoiced(session, due):
         _delete(unit, due)
         return
     _release_excess(unit, due, ZERO, today)
@@ -193,9 +223,8 @@ def _withdraw(unit: WriteUnit, due: Due, reason: str) -> None:
 
 def _release_excess(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> None:
     """Turn into credit what was received or is held for a due beyond an amount, held cheques first."""
-    query = select(Allocation).where(Allocation.due_id == due.id, is_allocation_active() | is_allocation_held())
-    allocations = unit.session.scalars(query.order_by(Allocation.id)).all()
-    for allocation in sorted(allocations, key=lambda allocation: allocation.begins_on is None):
+    allocations = load_allocations(unit.session, Split.receivable_id == due.id)
+    for allocation in sorted(allocations, key=lambda allocation: allocation.is_held):
         if (part := min(allocation.amount, amount)) < allocation.amount:
             reallocate(unit, allocation, {due.id: part}, on)
         amount -= part
@@ -226,7 +255,7 @@ class _YearSync:
         self._households = load_household_ids(self._session)
         self._scope = None if party_ids is None else self._add_related_parties(party_ids)
         self._covers: dict[int, list[DueCover]] = {}
-        self._lines: dict[int, list[DueLine]] = {}
+        self._lines: dict[int, list[ReceivableAdjustment]] = {}
         self._payers: dict[int, set[int | None]] = {}
         self._fixed_ids: set[int] = set()  # dues whose amount a user or an invoice has settled
         self._invoiced_ids: set[int] = set()
@@ -298,18 +327,22 @@ class _YearSync:
             conditions.append(Due.party_id.in_(self._scope))
         for cover in session.scalars(select(DueCover).join(Due).where(*conditions).order_by(DueCover.id)):
             self._covers.setdefault(cover.due_id, []).append(cover)
-        payers = select(Due.id, Payment.party_id).select_from(Allocation).join(Due).join(Payment)
-        for due_id, payer_id in session.execute(payers.where(_was_received(), *conditions)):
+        payers = _select_received(Split.receivable_id, alias(Payment, "original").party_id)
+        for due_id, payer_id in session.execute(payers.join(Due, Due.id == Split.receivable_id).where(*conditions)):
             self._payers.setdefault(due_id, set()).add(payer_id)
         invoiced = select(Due.id).join(Invoice).where(Invoice.cancels_id.is_(None), ~is_credited(), *conditions)
-        lines = session.scalars(select(DueLine).join(Due).where(*conditions)).all()
+        lines = session.scalars(select(ReceivableAdjustment).join(Due).where(*conditions)).all()
         for line in lines:
-            self._lines.setdefault(line.due_id, []).append(line)
+            self._lines.setdefault(line.receivable_id, []).append(line)
         dues = session.scalars(select(Due).where(*conditions).order_by(Due.id)).all()
         self._invoiced_ids = set(session.scalars(invoiced))
         self._fixed_ids = {
             *self._invoiced_ids,
-            *(line.due_id for line in lines if not line.is_automatic and line.kind is not DueLineKind.ENTRY_FEE),
+            *(
+                line.receivable_id
+                for line in lines
+                if not line.is_automatic and line.kind is not AdjustmentKind.ENTRY_FEE
+            ),
             *(due.id for due in dues if due.cancelled_on is not None or due.bracket),
         }
         return dues
@@ -453,9 +486,16 @@ class _YearSync:
         if is_rewritable and not lines:
             due.amount = price.owed
         elif change:
-            kind, reason = DueLineKind.COMPLEMENT if change > 0 else DueLineKind.REDUCTION, _("Change of rate")
+            kind, reason = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION, _("Change of rate")
             self._unit.add(
-                DueLine(due_id=due.id, kind=kind, amount=change, reason=reason, noted_on=self._today, is_automatic=True)
+                ReceivableAdjustment(
+                    receivable_id=due.id,
+                    kind=kind,
+                    amount=change,
+                    reason=reason,
+                    noted_on=self._today,
+                    is_automatic=True,
+                )
             )
         if change < 0 and due.id in self._payers:
             _release_excess(self._unit, due, load_amount_and_paid(self._unit, due)[0], self._today)

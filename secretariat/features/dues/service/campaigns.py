@@ -15,19 +15,19 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.models import Campaign, Due, Scale
-from secretariat.features.dues.queries.balance_sql import LATEST, DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.campaign_billing_plan import CallTerms
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.features.dues.service.due_creation import insert_planned_dues, lock_due_creation
+from secretariat.features.finance.rules import LATEST
 from secretariat.features.mail.models import Mailing, Message
 
 

@@ -15,8 +15,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
-from secretariat.features.dues.models import Due, DueLine, Instalment
-from secretariat.features.dues.queries.balance_sql import LATEST, load_instalment_plans
+from secretariat.features.dues.models import Due, Instalment
+from secretariat.features.dues.queries.balance_sql import load_instalment_plans
 from secretariat.features.dues.queries.declared_headcounts import (
     load_bracket_changes,
     load_headcount_detail,
@@ -28,11 +28,13 @@ from secretariat.features.dues.rows.scales_and_headcounts import (
     HeadcountDetail,
     HeadcountTally,
 )
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM, ZERO, DueLineKind
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
 from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
 from secretariat.features.dues.service.campaigns import YearClosedError
 from secretariat.features.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED, format_signed_money
+from secretariat.features.finance.models import ReceivableAdjustment
+from secretariat.features.finance.rules import LATEST, ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Party
 from secretariat.features.members.mutations.edit_member import set_headcount
 
@@ -126,12 +128,17 @@ def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail,
     if former is None:  # the bracket was inferred from the price paid
         reason = _("Headcount of {declared}", declared=row.declared)
         former = next(line.from_headcount for line in detail.lines[row.category_id] if line.bracket == due.bracket)
-    kind = DueLineKind.COMPLEMENT if row.change > 0 else DueLineKind.REDUCTION
-    for line_kind, amount in ((kind, row.change - row.tax), (DueLineKind.VAT, row.tax)):
+    kind = AdjustmentKind.COMPLEMENT if row.change > 0 else AdjustmentKind.REDUCTION
+    for line_kind, amount in ((kind, row.change - row.tax), (AdjustmentKind.VAT, row.tax)):
         if amount:
             unit.add(
-                DueLine(
-                    due_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=on, former_headcount=former
+                ReceivableAdjustment(
+                    receivable_id=due.id,
+                    kind=line_kind,
+                    amount=amount,
+                    reason=reason,
+                    noted_on=on,
+                    former_headcount=former,
                 )
             )
     due.headcount, due.bracket, due.full_amount = row.declared, row.bracket, row.full_amount

@@ -14,15 +14,13 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_association_detail, load_today
+from secretariat.features.association.queries import load_association_detail, load_currency, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
-from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import deposit_slips_and_batches
-from secretariat.features.dues.queries.balance_sql import is_allocation_held
 from secretariat.features.dues.queries.payments_and_credits import load_payer_accounts, load_payer_and_debtor_ids
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
@@ -31,14 +29,38 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     UndepositedCheques,
     UnpaidTicket,
 )
-from secretariat.features.dues.rules import ZERO, PaymentReversal
-from secretariat.features.dues.service.allocations import reallocate
 from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentActions,
     check_payment_editable,
     get_payer_name,
+)
+from secretariat.features.finance.models import (
+    DepositSlip,
+    Payment,
+    Reversal,
+    Transaction,
+)
+from secretariat.features.finance.mutations import (
+    SplitDraft,
+    add_transaction,
+    allocate_anew,
+    delete_reallocations,
+    reallocate,
     reverse_payment,
+    set_booking_date,
+)
+from secretariat.features.finance.queries.accounts import load_default_account_id
+from secretariat.features.finance.queries.allocations import (
+    check_not_refunded,
+    is_held,
+    is_of_payments,
+    load_allocations,
+)
+from secretariat.features.finance.rules import (
+    ZERO,
+    PaymentMethod,
+    PaymentReversal,
 )
 from secretariat.pdf.atomic_file_output import Target
 
@@ -118,11 +140,9 @@ class DepositSlipActions(PaymentActions):
         """
         with self._store.write(N_("Payment corrected")) as unit:
             payment = self._lock_editable_payment(unit, command.id, command.version)
-            queries.check_not_refunded(unit.session, [payment.id])
-            for allocation in _load_allocations(unit, payment):
-                unit.delete(allocation)
-                if allocation.due_id is not None:
-                    unit.touch(unit.get(Due, allocation.due_id))
+            check_not_refunded(unit.session, [payment.id])
+            delete_reallocations(unit, payment)
+            set_booking_date(unit, payment, None)  # its dues are open again
             self._save_payment(unit, command.payment, payment)
             unit.touch(payment)
             unit.label(N_("Payment of {name} corrected"), name=get_payer_name(unit, payment))
@@ -138,7 +158,7 @@ class DepositSlipActions(PaymentActions):
             unit.label(N_("Payment of {name} taken away"), name=get_payer_name(unit, payment))
             reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
 
-    def create_deposit_slip(self, payment_ids: Collection[int]) -> DepositSlipRow:
+    def create_deposit_slip(self, payment_ids: Collection[int], account_id: int | None = None) -> DepositSlipRow:
         """Put cheques on a new deposit slip dated today, all or none; held cheques now count as received.
 
         Raises ``NoFundsAvailableError`` if there is no cheque or one cannot be deposited today, or
@@ -149,20 +169,21 @@ class DepositSlipActions(PaymentActions):
                 raise NoFundsAvailableError(N_("No cheque waits for a slip."))
             today = self._today(unit)
             cheques = self._deposit_cheques(unit, payment_ids, today)
-            deposit_slip = unit.add(
-                DepositSlip(
-                    number=deposit_slips_and_batches.format_deposit_slip_number(
-                        today, unit.take_number(deposit_slips_and_batches.format_deposit_slip_prefix(today))
-                    ),
-                    deposited_on=today,
-                    account=load_association_detail(unit.session).iban,
-                    cheque_count=len(cheques),
-                    total=sum((cheque.amount for cheque in cheques), ZERO),
-                )
+            rank = unit.take_number(deposit_slips_and_batches.format_deposit_slip_prefix(today))
+            deposit_slip = DepositSlip(
+                number=deposit_slips_and_batches.format_deposit_slip_number(today, rank),
+                account_id=account_id or load_default_account_id(unit.session),
+                paid_on=today,
+                reference=load_association_detail(unit.session).iban,
+                cheque_count=len(cheques),
+                amount=sum((cheque.amount for cheque in cheques), ZERO),
+                method=PaymentMethod.CHEQUE,
             )
+            splits = [SplitDraft(cheque.amount, account_id=cheque.account_id) for cheque in cheques]
+            add_transaction(unit, deposit_slip, splits)
             for cheque in cheques:
                 cheque.slip_id = deposit_slip.id
-            total = format_money(deposit_slip.total, load_currency(unit.session))
+            total = format_money(deposit_slip.amount, load_currency(unit.session))
             unit.label(N_("Slip {number} of {total} made"), number=deposit_slip.number, total=total)
             unit.set_undo_handler(DEPOSIT_SLIP_COUNTER, id=deposit_slip.id)
             return deposit_slips_and_batches.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0]
@@ -191,13 +212,13 @@ class DepositSlipActions(PaymentActions):
                     date=format_short_date(first),
                 )
                 raise ValidationError({"banked_on": error})
-            self._deposit_cheques(unit, (payment.id,), command.banked_on)[0].deposit_from = None
+            _move_to_bank(unit, self._deposit_cheques(unit, (payment.id,), command.banked_on)[0])
 
     def mark_cheques_deposited(self, payment_ids: Collection[int]) -> None:
         """Record that cheques were deposited today without a slip. Raises like :meth:`create_deposit_slip`."""
         with self._store.write(N_("Cheques noted as at the bank already")) as unit:
             for cheque in self._deposit_cheques(unit, payment_ids, self._today(unit)):
-                cheque.deposit_from = None
+                _move_to_bank(unit, cheque)
 
     def _lock_editable_payment(self, unit: WriteUnit, payment_id: int, version: int | None = None) -> Payment:
         """Lock and load a payment, checking that it is neither cancelled nor deposited."""
@@ -225,27 +246,30 @@ class DepositSlipActions(PaymentActions):
                     name=get_payer_name(unit, cheque),
                     date=format_short_date(cheque.deposit_from),
                 )
-        query = (
-            select(Allocation)
-            .where(Allocation.payment_id.in_(payment_ids), is_allocation_held())
-            .order_by(Allocation.id)
+        held = load_allocations(unit.session, Transaction.id.in_(payment_ids), is_held())
+        due_ids = set(
+            unit.session.scalars(
+                select(Due.id).where(Due.id.in_([allocation.receivable_id for allocation in held])).with_for_update()
+            )
         )
-        held = unit.session.scalars(query).all()
-        due_ids = [allocation.due_id for allocation in held if allocation.due_id is not None]
-        unit.session.execute(select(Due.id).where(Due.id.in_(due_ids)).with_for_update())
         balances = {
             charge.id: charge.balance
             for charge in chain(*queries.load_open_charges(unit.session, (), due_ids).values())
         }
         for allocation in held:
-            allocation.begins_on = on
-            if allocation.due_id is not None:
-                unit.touch(unit.get(Due, allocation.due_id))
-                balance = balances.get(allocation.due_id, ZERO)
-                balances[allocation.due_id] = max(balance - allocation.amount, ZERO)
+            if (due_id := allocation.receivable_id or 0) in due_ids:
+                balance = balances.get(due_id, ZERO)
+                balances[due_id] = max(balance - allocation.amount, ZERO)
                 if balance < allocation.amount:
-                    reallocate(unit, allocation, {allocation.due_id: balance} if balance else {}, on)
+                    reallocate(unit, allocation, {due_id: balance}, on)
+        for cheque in cheques:
+            if cheque.booked_on is None:
+                set_booking_date(unit, cheque, on)
         return cheques
+
+
+def _move_to_bank(unit: WriteUnit, cheque: Payment) -> None:
+    cheque.deposit_from, cheque.account_id = None, load_default_account_id(unit.session)
 
 
 def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
@@ -265,27 +289,23 @@ def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
             name=get_payer_name(unit, unpaid),
             number=deposit_slip.number,
         )
-    deposit_slip.cancelled_on = load_today(unit)
+    deposit_slip.cancelled_on, deposit_slip.booked_on = load_today(unit), None
     for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == deposit_slip.id)).all():
         cheque.slip_id = None
         if cheque.cancelled_on is None and cheque.deposit_from != cheque.paid_on:
             _hold_cheque_again(unit, cheque)
+        for reversal in unit.session.scalars(select(Reversal).where(Reversal.payment_id == cheque.id)).all():
+            if cheque.ending is None:  # a mistake, taken back from a bank account that it now never reached
+                reversal.account_id = cheque.account_id
 
 
 def _hold_cheque_again(unit: WriteUnit, cheque: Payment) -> None:
     """Return a cheque to the held state, as if it had never been deposited."""
-    queries.check_not_refunded(unit.session, [cheque.id])
-    for allocation in _load_allocations(unit, cheque):
-        if allocation.ends_on is None:
-            allocation.begins_on = None
-        elif allocation.begins_on is not None:
-            allocation.ends_on = allocation.begins_on
-        if allocation.due_id is not None:
-            unit.touch(unit.get(Due, allocation.due_id))
-
-
-def _load_allocations(unit: WriteUnit, payment: Payment) -> Sequence[Allocation]:
-    return unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id)).all()
+    check_not_refunded(unit.session, [cheque.id])
+    allocations = load_allocations(unit.session, is_of_payments([cheque.id]))
+    splits = [SplitDraft.from_allocation(allocation, allocation.amount) for allocation in allocations]
+    allocate_anew(unit, cheque, splits, date.min)
+    set_booking_date(unit, cheque, None)
 
 
 def _check_not_cancelled(deposit_slip: DepositSlip) -> None:

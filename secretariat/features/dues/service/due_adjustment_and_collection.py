@@ -13,6 +13,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, check_amount
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_currency
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import (
     AddDueLines,
@@ -22,25 +23,37 @@ from secretariat.features.dues.commands import (
     RecordDebtorNote,
     SetDueFollowUp,
 )
-from secretariat.features.dues.models import Allocation, Due, DueLine, Instalment, Invoice, Payment
-from secretariat.features.dues.queries.balance_sql import (
-    LATEST,
-    DuesBalanceSql,
-    is_allocation_active,
-    is_allocation_held,
-)
+from secretariat.features.dues.models import Due, Instalment
 from secretariat.features.dues.queries.debts_by_member import (
     load_debtor_summary,
     load_debts_detail,
     load_member_payments,
 )
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtsDetail
-from secretariat.features.dues.rules import ZERO, DueLineKind, DuesStatusResult, compute_vat
-from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit, reallocate
+from secretariat.features.dues.rules import DuesStatusResult, compute_vat
+from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
 from secretariat.features.dues.service.invoiced_dues import check_not_invoiced, issue_credit_note
+from secretariat.features.finance.models import (
+    Invoice,
+    Payment,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.mutations import (
+    reallocate,
+)
+from secretariat.features.finance.queries import receivable_balances
+from secretariat.features.finance.queries.allocations import (
+    load_allocations,
+    select_splits,
+)
+from secretariat.features.finance.rules import (
+    ZERO,
+    AdjustmentKind,
+)
 from secretariat.features.tasks.models import Note
 
 
@@ -102,7 +115,12 @@ class DueActions(BaseService):
                 raise ValidationError({"amount": error}) from error
             called, paid = load_amount_and_paid(unit, due)
             if amount == called:
-                last = select(DueLine).where(DueLine.due_id == due.id).order_by(DueLine.id.desc()).limit(1)
+                last = (
+                    select(ReceivableAdjustment)
+                    .where(ReceivableAdjustment.receivable_id == due.id)
+                    .order_by(ReceivableAdjustment.id.desc())
+                    .limit(1)
+                )
                 last_change = unit.session.scalar(last) or due
                 if not last_change.reason:
                     raise ValidationError(
@@ -119,7 +137,7 @@ class DueActions(BaseService):
                 reference=due.reference,
                 amount=format_money(amount, currency),
             )
-            kind = DueLineKind.COMPLEMENT if amount > called else DueLineKind.REDUCTION
+            kind = AdjustmentKind.COMPLEMENT if amount > called else AdjustmentKind.REDUCTION
             _add_line(unit, due, kind, amount - called, command.reason, self._today(unit))
             cover_increase_with_credit(unit, due, amount - called, self._today(unit))
 
@@ -138,11 +156,13 @@ class DueActions(BaseService):
                 raise ValidationError({"amounts": error}) from error
             before, _paid = load_amount_and_paid(unit, due)
             for kind, amount in amounts.items():
-                _add_line(unit, due, kind, -amount if kind is DueLineKind.REDUCTION else amount, command.reason, today)
+                _add_line(
+                    unit, due, kind, -amount if kind is AdjustmentKind.REDUCTION else amount, command.reason, today
+                )
             called, paid = load_amount_and_paid(unit, due)
             if command.vat_rate is not None:
                 tax = compute_vat(called, command.vat_rate, currency)
-                _add_line(unit, due, DueLineKind.VAT, tax, command.reason, today)
+                _add_line(unit, due, AdjustmentKind.VAT, tax, command.reason, today)
                 called += tax
             _check_not_below_paid(due, called, paid, currency)
             cover_increase_with_credit(unit, due, called - before, today)
@@ -220,7 +240,7 @@ def write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> Non
     for due in unit.session.query(Due).filter_by(party_id=party_id, cancelled_on=None).all():
         called, paid = load_amount_and_paid(unit, due)
         if 0 < paid < called:
-            _add_line(unit, due, DueLineKind.REDUCTION, paid - called, reason, on)
+            _add_line(unit, due, AdjustmentKind.REDUCTION, paid - called, reason, on)
         elif paid < called:
             _cancel(unit, due, on, reason)
 
@@ -232,9 +252,7 @@ def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
 
 def load_amount_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
     """Return a due's current amount and the total paid on it."""
-    ledger = DuesBalanceSql(LATEST, Due.id == due.id)
-    amount, paid = unit.session.execute(ledger.select_dues(ledger.amount, ledger.paid)).one()
-    return amount, paid
+    return receivable_balances.load_amount_and_paid(unit.session, due.id)
 
 
 def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Currency) -> None:
@@ -246,10 +264,10 @@ def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Cu
         )
 
 
-def _add_line(unit: WriteUnit, due: Due, kind: DueLineKind, amount: Decimal, reason: str, on: date) -> None:
+def _add_line(unit: WriteUnit, due: Due, kind: AdjustmentKind, amount: Decimal, reason: str, on: date) -> None:
     """Increase or decrease a due from a date on, leaving earlier balances unchanged."""
     check_not_invoiced(unit, due)
-    unit.add(DueLine(due_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on))
+    unit.add(ReceivableAdjustment(receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on))
     unit.touch(due)
 
 
@@ -259,18 +277,13 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
     Its invoice gets a credit note. Any excess becomes the payer's credit.
     """
     reason = _("Called twice: {reference} stays", reference=survivor.reference)
-    for row in queries.load_invoice_rows(unit.session, due_ids=(other.id,)):
+    for row in queries.load_invoice_rows(unit.session, receivable_ids=(other.id,)):
         if row.is_active:
             issue_credit_note(unit, unit.get(Invoice, row.id), reason, on)
 
-    def load_allocations(due: Due) -> list[Allocation]:
-        query = select(Allocation).where(Allocation.due_id == due.id, is_allocation_active() | is_allocation_held())
-        return list(unit.session.scalars(query.order_by(Allocation.id)))
-
-    balance = load_amount_and_paid(unit, survivor)[0] - sum(
-        (allocation.amount for allocation in load_allocations(survivor)), ZERO
-    )
-    for allocation in load_allocations(other):
+    paid = load_allocations(unit.session, Split.receivable_id == survivor.id)
+    balance = load_amount_and_paid(unit, survivor)[0] - sum((allocation.amount for allocation in paid), ZERO)
+    for allocation in load_allocations(unit.session, Split.receivable_id == other.id):
         part = max(ZERO, min(balance, allocation.amount))
         reallocate(unit, allocation, {survivor.id: part} if part else {}, on)
         balance -= part
@@ -285,7 +298,7 @@ def reassign_due_or_payment(unit: WriteUnit, row: Due | Payment, party_id: int, 
     """
     is_locked = (row.called_on if isinstance(row, Due) else row.paid_on) < open_on
     if isinstance(row, Due) and not is_locked and open_on > date.min:  # it may have been paid before it was called
-        early = select(Allocation.id).where(Allocation.due_id == row.id, Allocation.begins_on < open_on)
+        early = select_splits(Split.id).where(Split.receivable_id == row.id, Transaction.booked_on < open_on)
         is_locked = unit.session.scalar(early.limit(1)) is not None
     booked_to = row.booked_to or (row.party_id if is_locked else None)
     row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to

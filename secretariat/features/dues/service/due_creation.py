@@ -15,12 +15,23 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_first_unlocked_date, load_today
-from secretariat.features.dues.models import Campaign, Due, DueCover, DueLine
+from secretariat.features.dues.models import Campaign, Due, DueCover
 from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, PlannedDue, plan_uncalled_dues
-from secretariat.features.dues.queries.payments_and_credits import load_credits
 from secretariat.features.dues.queries.rates import load_period
-from secretariat.features.dues.rules import DueLineKind, DuesOrigin
+from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.service.allocations import apply_credit
+from secretariat.features.finance.models import (
+    ReceivableAdjustment,
+)
+from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.queries.allocations import (
+    load_credits,
+)
+from secretariat.features.finance.rules import (
+    AdjustmentKind,
+    CategoryKey,
+    ReceivableKind,
+)
 
 _CHUNK_SIZE = 5_000
 MAX_FILTERED_PARTIES = 300
@@ -77,8 +88,12 @@ def insert_planned_dues(
     first = unit.take_number(series)
     unit.reserve_numbers(series, first + len(plan.dues) - 1)
 
+    finance_category_id = load_category_id(unit.session, CategoryKey.DUES)
+
     def build_row(due: PlannedDue, number: int) -> dict[str, object]:
         return Due.column_values(due) | {
+            "kind": ReceivableKind.DUE,
+            "finance_category_id": finance_category_id,
             "campaign_id": campaign.id,
             "called_on": due.due_on if origin is DuesOrigin.AUTOMATIC else called_on,
             "origin": origin,
@@ -93,11 +108,11 @@ def insert_planned_dues(
         ids += unit.insert_rows(Due, [build_row(due, number) for number, due in block])
     on = min(called_on, load_today(unit))  # a call may be dated ahead
     unit.insert_rows(
-        DueLine,
+        ReceivableAdjustment,
         [
             {
-                "due_id": id_,
-                "kind": DueLineKind.REDUCTION,
+                "receivable_id": id_,
+                "kind": AdjustmentKind.REDUCTION,
                 "amount": -due.taken_off,
                 "reason": due.reduction,
                 "noted_on": on,

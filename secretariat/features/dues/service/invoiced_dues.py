@@ -13,7 +13,8 @@ from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_today
 from secretariat.features.dues import queries
-from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.dues.models import Due
+from secretariat.features.finance.models import Invoice
 
 INVOICES_COUNTER = "dues.credit_invoices"
 
@@ -40,7 +41,7 @@ def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> 
 
 def check_not_invoiced(unit: WriteUnit, due: Due) -> None:
     """Raise ``InvoiceImmutableError`` if the due has an active invoice, which freezes its amount."""
-    for row in queries.load_invoice_rows(unit.session, due_ids=(due.id,)):
+    for row in queries.load_invoice_rows(unit.session, receivable_ids=(due.id,)):
         if row.is_active:
             error = InvoiceImmutableError(
                 N_("{reference} has its invoice, {number}: first cancel that by a credit note."),

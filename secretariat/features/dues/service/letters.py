@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.db.statement_cache import find_record_by
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
+from secretariat.features.association.queries import load_currency
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.dues import queries
 from secretariat.features.dues.documents.letters import (
@@ -27,8 +28,8 @@ from secretariat.features.dues.documents.letters import (
     ReminderLetters,
 )
 from secretariat.features.dues.hookspecs import CALL_ENCLOSURES, NEXT_VOTES
-from secretariat.features.dues.models import Allocation, Campaign, Due, DueLine, Payment
-from secretariat.features.dues.queries.balance_sql import is_allocation_active
+from secretariat.features.dues.models import Campaign, Due
+from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.declared_headcounts import load_headcount_detail
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients_and_staleness import (
@@ -39,11 +40,9 @@ from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     load_reminder_schedule,
     load_reminders_stamp,
 )
-from secretariat.features.dues.queries.payments_and_credits import load_credits
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
-from secretariat.features.dues.rules import ZERO, DuesOrigin, DuesStatus
+from secretariat.features.dues.rules import DuesOrigin, DuesStatus
 from secretariat.features.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.features.dues.text.letter_template_types import (
     CERTIFICATE,
@@ -54,6 +53,15 @@ from secretariat.features.dues.text.letter_template_types import (
     HEADCOUNT_REQUEST,
     RECEIPT,
 )
+from secretariat.features.finance.models import (
+    Payment,
+    ReceivableAdjustment,
+)
+from secretariat.features.finance.queries.allocations import (
+    is_booked,
+    load_credits,
+)
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.models import Mailing
 from secretariat.features.mail.queries import load_previous_messages
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
@@ -146,7 +154,9 @@ class DuesLettersService(LetterServiceBase):
         """
         with self._store.read() as unit:
             session, on, campaign = unit.session, self._today(unit), _load_latest_campaign(unit.session)
-            corrected = Due.id.in_(select(DueLine.due_id).where(DueLine.former_headcount.is_not(None)))
+            corrected = Due.id.in_(
+                select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.former_headcount.is_not(None))
+            )
             dues = queries.load_due_rows(session, on, Due.campaign_id == campaign.id, corrected)
             recipients = load_debtors(session, on, (due for due in dues if due.corrections and not due.is_cancelled))
             previous = load_previous_messages(session, DUES_CORRECTION.name, Campaign.__tablename__, campaign.id, on)
@@ -222,9 +232,7 @@ class DuesLettersService(LetterServiceBase):
         """
         with self._store.read() as unit:
             campaign_id = unit.session.scalar(select(Campaign.id).where(Campaign.year == year))
-            query = (
-                select(Allocation.payment_id).join(Due).where(Due.campaign_id == campaign_id, is_allocation_active())
-            )
+            query = select_payments_of_dues(Due.campaign_id == campaign_id, is_booked())
             if party_ids:
                 query = query.where(is_due_of(party_ids))
             recipients = load_payers(

@@ -11,25 +11,27 @@ from functools import cached_property
 from typing import Any, NamedTuple
 from uuid import uuid4
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.member_kind import MemberKind
+from secretariat.db.column_types import Cents
+from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_member_kind
+from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallMissingDues, RecordPayment
 from secretariat.features.dues.importing import DuesColumns, ParsedDuesEntry
-from secretariat.features.dues.models import Allocation, Campaign, DueCover, Payment
+from secretariat.features.dues.models import Campaign, DueCover
 from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, plan_uncalled_dues
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
-from secretariat.features.dues.queries.scales import load_currency, load_scale_lines, load_scale_reductions
-from secretariat.features.dues.rules import ZERO, DuesOrigin, Prorata
+from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
+from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
 from secretariat.features.dues.service.automatic_dues import create_dues_to_pay, sync_automatic_dues
@@ -38,6 +40,17 @@ from secretariat.features.dues.service.due_creation import insert_planned_dues
 from secretariat.features.dues.service.payments import insert_payments
 from secretariat.features.dues.service.rates import write_rates
 from secretariat.features.dues.text import format_payment_method
+from secretariat.features.finance.models import (
+    Payment,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.queries.allocations import (
+    load_credits,
+    original_payment_id,
+    select_splits,
+)
+from secretariat.features.finance.rules import ZERO, TransactionKind
 from secretariat.features.members.hookspecs import LinePaymentsPreview, ListedMember
 from secretariat.features.members.importing.apply_import import build_category_finder
 from secretariat.features.members.importing.rows import Difference, ListedPaymentsSummary, RateAnswer
@@ -82,7 +95,7 @@ class _Ledger:
                 self.dues.setdefault((party_id, by_id[due_id].year), by_id[due_id])
         self.imported: dict[tuple[int, int], Decimal] = defaultdict(Decimal)
         self.payment_dates: set[tuple[int, date]] = set()
-        is_imported = Payment.operation.startswith(_OPERATION_PREFIX)
+        imported_ids = select(Payment.id).where(Payment.operation.startswith(_OPERATION_PREFIX))
         for payer_id, day, amount, key in session.execute(
             select(Payment.party_id, Payment.paid_on, Payment.amount, Payment.operation)
         ):
@@ -91,14 +104,18 @@ class _Ledger:
                 self.imported[payer_id or 0, int(year)] += amount
         self._typed_by_due: dict[int, Decimal] = defaultdict(Decimal)
         self._typed_credits: dict[int, list[tuple[date, Decimal]]] = defaultdict(list)
-        typed = select(Allocation.due_id, Allocation.amount, Allocation.ends_on, Payment.party_id, Payment.paid_on)
-        for paid_due_id, amount, ends_on, payer_id, day in session.execute(
-            typed.join(Payment, Payment.id == Allocation.payment_id).where(Payment.operation.is_(None) | ~is_imported)
-        ):
-            if paid_due_id is not None:
-                self._typed_by_due[paid_due_id] += amount
-            elif ends_on is None:
-                self._typed_credits[payer_id or 0].append((day, amount))
+        payment = alias(Payment, "original")
+        typed = (
+            select_splits(Split.receivable_id, func.sum(Split.amount, type_=Cents))
+            .join(payment, payment.id == original_payment_id())
+            .where(Transaction.kind != TransactionKind.REVERSAL, payment.id.not_in(imported_ids.correlate(None)))
+        )
+        self._typed_by_due |= dict(session.execute(typed.group_by(Split.receivable_id)).all())
+        imported = set(session.scalars(imported_ids))
+        for payer_id, credits in load_credits(session).items():
+            self._typed_credits[payer_id] = [
+                (credit.paid_on, credit.amount) for credit in credits if credit.allocation.payment_id not in imported
+            ]
 
     def list_dues(self, party_ids: Iterable[int], year: int) -> list[Any]:
         dues = (self.dues.get((party_id, year)) for party_id in party_ids)

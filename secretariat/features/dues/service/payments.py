@@ -21,28 +21,46 @@ from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_first_unlocked_date, load_today
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import AllocatePaymentCredit, AssignPayment, CancelPayment, RecordPayment
-from secretariat.features.dues.models import Allocation, DepositSlip, Due, Payment, Refund
-from secretariat.features.dues.queries.balance_sql import is_allocation_held
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.payments_and_credits import load_credits, load_held_amounts
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows import PaymentDraft
-from secretariat.features.dues.rules import (
-    ZERO,
-    Charge,
-    OverAllocationError,
-    PaymentMethod,
-    PaymentReversal,
-    PaymentSplit,
-    apply_allocations,
-    split_payment,
-)
-from secretariat.features.dues.service.allocations import add_allocations, reallocate
+from secretariat.features.dues.rules import Charge, OverAllocationError, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.service.automatic_dues import create_dues_to_pay
+from secretariat.features.finance.models import (
+    Credit,
+    DepositSlip,
+    Payment,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.mutations import (
+    SplitDraft,
+    allocate_anew,
+    build_credit_values,
+    reallocate,
+    reverse_payment,
+    save_payment,
+    take_payment_number,
+)
+from secretariat.features.finance.queries.accounts import load_account_id_for
+from secretariat.features.finance.queries.allocations import (
+    check_not_refunded,
+    is_held,
+    is_of_payments,
+    load_allocations,
+    load_credits,
+    load_held_amounts,
+    select_splits,
+)
+from secretariat.features.finance.rules import (
+    ZERO,
+    PaymentMethod,
+    TransactionKind,
+)
 from secretariat.features.members.models import Party
 
 _TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalments are further apart
@@ -100,13 +118,18 @@ def _match_payer_name(unit: WriteUnit, name: str) -> ColumnElement[bool]:
 
 
 def split_around_held_cheques(
-    unit: WriteUnit, command: RecordPayment, charges: Sequence[Charge], split: PaymentSplit, currency: Currency
+    unit: WriteUnit,
+    command: RecordPayment,
+    charges: Sequence[Charge],
+    split: PaymentSplit,
+    currency: Currency,
+    excluded_id: int = 0,
 ) -> PaymentSplit:
     """Adjust a payment's split so that it pays only amounts not covered by held cheques.
 
     If that is impossible, raises ``UserError`` for a probable duplicate, unless ``command.is_another`` is set.
     """
-    for_charges = Allocation.due_id.in_([charge.id for charge in charges])
+    for_charges = Split.receivable_id.in_([charge.id for charge in charges]) & (Transaction.id != excluded_id)
     if not (held_amounts := load_held_amounts(unit.session, for_charges)):
         return split
     uncovered = {charge.id: charge for charge in apply_allocations(charges, held_amounts)}
@@ -117,10 +140,7 @@ def split_around_held_cheques(
         return adjusted
     if command.is_another:
         return split
-    query = (
-        select(Payment).join(Allocation, Allocation.payment_id == Payment.id).where(for_charges, is_allocation_held())
-    )
-    cheque = unit.session.scalars(query.order_by(Payment.id)).all()[0]
+    cheque = unit.session.scalars(select_splits(Transaction).where(for_charges, is_held()).order_by(Split.id)).all()[0]
     raise DuplicatePaymentError(
         N_("A cheque of {amount} from {name} is kept for these dues until {date}: payment {number}."),
         amount=format_money(cheque.amount, currency),
@@ -130,14 +150,17 @@ def split_around_held_cheques(
     )
 
 
-def get_payer_name(unit: WriteUnit, payment: Payment) -> str:
+def build_splits(split: PaymentSplit) -> list[SplitDraft]:
+    """Build the splits of a payment that pays receivables, with the rest as credit."""
+    return [SplitDraft(part, due_id) for due_id, part in split.shares]
+
+
+def get_payer_name(unit: WriteUnit, payment: Transaction) -> str:
     """Return the name of the party or outside payer who made a payment."""
     return payment.payer if payment.party_id is None else unit.get(Party, payment.party_id).name
 
 
-PAYMENT_TABLES = frozenset(
-    kind.__tablename__ for kind in (Payment, Allocation, Due)
-)  # the tables that a payment changes
+PAYMENT_TABLES = frozenset(kind.__tablename__ for kind in (Payment, Split, Due))  # the tables that a payment changes
 _EARLY_PAYMENT = timedelta(days=92)  # an older payment was not meant for this year
 _MAX_IDS_IN_QUERY = 5_000
 _RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
@@ -188,7 +211,7 @@ class PaymentActions(BaseService):
             return self._save_payment(unit, command)
 
     def _save_payment(self, unit: WriteUnit, command: RecordPayment, corrected: Payment | None = None) -> int:
-        """Save a new payment, or overwrite ``corrected``, whose allocations must already be deleted."""
+        """Save a new payment, or overwrite ``corrected``, which must not count until then."""
         currency = load_currency(unit.session)
         party_id = command.party_id
         name = command.payer if party_id is None else unit.get(Party, party_id).name
@@ -208,9 +231,7 @@ class PaymentActions(BaseService):
         if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
             return existing_id  # recorded while this action waited for the lock
         # Taking a number blocks while another workstation records the same cheque under another name.
-        payment = corrected or Payment(
-            number=f"PAI-{day.year}-{unit.take_number(f'PAI-{day.year}'):04d}", operation=command.operation
-        )
+        payment = corrected or Payment(number=take_payment_number(unit, day), operation=command.operation)
         check_not_duplicate_payment(unit, command, currency, excluded_id=corrected.id if corrected else 0)
         by_party = queries.load_open_charges(unit.session, [party_id], chosen, with_covered=True)
         owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
@@ -218,14 +239,11 @@ class PaymentActions(BaseService):
             raise build_balance_changed_error(name, owed, currency)
         charges = tuple(dict.fromkeys(chain(*by_party.values())))
         split = split_around_held_cheques(
-            unit, command, charges, _split_checked(command, charges, name, currency), currency
+            unit, command, charges, _split_checked(command, charges, name, currency), currency, payment.id or 0
         )
-        first = max(command.deposit_from or command.paid_on, command.paid_on)
-        deposit_from = first if command.method is PaymentMethod.CHEQUE else None
-        overrides = {"operation": payment.operation, "deposit_from": deposit_from}
-        for column, value in (Payment.column_values(command) | overrides).items():
+        for column, value in (Payment.column_values(command) | {"operation": payment.operation}).items():
             setattr(payment, column, value)
-        add_allocations(unit, unit.add(payment).id, split, None if first > command.paid_on else command.paid_on)
+        save_payment(unit, payment, build_splits(split))
         if corrected is None:
             unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
         return payment.id
@@ -249,7 +267,7 @@ class PaymentActions(BaseService):
             for party_id in party_ids:
                 session.execute(select(Due.id).where(is_due_of([party_id])).with_for_update())
                 charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
-                held = load_held_amounts(session, Allocation.due_id.in_([charge.id for charge in charges]))
+                held = load_held_amounts(session, Split.receivable_id.in_([charge.id for charge in charges]))
                 if parts := {due.id: due.balance for due in apply_allocations(charges, held) if due.balance > 0}:
                     command = RecordPayment(
                         party_id=party_id,
@@ -279,7 +297,7 @@ class PaymentActions(BaseService):
                 charges = apply_allocations(charges, parts)
                 used += sum(parts.values(), ZERO)
                 if parts:
-                    reallocate(unit, credit, parts, self._today(unit))
+                    reallocate(unit, credit.allocation, parts, self._today(unit))
             return used
 
     def allocate_payment_credit(self, command: AllocatePaymentCredit) -> None:
@@ -290,20 +308,15 @@ class PaymentActions(BaseService):
             command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, self._today(unit)))
             unit.session.execute(select(Due.id).where(Due.id.in_(command.allocation)).with_for_update())
             charges = chain(*queries.load_open_charges(unit.session, (), command.allocation).values())
-            unallocated = unit.session.scalars(
-                select(Allocation).where(
-                    Allocation.payment_id == payment.id, Allocation.due_id.is_(None), Allocation.ends_on.is_(None)
-                )
-            ).all()
+            allocations = load_allocations(unit.session, is_of_payments([payment.id]))
+            unallocated = next((allocation for allocation in allocations if allocation.is_credit), None)
             if not unallocated:
                 raise NoFundsAvailableError(N_("Nothing is left of the payment {number}."), number=payment.number)
             try:
-                split = split_payment(sum((credit.amount for credit in unallocated), ZERO), charges, command.allocation)
+                split = split_payment(unallocated.amount, charges, command.allocation)
             except OverAllocationError as error:
                 raise ValidationError({"allocation": error}) from error
-            for other in unallocated[1:]:  # merge the separate credit allocations into one
-                other.ends_on = max(self._today(unit), other.begins_on or date.min)
-            reallocate(unit, unallocated[0], split.parts, self._today(unit), split.rest)
+            reallocate(unit, unallocated, split.parts, self._today(unit))
             unit.touch(payment)
 
     def cancel_payment(self, command: CancelPayment) -> None:
@@ -372,36 +385,6 @@ def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
         reverse_payment(unit, payment, _("Entered by mistake"), load_today(unit))
 
 
-def reverse_payment(
-    unit: WriteUnit,
-    payment: Payment,
-    reason: str,
-    today: date,
-    ended_on: date | None = None,
-    ending: PaymentReversal | None = None,
-) -> None:
-    """Mark a payment as cancelled and end its allocations on ``ended_on``.
-
-    Without that date, the payment counts on no date at all. Refunds are kept; the end date is never before a refund or
-    the cheque's deposit. Raises ``PartlyRefundedError`` if the payment is fully refunded, or has a refund and no
-    ``ending``.
-    """
-    refunds = unit.session.scalars(select(Refund).where(Refund.payment_id == payment.id)).all()
-    if ending is None or sum(refund.amount for refund in refunds) == payment.amount:
-        queries.check_not_refunded(unit.session, [payment.id])
-    ended_on = ended_on and max([ended_on, *(refund.refunded_on for refund in refunds)])
-    payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
-    if ended_on is not None and payment.slip_id is not None:
-        ended_on = max(ended_on, unit.get(DepositSlip, payment.slip_id).deposited_on)
-    for allocation in unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id)).all():
-        if ended_on is None or allocation.begins_on is None:
-            allocation.ends_on = allocation.begins_on or payment.paid_on
-        elif allocation.ends_on is None or allocation.ends_on > ended_on:
-            allocation.ends_on = max(ended_on, allocation.begins_on)
-        if allocation.due_id is not None:
-            unit.touch(unit.get(Due, allocation.due_id))
-
-
 def check_payment_editable(unit: WriteUnit, payment: Payment, *, is_matched: bool = False) -> None:
     """Raise ``PaymentNotEditableError`` if a payment is cancelled, on a deposit slip or bank-matched."""
     if payment.cancelled_on is not None:
@@ -440,6 +423,11 @@ def insert_payments(
     ids = unit.allocate_ids(Payment, len(commands))
     payments: list[dict[str, Any]] = []
     parts: list[dict[str, Any]] = []
+    credits: list[dict[str, Any]] = []
+    credit_parts: list[dict[str, Any]] = []
+    account_ids = {
+        method: load_account_id_for(unit.session, method) for method in {command.method for command in commands}
+    }
     for index, (id_, command) in enumerate(zip(ids, commands, strict=True)):
         if progress is not None and index % 1_000 == 0:
             progress.update(index, len(commands))
@@ -450,13 +438,18 @@ def insert_payments(
         debtor_ids = {party_id for due_id in split.parts for party_id in parties_by_due[due_id]}
         charges |= {party_id: apply_allocations(charges.get(party_id, ()), split.parts) for party_id in debtor_ids}
         number = f"{series}-{first + index:04d}"
-        payments.append({"id": id_, "number": number, **Payment.column_values(command)})
-        parts.extend(
-            {"payment_id": id_, "due_id": due_id, "amount": part, "begins_on": command.paid_on}
-            for due_id, part in split.shares
-        )
+        values = {"id": id_, "kind": TransactionKind.PAYMENT, "number": number, "booked_on": command.paid_on}
+        account_id = command.account_id or account_ids[command.method]
+        payments.append(Payment.column_values(command) | values | {"account_id": account_id})
+        for due_id, part in split.shares:
+            parts.append({"transaction_id": id_, "receivable_id": due_id, "amount": part})
+            if due_id is None:
+                credits.append(build_credit_values(id_, command.paid_on))
+                credit_parts.append(parts[-1])
     unit.insert_rows(Payment, payments)
-    unit.insert_rows(Allocation, parts)
+    for credit_part, credit_id in zip(credit_parts, unit.insert_rows(Credit, credits), strict=True):
+        credit_part["receivable_id"] = credit_id
+    unit.insert_rows(Split, parts)
     return ids
 
 
@@ -518,10 +511,11 @@ class PaymentAssignmentActions(PaymentActions):
             party, open_on = unit.get(Party, command.party_id), load_first_unlocked_date(session)
             if payment.cancelled_on is not None:
                 raise PaymentCancelledError(N_("The payment {number} was cancelled already."), number=payment.number)
-            queries.check_not_refunded(session, [payment.id])
+            check_not_refunded(session, [payment.id])
             session.execute(select(Due.id).where(is_due_of([party.id])).with_for_update())
-            others = _load_third_party_amounts(unit, payment, party.id)
-            on, available = _end_allocations(unit, payment, open_on), payment.amount - sum(others.values(), ZERO)
+            others = _load_third_party_splits(unit, payment, party.id)
+            available = payment.amount - sum((other.amount for other in others), ZERO)
+            allocate_anew(unit, payment, [*others, SplitDraft(available)], open_on)  # its dues are open again
             charges = queries.load_open_charges(session, [party.id], with_covered=True).get(party.id, ())
             split = split_payment(available, charges)
             label = _WITH_CREDIT if split.rest else _ASSIGNED
@@ -536,37 +530,19 @@ class PaymentAssignmentActions(PaymentActions):
             unit.label(
                 label, number=payment.number, name=party.name, credit=format_money(split.rest, load_currency(session))
             )
-            add_allocations(unit, payment.id, PaymentSplit(parts={**others, **split.parts}, rest=split.rest), on)
+            allocate_anew(unit, payment, [*others, *build_splits(split)], open_on)
             unit.touch(payment)
 
 
-def _load_third_party_amounts(unit: WriteUnit, payment: Payment, party_id: int) -> dict[int, Decimal]:
-    """Return by due id the amounts allocated to parties other than the payer and ``party_id``.
+def _load_third_party_splits(unit: WriteUnit, payment: Payment, party_id: int) -> list[SplitDraft]:
+    """Return the parts of a payment that are neither credit nor for the dues of its payer or of ``party_id``.
 
     Empty if they make up the whole payment.
     """
-    query = select(Allocation.due_id, Due.party_id, Allocation.amount).outerjoin(Due)
-    rows = unit.session.execute(query.where(Allocation.payment_id == payment.id, Allocation.ends_on.is_(None)))
-    others: dict[int, Decimal] = {}
-    for due_id, debtor_id, amount in rows:
-        if due_id is not None and debtor_id not in (payment.party_id, party_id):
-            others[due_id] = others.get(due_id, ZERO) + amount
-    return others if sum(others.values()) < payment.amount else {}
-
-
-def _end_allocations(unit: WriteUnit, payment: Payment, open_on: date) -> date | None:
-    """End a payment's allocations on its first unlocked date; return that date, or None for a held cheque."""
-    allocations = unit.session.scalars(select(Allocation).where(Allocation.payment_id == payment.id))
-    effective = [
-        allocation
-        for allocation in allocations
-        if allocation.ends_on is None or (allocation.begins_on or allocation.ends_on) < allocation.ends_on
+    own = set(unit.session.scalars(select(Due.id).where(Due.party_id.in_((payment.party_id or 0, party_id)))))
+    others = [
+        SplitDraft.from_allocation(allocation, allocation.amount)
+        for allocation in load_allocations(unit.session, is_of_payments([payment.id]))
+        if not allocation.is_credit and allocation.receivable_id not in own
     ]
-    days = [allocation.begins_on for allocation in effective if allocation.begins_on is not None]
-    on = max(min(days), open_on) if days else None
-    for allocation in effective:
-        last = max(on or allocation.begins_on, allocation.begins_on) if allocation.begins_on else payment.paid_on
-        allocation.ends_on = min(allocation.ends_on or last, last)
-        if allocation.due_id is not None:
-            unit.touch(unit.get(Due, allocation.due_id))
-    return on
+    return others if sum(other.amount for other in others) < payment.amount else []

@@ -14,12 +14,11 @@ from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_today
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows import SeasonDraft

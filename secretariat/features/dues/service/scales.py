@@ -9,13 +9,12 @@ from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, check_amount
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_today
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, SaveScale, SimulateScale
 from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
 from secretariat.features.dues.queries.income_forecast import load_forecast_detail
-from secretariat.features.dues.queries.scales import load_currency
 from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes, ForecastDetail
 from secretariat.features.dues.rules import DuesOrigin
 

@@ -10,7 +10,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_day_month
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import HeldCheque
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.rows import MemberAddressee
 
 PAYMENT_METHOD_LABELS = {

@@ -26,7 +26,6 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.dues.routes import NewCampaignRoute, SendFormalNoticeRoute, SendRemindersRoute
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.expected_payments import compute_overdue_amount
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.features.dues.rules.scale_brackets import format_bracket
@@ -42,6 +41,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.mail.rows import MessageRow
 from secretariat.features.mail.ui.shared.delivery_status_text import format_delivery_status

@@ -14,9 +14,10 @@ from secretariat.core.locale_formatting import (
     format_short_money,
 )
 from secretariat.features.dues.rows import DueRow, PaymentRow, format_due_status
-from secretariat.features.dues.rules import ZERO, DuesStatus, PaymentReversal
+from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.finance.rules import ZERO, PaymentReversal
 from secretariat.ui.widgets.table_column import TableColumn
 
 _TONES: Mapping[DuesStatus, tuple[str, str]] = {

@@ -26,11 +26,11 @@ from secretariat.features.dues.commands import (
 )
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtRow
-from secretariat.features.dues.rules import PaymentReversal
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
 from secretariat.features.dues.ui.due_and_payment_columns import format_payment_reversal
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
+from secretariat.features.finance.rules import PaymentReversal
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act, submit_form_command

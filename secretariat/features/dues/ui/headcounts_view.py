@@ -21,7 +21,6 @@ from secretariat.features.dues.routes import (
     SendDuesCorrectionsRoute,
 )
 from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.headcount_corrections import (
     IN_ANOTHER_BRACKET,
     INDIVIDUALLY_CORRECTABLE,
@@ -32,6 +31,7 @@ from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text import format_signed_money
 from secretariat.features.dues.text.income_forecast import format_members_count
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.ui.shared.code_and_picker_fields import build_headcount_edit
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act

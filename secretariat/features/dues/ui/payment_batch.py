@@ -23,7 +23,6 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     PaymentBatchLine,
     UnpaidTicket,
 )
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntry, BatchEntryRow, build_correction_entry
@@ -34,6 +33,7 @@ from secretariat.features.dues.ui.payment_batch_summary import (
     number_batch_lines,
     sum_batch_lines,
 )
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -19,7 +19,7 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine, UnpaidTicket
-from secretariat.features.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
+from secretariat.features.dues.rules import PaymentSplit, split_payment
 from secretariat.features.dues.service.payments import DuplicateChequeError
 from secretariat.features.dues.ui.payment_batch_payer_field import (
     BatchPayerEdit,
@@ -28,6 +28,7 @@ from secretariat.features.dues.ui.payment_batch_payer_field import (
     format_no_dues_reason,
 )
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector, is_likely_typo
+from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.autocomplete import make_completer

@@ -20,8 +20,9 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows import OpenDue, PaymentDraft
-from secretariat.features.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
+from secretariat.features.dues.rules import PaymentSplit, split_payment
 from secretariat.features.dues.service.payments import build_balance_changed_error
+from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
 from secretariat.ui.background_jobs import Job

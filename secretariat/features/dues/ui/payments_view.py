@@ -19,7 +19,6 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
-from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.due_and_payment_columns import (
@@ -34,6 +33,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_cancel_payment_form,
     build_refund_form,
 )
+from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext

@@ -11,7 +11,6 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_list, format_money, format_percent, format_short_money
 from secretariat.features.dues.rows.scales_and_headcounts import ForecastDetail
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.rules.income_forecast import Forecast, PriceComparison, estimate_collected_amount
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text import format_signed_money
@@ -24,6 +23,7 @@ from secretariat.features.dues.text.income_forecast import (
     format_forecast_exclusions,
     format_members_count,
 )
+from secretariat.features.finance.rules import ZERO
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

@@ -22,7 +22,6 @@ from secretariat.features.dues.routes import (
     SendRemindersRoute,
 )
 from secretariat.features.dues.rows.season_list import SeasonList, SeasonMemberRow
-from secretariat.features.dues.rules import ZERO
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, format_nonzero_amount
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
@@ -33,6 +32,7 @@ from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelControl
 from secretariat.features.dues.ui.rates_view import open_new_season_dialog
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueMenuAction, DuesView
 from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.members.commands import BulkChange
 from secretariat.features.members.rules import State
 from secretariat.ui.actions import act

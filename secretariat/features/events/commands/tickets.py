@@ -12,10 +12,10 @@ from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.text_normalization import collapse_spaces, name_key
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules.participant_import.column_detection import ParticipantColumn
 from secretariat.features.events.rules.participant_import.plan_types import ParticipantImportAnswers
 from secretariat.features.events.rules.tickets import TicketType
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.formats.table_types import ParsedTable
 
 _NEGATIVE = N_("A price cannot be negative.")

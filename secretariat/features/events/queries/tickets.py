@@ -11,14 +11,12 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, func, or_, select, true, union_all
 from sqlalchemy.orm import Session
 
-from secretariat.features.accounting.models import BankAccount, BankLine, BankMatch
+from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind, PeriodTicketRow
 from secretariat.features.accounting.rules.bank_lines import BankCategory, detect_payment_method
 from secretariat.features.association.models import Association
-from secretariat.features.association.queries import load_active_locks
-from secretariat.features.dues.queries.scales import load_currency
+from secretariat.features.association.queries import load_active_locks, load_currency
 from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.models import Event, EventOption, Registration, RegistrationPayment
 from secretariat.features.events.rows import RegistrationBalanceRow, format_ticket_balance
 from secretariat.features.events.rules import CHARGED_STATES, EventState
@@ -33,6 +31,8 @@ from secretariat.features.events.rules.tickets import (
     find_unbanked_payments,
     sum_ticket_payments,
 )
+from secretariat.features.finance.models import Account
+from secretariat.features.finance.rules import AccountKind, PaymentMethod
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules import State
 
@@ -112,10 +112,16 @@ def load_registration_payments(
             TicketPaymentEntry(row.amount, row.paid_on, row.method, row.is_online, row.id, row.ticket)
         )
     lines = (
-        select(Registration.id, BankMatch.amount, BankLine.booked_on, BankLine.text, BankAccount.is_online)
+        select(
+            Registration.id,
+            BankMatch.amount,
+            BankLine.booked_on,
+            BankLine.text,
+            (Account.kind == AccountKind.ONLINE).label("is_online"),
+        )
         .join(BankMatch, BankMatch.registration_id == Registration.id)
         .join(BankLine, BankLine.id == BankMatch.line_id)
-        .join(BankAccount, BankAccount.id == BankLine.account_id)
+        .join(Account, Account.id == BankLine.account_id)
         .where(_build_match_filter(session, last_on))
     )
     for id_, amount, on, text, is_online in session.execute(lines.where(*conditions).order_by(BankMatch.id)):
@@ -148,8 +154,12 @@ def compute_unbanked_ticket_total(session: Session, first_on: date, last_on: dat
         transfers += max(
             ZERO, sum((payment.amount for payment in waiting if payment.method not in _CASH_BOX_METHODS), ZERO)
         )
-    manual = select(BankMatch.amount, BankLine.text, BankAccount.is_online).select_from(BankMatch).join(BankLine)
-    manual = manual.join(BankAccount, BankAccount.id == BankLine.account_id).where(
+    manual = (
+        select(BankMatch.amount, BankLine.text, (Account.kind == AccountKind.ONLINE).label("is_online"))
+        .select_from(BankMatch)
+        .join(BankLine)
+    )
+    manual = manual.join(Account, Account.id == BankLine.account_id).where(
         BankMatch.heading == BankCategory.EVENT,
         BankMatch.registration_id.is_(None),
         BankMatch.amount > ZERO,

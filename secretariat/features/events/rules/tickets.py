@@ -12,8 +12,8 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.text_normalization import name_key, split_words
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import CHARGED_STATES, EventState, RegistrationState
+from secretariat.features.finance.rules import PaymentMethod
 
 ZERO = Decimal(0)
 CHECKIN_PAYMENT_METHODS = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD)

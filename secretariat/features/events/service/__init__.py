@@ -21,7 +21,6 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events import calendar_export, documents, queries
 from secretariat.features.events.commands import (
     BulkEvent,
@@ -65,6 +64,7 @@ from secretariat.features.events.rules import (
     parse_custom_kind_id,
 )
 from secretariat.features.events.service.registration_and_check_in import RegistrationActions, promote_waiting
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 
 

@@ -15,7 +15,6 @@ from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
@@ -33,6 +32,7 @@ from secretariat.features.events.rules.tickets import (
     is_affirmative_answer,
     list_form_questions,
 )
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import label

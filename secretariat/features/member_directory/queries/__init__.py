@@ -19,7 +19,8 @@ from secretariat.features.dues.models import Due, DueCover
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.seasons import load_unrenewed_ids
-from secretariat.features.dues.rules import ZERO, DuesStatus
+from secretariat.features.dues.rules import DuesStatus
+from secretariat.features.finance.rules import ZERO
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, compute_member_status
 from secretariat.features.member_directory.rows import (
     OTHER_FIELDS,

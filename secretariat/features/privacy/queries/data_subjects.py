@@ -23,11 +23,12 @@ from secretariat.db.journal_reading import chunk_ids, load_deleted_rows
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, get_mandate_end
-from secretariat.features.dues.models import Due, Invoice
+from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import parse_companion_host
+from secretariat.features.finance.models import Invoice
 from secretariat.features.members.models import Consent, Contact, Guardianship, Membership, Party, PartyMerge
 from secretariat.features.members.queries import resolve_merged_party_id, select_current_memberships
 from secretariat.features.members.queries.households import load_household_ids

@@ -19,8 +19,10 @@ from secretariat.db.attachments import attachment, load_attachment_content
 from secretariat.db.journal_reading import CHUNK_SIZE, Values
 from secretariat.db.model_base import Base, Record
 from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
-from secretariat.features.accounting.models import AccountantExport, BankAccount, BankLine, BankStatement
-from secretariat.features.dues.models import Due, Payment
+from secretariat.features.accounting.models import AccountantExport, BankLine, BankStatement
+from secretariat.features.dues.models import Due
+from secretariat.features.finance.models import Account, Payment
+from secretariat.features.finance.rules import AccountKind
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.features.mail.rules import IN_PROGRESS_STATES
@@ -208,7 +210,11 @@ def load_online_statements_with_files(scan: PersonalDataScan) -> dict[int, Value
 
     These files contain form answers, and no law requires keeping them.
     """
-    query = select(BankStatement.id).join(BankAccount).where(BankAccount.is_online, BankStatement.digest.is_not(None))
+    query = (
+        select(BankStatement.id)
+        .join(Account)
+        .where((Account.kind == AccountKind.ONLINE).label("is_online"), BankStatement.digest.is_not(None))
+    )
     return load_rows_by_column(scan.session, get_data_spec(BankStatement).table, set(scan.session.scalars(query)))
 
 

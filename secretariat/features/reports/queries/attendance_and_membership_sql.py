@@ -13,7 +13,6 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, or_, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.association.queries import load_association, load_time_zone
 from secretariat.features.association.rules import MembershipYearKind
 from secretariat.features.events.models import Event, Registration
@@ -25,6 +24,7 @@ from secretariat.features.events.rules import (
     build_kind_key,
     local_time_to_utc,
 )
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.members.models import Consent, Membership, MembershipState, Party
 from secretariat.features.members.queries import select_absorbed_ids
 from secretariat.features.members.rules import ENDED, Purpose, State

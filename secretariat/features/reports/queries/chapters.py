@@ -18,7 +18,6 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_day_month, format_list, format_number
 from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.committees.models import Committee
 from secretariat.features.committees.queries import load_committee_rows, load_mandates_in_office
 from secretariat.features.committees.rows import MandateRow
@@ -30,6 +29,7 @@ from secretariat.features.committees.rules import (
     MandateFunction,
 )
 from secretariat.features.events.models import Event
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.features.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.meetings.rules import HELD_MEETING_STATES

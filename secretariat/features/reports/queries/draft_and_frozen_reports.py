@@ -12,7 +12,6 @@ from sqlalchemy.orm import Session
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
-from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.features.association.queries import (
     load_association,
     load_enabled_features,
@@ -23,6 +22,7 @@ from secretariat.features.association.queries import (
 from secretariat.features.association.rules import MeetingKind, Territory
 from secretariat.features.dues.models import Campaign
 from secretariat.features.events.models import Event
+from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.features.meetings.rules import ENDED_MEETING_STATES
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import (

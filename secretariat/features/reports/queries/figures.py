@@ -14,7 +14,6 @@ from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.text_normalization import name_key, normalize
-from secretariat.features.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.features.association.queries import load_time_zone
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.models import Committee
@@ -23,6 +22,7 @@ from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.events.rules import EventKind
+from secretariat.features.finance.rules.periods import DAY, AccountingPeriod
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.rules import HELD_MEETING_STATES, AttendanceStatus
 from secretariat.features.meetings.voting.models import Resolution

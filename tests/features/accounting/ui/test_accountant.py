@@ -17,12 +17,12 @@ from secretariat.features.accounting.documents.export_tables import build_accoun
 from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind
 from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
-from secretariat.features.accounting.rules.periods import AccountingPeriod
 from secretariat.features.accounting.text import format_closing_issue
 from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.page import DuesPage
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.formats.table_reader import read_table
 from secretariat.ui.context import Notice
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog

@@ -23,7 +23,7 @@ from secretariat.features.bank.ui.line_match_pane import LineSplitCard
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.grants import granted

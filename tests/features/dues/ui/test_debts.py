@@ -15,12 +15,12 @@ from secretariat.core.routes import PaymentsRoute
 from secretariat.features.dues.commands import CallDues, CancelDue, CancelPayment, RecordPayment, SetDueFollowUp
 from secretariat.features.dues.routes import LateDuesRoute
 from secretariat.features.dues.rows.debts import CollectionStatus
-from secretariat.features.dues.rules import PaymentMethod
-from secretariat.features.dues.rules.invoice_tax import Taxation
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.features.dues.ui.debts_view import DebtsView
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.mail.mail_merge import queue_mailing

@@ -19,10 +19,10 @@ from secretariat.db.store import Store
 from secretariat.features.accounting.rows import ClosingIssueKind
 from secretariat.features.dashboard.ui.cards import TodoRow
 from secretariat.features.dues.routes import LateDuesRoute
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.services.deposit_slips import cheque

@@ -16,12 +16,13 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.routes import NewPaymentRoute, Route
 from secretariat.features.dues.routes import DuesScalesRoute, LateDuesRoute, SendRemindersRoute
-from secretariat.features.dues.rules import PaymentMethod, Prorata
+from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.rates_view import NewSeasonDialog
 from secretariat.features.dues.ui.season_view import NOT_RENEWED
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.commands import AddMember
 from secretariat.features.members.rules import PartyKind
 from secretariat.ui.context import make_context

@@ -14,8 +14,8 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.dues.rows import PaymentDraft
-from secretariat.features.dues.rules import ZERO, PaymentMethod
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
+from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

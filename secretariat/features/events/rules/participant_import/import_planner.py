@@ -11,7 +11,6 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.core.text_normalization import NamesakeGroups
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules import EXPECTED, OCCUPYING_STATES, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import (
     ParticipantLine,
@@ -35,6 +34,7 @@ from secretariat.features.events.rules.participant_import.plan_types import (
     PlannedRegistration,
 )
 from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory, RegistrationChannel
+from secretariat.features.finance.rules import PaymentMethod
 
 _CANCELLED = RegistrationState.CANCELLED
 _COMING = EXPECTED | {RegistrationState.WAITING}

@@ -14,8 +14,8 @@ from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.text_normalization import capitalize_name, collapse_spaces, split_words
 from secretariat.core.total_row_detection import is_total_label
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules.tickets import ZERO
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.rules.name_parsing import is_civility
 
 _COMPANION = re.compile(r"(?:Accompagnant|Companion)(?: \d+)? (?:de |d[’']|of )(.+)")  # in any language of the file

@@ -13,7 +13,6 @@ from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.text_normalization import collapse_spaces, is_named_in, is_same_name, name_key, split_words
 from secretariat.core.total_row_detection import is_likely_total
-from secretariat.features.dues.rules import PaymentMethod
 from secretariat.features.events.rules.participant_import.column_detection import (
     ParticipantColumn,
     normalize_list_header,
@@ -27,6 +26,7 @@ from secretariat.features.events.rules.participant_import.participant_line impor
     parse_email_or_note,
 )
 from secretariat.features.events.rules.tickets import ZERO, EventPrices, is_affirmative_answer
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.rules.name_parsing import is_column_family_first, split_full_name
 from secretariat.formats.statements.date_and_amount_parsing import (
     DAY_FIRST,

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import alias
-from secretariat.features.dues.models import Invoice
-from secretariat.features.dues.rows.invoices import InvoiceRow
+from secretariat.features.finance.models import Invoice
+from secretariat.features.finance.rows.invoices import InvoiceRow
 
 
 def is_credited() -> ColumnElement[bool]:
@@ -21,11 +21,11 @@ def is_credited() -> ColumnElement[bool]:
 
 
 def load_invoice_rows(
-    session: Session, ids: Collection[int] | None = None, *, due_ids: Collection[int] | None = None
+    session: Session, ids: Collection[int] | None = None, *, receivable_ids: Collection[int] | None = None
 ) -> tuple[InvoiceRow, ...]:
     """Load invoices and credit notes in order of issue, optionally filtered by id or by due."""
     earlier, later = alias(Invoice, "earlier"), alias(Invoice, "later")
-    filters = ((Invoice.id, ids), (Invoice.due_id, due_ids))
+    filters = ((Invoice.id, ids), (Invoice.receivable_id, receivable_ids))
     query = (
         select(Invoice, earlier.number, earlier.issued_on, later.number)
         .outerjoin(earlier, earlier.id == Invoice.cancels_id)

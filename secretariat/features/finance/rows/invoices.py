@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.features.dues.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules.invoice_tax import Taxation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -17,7 +17,7 @@ class InvoiceRow:
 
     id: int
     number: str
-    due_id: int
+    receivable_id: int
     party_id: int
     name: str
     parties: tuple[tuple[str, str], ...]

@@ -1,0 +1,5 @@
+"""Keep the one book of all money: accounts, categories, receivables and transactions (decision 070)."""
+
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(package=__name__, depends_on=("association", "mail", "members"))

@@ -1,0 +1,1 @@
+"""Query the book and return frozen rows."""

@@ -1,0 +1,1 @@
+"""Define the frozen rows that queries of the book return."""
