@@ -26,6 +26,7 @@ class Feature:
         package: The ``__name__`` of its package.
         depends_on: Names of the features that it may import; never an optional one.
         is_optional: Whether an association can switch it off.
+        is_on_by_default: Whether an optional feature starts on even for an association of persons.
         title: Untranslated name of an optional feature, shown beside its switch.
         summary: Untranslated sentence shown below that name.
     """
@@ -33,6 +34,7 @@ class Feature:
     package: str
     depends_on: tuple[str, ...] = ()
     is_optional: bool = False
+    is_on_by_default: bool = False
     title: str = ""
     summary: str = ""
 

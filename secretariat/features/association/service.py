@@ -79,15 +79,16 @@ class AssociationService(BaseService):
     def create_association(self, command: CreateAssociation) -> None:
         """Create the association of a new file, with its card signing key. Cannot be undone.
 
-        Optional features start off for persons, and on otherwise. Raises ``AssociationExistsError`` if the file has
-        an association already.
+        Most optional features start off for persons, and all start on otherwise. Raises ``AssociationExistsError`` if
+        the file has an association already.
         """
         with self._store.write(N_("{name} created"), name=command.name) as unit:
             unit.is_undoable = False
             if unit.session.get(Association, 1) is not None:
                 raise AssociationExistsError(N_("This file holds an association already. Create another file."))
             key, departements = secrets.token_hex(32), list(command.departements)
-            features = [feature.name for feature in list_optional_features() if command.member_kind.has_organisations]
+            has_all = command.member_kind.has_organisations
+            features = [feature.name for feature in list_optional_features() if has_all or feature.is_on_by_default]
             association = copy_fields(
                 Association, command, id=1, card_key=key, departements=departements, enabled_features=features
             )

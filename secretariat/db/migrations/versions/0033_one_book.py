@@ -1,5 +1,6 @@
 """Make dues, payments, refunds, deposit slips and classed bank lines the receivables and transactions of one book."""
 
+import json
 from typing import Any
 
 import sqlalchemy as sa
@@ -55,6 +56,16 @@ def upgrade() -> None:
     _generalise_dues()
     _add_splits()
     _drop_replaced_tables()
+    _enable_bookkeeping()
+
+
+def _enable_bookkeeping() -> None:
+    connection = op.get_bind()
+    for id_, names in connection.execute(sa.text("SELECT id, enabled_features FROM association")).all():
+        connection.execute(
+            sa.text("UPDATE association SET enabled_features = :names WHERE id = :id"),
+            {"names": json.dumps(sorted({*json.loads(names), "bookkeeping"})), "id": id_},
+        )
 
 
 def _create_table(name: str, *columns: Any) -> None:
