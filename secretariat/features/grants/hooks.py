@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
@@ -13,7 +13,7 @@ from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
-from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
+from secretariat.hookspecs.database import MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
-    from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -52,20 +51,6 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     from secretariat.features.grants.models import PERSONAL_DATA_SPECS
 
     return PERSONAL_DATA_SPECS
-
-
-@BEFORE_COMMIT.implement(FEATURE)
-def _before_commit(unit: WriteUnit) -> None:
-    from secretariat.features.grants.bank_payment_sync import link_new_grant_payments
-
-    link_new_grant_payments(unit)
-
-
-@NOTICES.implement(FEATURE, order=70)
-def _iter_notices(unit: WriteUnit) -> Iterator[str]:
-    from secretariat.features.grants.bank_payment_sync import build_grant_notices
-
-    yield from build_grant_notices(unit)
 
 
 def _add_commands(commands: Any) -> None:

@@ -8,7 +8,7 @@ from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
-from secretariat.db.column_types import Cents, EnumType, Identifier, Json
+from secretariat.db.column_types import Cents, EnumType, Json
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     LegalRetention,
@@ -52,11 +52,7 @@ class Grant(Record):
 
 
 class GrantStep(Record):
-    """Store a grant step with its due date and completion date. A grant may have several advances.
-
-    ``line_id`` is the bank line that paid the step. It is not a foreign key, because the bank feature is a lower layer
-    and changes its lines freely. The line supplies the date and amount only while it is categorised as a grant.
-    """
+    """Store a grant step with its due date and completion date. A grant may have several advances."""
 
     __tablename__ = "subsidy_step"
 
@@ -65,7 +61,6 @@ class GrantStep(Record):
     due_on: Mapped[date | None] = mapped_column(default=None)
     done_on: Mapped[date | None] = mapped_column(default=None)
     amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
-    line_id: Mapped[int | None] = mapped_column(Identifier, default=None)
 
 
 class Expense(Record):

@@ -39,7 +39,7 @@ class GrantStepRow:
     due_on: date | None = None
     done_on: date | None = None
     amount: Decimal | None = None
-    line_id: int | None = None
+    line_id: None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -657,18 +657,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                     "kind", N_("There is a last payment already: change that one, or note an advance.")
                 )
             amount, done_on = command.amount, command.done_on
-            if command.line_id is None:
-                _check_step_date(row, done_on, GrantStepKind.DECISION)
-            else:
-                available_ids = {unlinked.id for unlinked in queries.load_unlinked_grant_lines(unit.session)} | {
-                    existing.line_id if existing else None
-                }
-                if command.line_id not in available_ids:
-                    raise _build_field_error(
-                        "line_id", N_("This line is no grant, or pays something else: choose another.")
-                    )
-                line = queries.load_grant_bank_lines(unit.session)[command.line_id]
-                amount, done_on = line.amount, line.on
+            _check_step_date(row, done_on, GrantStepKind.DECISION)
             assert amount is not None
             remaining = row.amount - sum(instalment.amount or 0 for instalment in others if instalment.done_on)
             if amount > remaining:
@@ -680,9 +669,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             if not command.is_another:
                 check_not_duplicate_instalment(
                     row,
-                    GrantStepRow(
-                        id=command.id, kind=command.kind, amount=amount, done_on=done_on, line_id=command.line_id
-                    ),
+                    GrantStepRow(id=command.id, kind=command.kind, amount=amount, done_on=done_on),
                 )
             unit.label(
                 N_("“{title}”: payment of {amount} recorded"),

@@ -67,20 +67,6 @@ def load_financial_year(session: Session, year: int) -> MembershipPeriod:
     return load_financial_year_containing(session, date(year, 12, 31))
 
 
-def load_grant_bank_lines(session: Session) -> dict[int, GrantBankLine]:
-    """Load the incoming bank lines categorised as grants, by line id, oldest first."""
-    query = (
-        select(BankLine.id, BankLine.booked_on, BankLine.text, BankMatch.amount)
-        .join(BankMatch)
-        .where(BankMatch.heading == BankCategory.GRANT, BankMatch.amount > 0)
-        .order_by(BankLine.booked_on, BankLine.id)
-    )
-    lines: dict[int, GrantBankLine] = {}
-    for id_, on, text, amount in session.execute(query):
-        lines[id_] = GrantBankLine(id=id_, on=on, text=text, amount=amount + (lines[id_].amount if id_ in lines else 0))
-    return lines
-
-
 def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
     """Load all grants: those with a report due, then running ones, then closed ones (latest first)."""
     query = select(Grant, Funder.name, Task.text).select_from(Grant).join(Funder).join(Task)
@@ -109,12 +95,9 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
 
 def _load_steps(session: Session) -> dict[int, list[GrantStepRow]]:
     records = session.scalars(select(GrantStep).order_by(GrantStep.id)).all()
-    lines = load_grant_bank_lines(session) if any(record.line_id for record in records) else {}
     steps = defaultdict(list)
     for step in records:
-        line = lines.get(step.line_id or 0)
-        overrides = {"done_on": line.on, "amount": line.amount} if line else {"line_id": None}
-        steps[step.subsidy_id].append(copy_fields(GrantStepRow, step, **overrides))
+        steps[step.subsidy_id].append(copy_fields(GrantStepRow, step, line_id=None))
     return steps
 
 
@@ -200,10 +183,7 @@ def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], year:
 
 def load_unlinked_grant_lines(session: Session) -> tuple[GrantBankLine, ...]:
     """Load the bank lines categorised as grants but linked to none; empty while bank statements are off."""
-    if "bank" not in load_enabled_features(session):
-        return ()
-    linked_ids = set(session.scalars(select(GrantStep.line_id)))
-    return tuple(line for line in load_grant_bank_lines(session).values() if line.id not in linked_ids)
+    return ()
 
 
 def load_grants_overview(session: Session, today: date) -> GrantsOverview:
