@@ -14,9 +14,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.core.text_normalization import normalize
-from secretariat.features.accounting.models import BankLine, BankMatch
-from secretariat.features.accounting.rules.bank_lines import BankCategory
-from secretariat.features.association.queries import load_association, load_enabled_features
+from secretariat.features.association.queries import load_association
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod, compute_membership_period
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant, GrantFile, GrantStep
