@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from secretariat.features.events.service.attendance_badges_and_certificates import AttendanceService
     from secretariat.features.events.service.event_mailings import EventLettersService
     from secretariat.features.events.service.ticket_edits_and_payments import TicketsService
+    from secretariat.features.finance.service import FinanceService
     from secretariat.features.mail.accounts import MailAccount
     from secretariat.features.mail.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
     from secretariat.features.mail.draft_files import DraftFiles
@@ -132,6 +133,12 @@ class Application:
         from secretariat.features.tasks.service import NotesService
 
         return self.service(NotesService)
+
+    @cached_property
+    def finance(self) -> FinanceService:
+        from secretariat.features.finance.service import FinanceService
+
+        return self.service(FinanceService)
 
     @cached_property
     def dues(self) -> DuesService:

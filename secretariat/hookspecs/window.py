@@ -34,6 +34,7 @@ class Tab(enum.StrEnum):
     HOME = "home"
     MEMBERS = "members"
     DUES = "dues"
+    ACCOUNTS = "accounts"
     EVENTS = "events"
     MEETINGS = "meetings"
     MAIL = "mail"

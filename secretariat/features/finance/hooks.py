@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from types import ModuleType
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from secretariat.features.finance import FEATURE
-from secretariat.hookspecs.database import MODELS
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.database import MODELS, UNDO_HANDLERS
 from secretariat.hookspecs.people import PERSONAL_DATA
 
 if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec
+    from secretariat.db.undo import UndoHandler
 
 
 @MODELS.implement(FEATURE)
@@ -26,3 +28,19 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     from secretariat.features.finance.models import PERSONAL_DATA_SPECS
 
     return PERSONAL_DATA_SPECS
+
+
+@UNDO_HANDLERS.implement(FEATURE)
+def _get_undo_handlers() -> dict[str, UndoHandler]:
+    from secretariat.features.finance.service import UNDO_PAYMENT, withdraw_transaction
+
+    return {UNDO_PAYMENT: withdraw_transaction}
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.finance.cli import add_commands
+
+    add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("finance",), _add_commands))

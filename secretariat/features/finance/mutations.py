@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date, timedelta
 from decimal import Decimal
+from itertools import count
 from typing import NamedTuple, TypeVar
 
 from sqlalchemy import func, select
@@ -16,6 +17,7 @@ from secretariat.core.money import check_amount
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import (
+    Account,
     Credit,
     DepositSlip,
     Payment,
@@ -37,6 +39,13 @@ from secretariat.features.finance.rules import ZERO, AccountKind, PaymentMethod,
 
 T = TypeVar("T", bound=Transaction)
 R = TypeVar("R", bound=Receivable)
+_FIRST_LEDGER_NUMBERS = {
+    AccountKind.BANK: 512000,
+    AccountKind.SAVINGS: 512100,
+    AccountKind.CASH: 530000,
+    AccountKind.ONLINE: 511500,
+    AccountKind.CHEQUES: 511200,
+}
 
 
 class SplitDraft(NamedTuple):
@@ -52,6 +61,13 @@ class SplitDraft(NamedTuple):
     def from_allocation(cls, allocation: Allocation, amount: Decimal) -> SplitDraft:
         """Build a split of an amount with the same destination as an allocation."""
         return cls(amount, allocation.receivable_id, allocation.category_id, event_id=allocation.event_id)
+
+
+def add_account(unit: WriteUnit, kind: AccountKind, name: str = "") -> Account:
+    """Add an account under the first free account number of its kind (domain 5.1)."""
+    taken = set(unit.session.scalars(select(Account.ledger_number)))
+    number = next(str(number) for number in count(_FIRST_LEDGER_NUMBERS[kind]) if str(number) not in taken)
+    return unit.add(Account(name=name, kind=kind, ledger_number=number))
 
 
 def add_receivable(unit: WriteUnit, receivable: R, series: str) -> R:

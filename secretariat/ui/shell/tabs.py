@@ -28,6 +28,7 @@ TAB_LABELS_AND_ICONS = {
     Tab.HOME: (N_("Home"), "home"),
     Tab.MEMBERS: (N_("Members"), "people"),
     Tab.DUES: (N_("Dues"), "euro"),
+    Tab.ACCOUNTS: (N_("Accounts"), "bank"),
     Tab.EVENTS: (N_("Events"), "calendar"),
     Tab.MEETINGS: (N_("Meetings"), "meeting"),
     Tab.MAIL: (N_("Mail"), "mail"),

@@ -10,11 +10,14 @@ from decimal import Decimal
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import normalize
 from secretariat.db.column_types import Cents
 from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import Account, FinanceCategory, Split, Transaction
 from secretariat.features.finance.queries.allocations import is_booked, select_splits
-from secretariat.features.finance.rules import LATEST, ZERO, AccountKind, CategoryKey, PaymentMethod
+from secretariat.features.finance.rows import AccountRow, FinanceCategoryRow
+from secretariat.features.finance.rules import LATEST, ZERO, AccountKind, CategoryKey, CategoryKind, PaymentMethod
 
 _KINDS_BY_METHOD = {PaymentMethod.CASH: AccountKind.CASH, PaymentMethod.CARD: AccountKind.ONLINE}
 
@@ -68,3 +71,24 @@ def _iter_daily_movements(session: Session) -> Iterator[tuple[int, date, Decimal
     other = other.where(is_booked(), Split.account_id.is_not(None))
     for account_id, day, amount in session.execute(other.group_by(Split.account_id, Transaction.booked_on)):
         yield account_id, day, -amount
+
+
+def load_account_rows(session: Session) -> tuple[AccountRow, ...]:
+    """Load the accounts in the association's currency, by kind and then in order of creation."""
+    balances, kinds = load_account_balances(session), list(AccountKind)
+    accounts = session.scalars(select(Account).where(Account.currency.in_(("", load_currency(session).code))))
+    return tuple(
+        copy_fields(
+            AccountRow, account, name=account.display_name, is_named=bool(account.name), balance=balances[account.id]
+        )
+        for account in sorted(accounts, key=lambda account: (kinds.index(account.kind), account.id))
+    )
+
+
+def load_category_rows(session: Session) -> tuple[FinanceCategoryRow, ...]:
+    """Load the categories, hidden ones included: income first, then by name."""
+    rows = (
+        copy_fields(FinanceCategoryRow, category, name=category.display_name)
+        for category in session.scalars(select(FinanceCategory))
+    )
+    return tuple(sorted(rows, key=lambda row: (row.kind is CategoryKind.EXPENSE, normalize(row.name))))

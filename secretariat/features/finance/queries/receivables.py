@@ -1,0 +1,62 @@
+"""Load receivables of any kind with their balances."""
+
+from __future__ import annotations
+
+from sqlalchemy import ColumnElement
+from sqlalchemy.orm import Session
+
+from secretariat.features.finance.models import Receivable
+from secretariat.features.finance.queries.accounts import load_category_rows
+from secretariat.features.finance.queries.receivable_balances import BalanceSql
+from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow
+from secretariat.features.finance.rules import LATEST, ReceivableKind
+from secretariat.features.members.models import Party
+
+
+def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[ReceivableRow, ...]:
+    """Load the receivables that match a filter, earliest due date first."""
+    on = chosen.on or LATEST
+    balances = BalanceSql(Receivable, on, *_build_conditions(chosen))
+    query = (
+        balances.select(Receivable, Party.name, balances.amount, balances.paid)
+        .outerjoin(Party, Party.id == Receivable.party_id)
+        .where(Receivable.called_on <= on, Receivable.kind.not_in((ReceivableKind.CREDIT, ReceivableKind.VAT)))
+        .order_by(Receivable.due_on, Receivable.id)
+    )
+    if chosen.is_open:
+        query = query.where(balances.balance != 0)
+    categories = {category.id: category.name for category in load_category_rows(session)}
+    return tuple(
+        ReceivableRow(
+            id=receivable.id,
+            version=receivable.version,
+            kind=receivable.kind,
+            reference=receivable.reference,
+            description=receivable.description,
+            party_id=receivable.party_id,
+            name=name or receivable.counterparty,
+            category_id=receivable.finance_category_id,
+            category=categories.get(receivable.finance_category_id, ""),
+            event_id=receivable.event_id,
+            grant_id=receivable.grant_id,
+            called_on=receivable.called_on,
+            due_on=receivable.due_on,
+            is_cancelled=receivable.cancelled_on is not None and receivable.cancelled_on <= on,
+            amount=amount,
+            paid=paid,
+        )
+        for receivable, name, amount, paid in session.execute(query)
+    )
+
+
+def _build_conditions(chosen: ReceivableFilter) -> list[ColumnElement[bool]]:
+    equal = (
+        (Receivable.party_id, chosen.party_id),
+        (Receivable.event_id, chosen.event_id),
+        (Receivable.grant_id, chosen.grant_id),
+    )
+    among = ((Receivable.kind, chosen.kinds), (Receivable.id, chosen.ids))
+    return [
+        *(column == value for column, value in equal if value is not None),
+        *(column.in_(values) for column, values in among if values is not None),
+    ]

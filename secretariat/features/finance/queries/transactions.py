@@ -1,0 +1,237 @@
+"""Load the one list of transactions. An event's result, a grant's statement and the donors are filters on it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import ColumnElement, Select, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.text_normalization import search_key
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_currency
+from secretariat.features.finance.models import Account, FinanceCategory, Receivable, Split, Transaction
+from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.finance.rows import SplitRow, TransactionFilter, TransactionRow
+from secretariat.features.finance.rules import (
+    LATEST,
+    ZERO,
+    PaymentMethod,
+    PaymentReversal,
+    ReceivableKind,
+    TransactionKind,
+)
+from secretariat.features.members.models import Party
+
+_RECEIVABLE_LABELS = {ReceivableKind.CREDIT: N_("Credit"), ReceivableKind.VAT: N_("VAT")}
+
+
+def load_transaction_rows(session: Session, chosen: TransactionFilter) -> tuple[TransactionRow, ...]:
+    """Load the transactions that count and match a filter, latest first.
+
+    A reallocation moves no money, so it is listed only under what it concerns. A memo is listed only for its event,
+    its grant or its receivable.
+    """
+    accounts = {account.id: account.display_name for account in session.scalars(select(Account))}
+    categories = {category.id: category for category in session.scalars(select(FinanceCategory))}
+    category_ids = _list_category_ids(chosen, categories.values())
+    split_conditions = _build_split_conditions(chosen, category_ids)
+    conditions = _build_conditions(chosen, split_conditions)
+    splits: defaultdict[int, list[SplitRow]] = defaultdict(list)
+    shares: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+    other_ticks: dict[int, bool] = {}
+    for row in session.execute(_select_split_rows(split_conditions).where(*conditions)):
+        splits[row.transaction_id].append(_build_split_row(row, accounts, categories))
+        if chosen.account_id is not None and row.account_id == chosen.account_id:
+            shares[row.transaction_id] -= row.amount
+            other_ticks[row.transaction_id] = row.is_cleared
+        elif row.is_chosen and (row.account_id is None or chosen.account_id is not None):
+            is_own = chosen.account_id in (None, row.own_account_id)
+            shares[row.transaction_id] += row.amount if is_own else ZERO
+    currency, rows = load_currency(session), []
+    for row in session.execute(_select_transactions().where(*conditions)):
+        name, parts = row.party_name or row.payer, tuple(splits[row.id])
+        description = row.description or _describe(row, name)
+        rows.append(
+            TransactionRow(
+                id=row.id,
+                version=row.version,
+                kind=row.kind,
+                number=row.number or "",
+                booked_on=row.booked_on,
+                description=description,
+                party_id=row.party_id,
+                name=name,
+                account_id=row.account_id,
+                account=accounts.get(row.account_id, ""),
+                amount=row.amount,
+                share=shares[row.id],
+                splits=parts,
+                method=row.method,
+                cheque_number=row.cheque_number,
+                bank=row.bank,
+                note=row.note,
+                payment_id=row.payment_id,
+                is_cancelled=row.cancelled_on is not None,
+                is_cleared=other_ticks.get(row.id, row.is_cleared),
+                receipt_name=row.receipt_name,
+                search_key=search_key(
+                    description,
+                    name,
+                    row.number or "",
+                    row.cheque_number,
+                    format_short_date(row.booked_on),
+                    format_money(abs(row.amount), currency),
+                    *(split.destination for split in parts),
+                ),
+            )
+        )
+    return tuple(rows)
+
+
+def _list_category_ids(chosen: TransactionFilter, categories: Collection[FinanceCategory]) -> list[int] | None:
+    if chosen.category_id is None and chosen.category_kind is None:
+        return None
+    return [
+        category.id
+        for category in categories
+        if chosen.category_id in (None, category.id) and chosen.category_kind in (None, category.kind)
+    ]
+
+
+def _category_id() -> ColumnElement[int]:
+    return func.coalesce(Split.category_id, Receivable.finance_category_id)
+
+
+def _event_id() -> ColumnElement[int]:
+    return func.coalesce(Split.event_id, Receivable.event_id)
+
+
+def _build_split_conditions(chosen: TransactionFilter, category_ids: list[int] | None) -> list[ColumnElement[bool]]:
+    equal: tuple[tuple[Any, int | None], ...] = (
+        (_event_id(), chosen.event_id),
+        (Receivable.grant_id, chosen.grant_id),
+        (Split.receivable_id, chosen.receivable_id),
+    )
+    conditions = [column == value for column, value in equal if value is not None]
+    return conditions if category_ids is None else [*conditions, _category_id().in_(category_ids)]
+
+
+def _build_conditions(
+    chosen: TransactionFilter, split_conditions: list[ColumnElement[bool]]
+) -> list[ColumnElement[bool]]:
+    conditions = [is_booked(chosen.last_on or LATEST), Transaction.booked_on >= (chosen.first_on or date.min)]
+    if chosen.ids is not None:
+        return [*conditions, Transaction.id.in_(chosen.ids)]
+    of_splits = select(Split.transaction_id).correlate(None)
+    if split_conditions:
+        settling = of_splits.outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        conditions.append(Transaction.id.in_(settling.where(*split_conditions)))
+    else:
+        conditions.append(Transaction.kind != TransactionKind.REALLOCATION)
+    if not (chosen.event_id or chosen.grant_id or chosen.receivable_id):
+        conditions.append(Transaction.kind != TransactionKind.MEMO)
+    if chosen.account_id is not None:
+        transfers = of_splits.where(Split.account_id == chosen.account_id)
+        conditions.append((Transaction.account_id == chosen.account_id) | Transaction.id.in_(transfers))
+    if chosen.party_id is not None:
+        of_party = alias(Transaction, "of_party")
+        conditions.append(original_payment_id().in_(select(of_party.id).where(of_party.party_id == chosen.party_id)))
+    return conditions
+
+
+def _select_split_rows(split_conditions: list[ColumnElement[bool]]) -> Select[Any]:
+    is_chosen: ColumnElement[bool] = Split.id.is_not(None)
+    for condition in split_conditions:
+        is_chosen &= condition
+    return (
+        select_splits(
+            Split.transaction_id,
+            Split.amount,
+            Split.receivable_id,
+            Split.account_id,
+            Split.is_cleared,
+            Transaction.account_id.label("own_account_id"),
+            _category_id().label("category_id"),
+            _event_id().label("event_id"),
+            Receivable.kind,
+            Receivable.reference,
+            Receivable.grant_id,
+            is_chosen.label("is_chosen"),
+        )
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .order_by(Split.id)
+    )
+
+
+def _select_transactions() -> Select[Any]:
+    original = alias(Transaction, "original")
+    return (
+        select(
+            Transaction.id,
+            Transaction.version,
+            Transaction.kind,
+            Transaction.number,
+            Transaction.booked_on,
+            Transaction.description,
+            Transaction.account_id,
+            Transaction.amount,
+            Transaction.method,
+            Transaction.note,
+            Transaction.payment_id,
+            Transaction.cancelled_on,
+            Transaction.is_cleared,
+            Transaction.receipt_name,
+            original.party_id,
+            original.payer,
+            original.cheque_number,
+            original.bank,
+            original.ending,
+            Party.name.label("party_name"),
+        )
+        .join(original, original.id == original_payment_id())
+        .outerjoin(Party, Party.id == original.party_id)
+        .order_by(Transaction.booked_on.desc(), Transaction.id.desc())
+    )
+
+
+def _build_split_row(row: Any, accounts: Mapping[int, str], categories: Mapping[int, FinanceCategory]) -> SplitRow:
+    if row.account_id is not None:
+        destination = accounts[row.account_id]
+    elif row.category_id is not None:
+        destination = categories[row.category_id].display_name
+    else:
+        destination = _(_RECEIVABLE_LABELS.get(row.kind, ""))
+    return SplitRow(
+        amount=row.amount,
+        receivable_id=row.receivable_id,
+        receivable_kind=row.kind,
+        reference=row.reference or "",
+        category_id=row.category_id,
+        account_id=row.account_id,
+        event_id=row.event_id,
+        grant_id=row.grant_id,
+        destination=destination,
+    )
+
+
+def _describe(row: Any, name: str) -> str:
+    """Describe a transaction for which nobody typed a label."""
+    if row.kind is TransactionKind.DEPOSIT:
+        return _("Cheque deposit {number}", number=row.number)
+    if row.kind is TransactionKind.REALLOCATION:
+        return _("Payment of {name} used otherwise", name=name)
+    if row.kind is TransactionKind.REVERSAL and row.ending is PaymentReversal.BOUNCED:
+        is_cheque = row.method is PaymentMethod.CHEQUE
+        return _("Bounced cheque of {name}", name=name) if is_cheque else _("Rejected payment of {name}", name=name)
+    if row.kind is TransactionKind.REVERSAL and row.ending is None:
+        return _("Correction of the payment of {name}", name=name)
+    if row.kind in (TransactionKind.REVERSAL, TransactionKind.REFUND):
+        return _("Refund to {name}", name=name)
+    return name

@@ -1,0 +1,1 @@
+"""Hold the widgets of the book that other features use."""
