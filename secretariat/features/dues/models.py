@@ -99,7 +99,6 @@ class Due(Receivable):
     headcount: Mapped[int | None] = mapped_column(default=None)
     reduction_percent: Mapped[int | None] = mapped_column(default=None)
     origin: Mapped[DuesOrigin] = mapped_column(EnumType(DuesOrigin), default=DuesOrigin.CALL)
-    is_withdrawn: Mapped[bool] = mapped_column(default=False)
 
     if TYPE_CHECKING:
         party_id: Mapped[int]

@@ -127,6 +127,11 @@ class Receivable(Record):
     debited_on: Mapped[date | None] = mapped_column(default=None)
     booked_to: Mapped[int | None] = mapped_column(Identifier, default=None)
     is_accrued: Mapped[bool] = mapped_column(default=True)
+    is_withdrawn: Mapped[bool] = mapped_column(default=False)  # it was cancelled by the program, not given up by a user
+    # An upgrade sets these two so that locked totals stay: the date that replaces ``starts_on`` in the entries, and the
+    # last locked date, up to which a debt given up reduces its own category.
+    earned_on: Mapped[date | None] = mapped_column(default=None)
+    former_rules_until: Mapped[date | None] = mapped_column(default=None)
     bracket: Mapped[str] = mapped_column(default="")  # the headcount bracket of a due
 
 

@@ -170,12 +170,21 @@ def _generalise_dues() -> None:
         batch.add_column(_build_key("due", "payment_id", "payment"))
         batch.add_column(sa.Column("grant_id", _ID))
         batch.add_column(sa.Column("is_accrued", sa.Boolean(), nullable=False, server_default=sa.true()))
+        batch.add_column(sa.Column("earned_on", sa.Date()))
+        batch.add_column(sa.Column("former_rules_until", sa.Date()))
         batch.create_unique_constraint("uq_due_payment_id", ["payment_id"])
         for name in ("campaign_id", "party_id", "membership_id", "category_id"):
             batch.alter_column(name, nullable=True, existing_type=_ID)
         batch.alter_column("full_amount", nullable=True, existing_type=_CENTS)
     _create_indexes("due", "finance_category_id", "event_id")
     op.execute("""UPDATE due SET finance_category_id = (SELECT id FROM finance_category WHERE "key" = 'dues')""")
+    # The former journal counted a due from the start of its campaign, and had no account for debts given up.
+    locked_until = '(SELECT max("until") FROM books_lock WHERE unlocked_on IS NULL)'
+    op.execute(
+        f"UPDATE due SET former_rules_until = {locked_until},"
+        " earned_on = (SELECT starts_on FROM campaign WHERE campaign.id = due.campaign_id)"
+        f" WHERE called_on <= {locked_until}"
+    )
     for table in ("due_line", "invoice"):
         op.drop_index(f"ix_{table}_due_id", table)
         op.execute(f"ALTER TABLE {table} RENAME COLUMN due_id TO receivable_id")
