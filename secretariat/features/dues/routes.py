@@ -50,6 +50,17 @@ class PaymentRoute(PaymentsRoute):
     """List all payments with one selected, without offering to cancel it."""
 
 
+class BouncedPaymentRoute(PaymentsRoute):
+    """Record that a payment came back unpaid, with its date and the bank's fee."""
+
+
+@dataclass(frozen=True)
+class CollectReceivableRoute(DuesRoute):
+    """Enter a payment for one receivable, such as a place or a sale."""
+
+    receivable_id: int
+
+
 @dataclass(frozen=True)
 class SendDuesCallRoute(ComposerRoute):
     """Compose the call for a year's dues."""
@@ -79,6 +90,28 @@ class SendRemindersRoute(ComposerRoute):
 @dataclass(frozen=True)
 class SendFormalNoticeRoute(SendRemindersRoute):
     """Compose the formal notice to members that were already reminded."""
+
+
+@dataclass(frozen=True)
+class SendReceivableRemindersRoute(ComposerRoute):
+    """Compose reminders for places, sales and other receivables but dues; by default for all that are late."""
+
+    receivable_ids: tuple[int, ...] = ()
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.receivable_ids
+
+
+@dataclass(frozen=True)
+class SendReceivableReceiptsRoute(ComposerRoute):
+    """Compose the receipts for the payments that went to receivables."""
+
+    receivable_ids: tuple[int, ...]
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.receivable_ids
 
 
 @dataclass(frozen=True)

@@ -14,7 +14,6 @@ from zoneinfo import ZoneInfo
 import pytest
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
-from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -23,7 +22,8 @@ from secretariat.db.store import Store
 from secretariat.features.dues.commands import AdjustDue, CallMissingDues, CancelDue, CancelPayment, RecordPayment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.rules import DuesStatus
-from secretariat.features.finance.models import Payment
+from secretariat.features.finance.models import Credit, Split, Transaction
+from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.finance.rules import AdjustmentKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.models import Membership
@@ -120,15 +120,15 @@ def test_what_was_paid_in_advance_goes_to_the_next_dues_on_the_day_of_their_call
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=date(2028, 1, 4)))
     assert app.dues.payment_draft(members["Caillou"]).credit == 0
     with app.store.read() as unit:
-        allocations = unit.session.execute(
-            select(Allocation.due_id.is_(None), Allocation.amount, Allocation.begins_on, Allocation.ends_on).order_by(
-                Allocation.id
-            )
+        query = select_splits(Credit.id.is_not(None), Split.amount, Transaction.booked_on)
+        splits = unit.session.execute(
+            query.outerjoin(Credit, Credit.id == Split.receivable_id).order_by(Split.id)
         ).all()
-    assert [tuple(row) for row in allocations] == [
-        (False, 300, PAID_ON, None),
-        (True, 50, PAID_ON, date(2028, 1, 4)),
-        (False, 50, date(2028, 1, 4), None),
+    assert [tuple(row) for row in splits] == [
+        (False, 300, PAID_ON),
+        (True, 50, PAID_ON),
+        (True, -50, date(2028, 1, 4)),
+        (False, 50, date(2028, 1, 4)),
     ]
     assert owed(app, JANUARY.date())["Caillou & Fils"] == 250
 
@@ -198,16 +198,13 @@ def _live(app: Application, clock: FixedClock, events: list[tuple[str, int, int,
 def _figures(app: Application, day: date) -> object:
     """All that is said of a day; on each, the money of a payment is in one place or was given back."""
     with app.store.read() as unit:
-        held = unit.session.execute(
-            select(Payment.id, Payment.amount, Allocation.amount)
-            .join(Allocation, Allocation.payment_id == Payment.id)
-            .where(is_allocation_active(day))
-        ).all()
+        columns = (original_payment_id(), Transaction.id, Transaction.amount, Split.amount)
+        splits = unit.session.execute(select_splits(*columns).where(is_booked(day))).all()
         stood = load_dues_statuses(unit.session, day)
-    sums: dict[int, Decimal] = {}
-    for id_, _whole, part in held:
-        sums[id_] = sums.get(id_, Decimal(0)) + part
-    assert sums == {id_: whole for id_, whole, _part in held}
+    sums: dict[tuple[int, int], Decimal] = {}
+    for payment_id, transaction_id, _whole, part in splits:
+        sums[payment_id, transaction_id] = sums.get((payment_id, transaction_id), Decimal(0)) + part
+    assert sums == {(payment_id, transaction_id): whole for payment_id, transaction_id, whole, _part in splits}
     return [(row.reference, row.called, row.paid, row.balance) for row in app.dues.debts(day)], stood, sums
 
 
