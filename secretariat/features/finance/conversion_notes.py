@@ -13,12 +13,13 @@ from secretariat.features.finance.models import ConversionNote
 _SENTENCES = {
     "opening_balance": N_("{subject}: the balance of {amount} on {date} was taken from your first statement."),
     "unexplained_line": N_(
-        "The bank line “{subject}” of {date} ({amount}) has no explanation. It counts as sundry money to be identified."
+        "The bank line “{subject}” of {date} ({amount}) had no explanation when its period was locked. It stays there as "
+        "money to be identified, and its explanation counts after the lock."
     ),
     "cash_deposit": N_("“{subject}” of {date} ({amount}) is now a transfer with the cash box."),
-    "unknown_transfer": N_(
-        "“{subject}” of {date} ({amount}) was a transfer with an account that you had not named. It is now in “Other "
-        "account”: rename it and give its opening balance."
+    "unknown_transfers": N_(
+        "Your internal transfers did not name the other account. Their total, {amount}, is in the account “Internal "
+        "transfers”: rename it, or move the money to the right account."
     ),
 }
 """Sentences by the codes that migrations store; they may use ``subject``, ``date`` and ``amount``."""
