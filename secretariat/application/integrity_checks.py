@@ -16,6 +16,7 @@ def build_integrity_report(app: Application) -> dict[str, Any]:
 
     ``integrity`` is ``ok``, ``altered`` if the file was modified outside the program, or the database's error.
     ``register`` is ``ok``, or a description of the first broken link of the minute book.
+    ``unbalanced_transactions`` counts those whose splits do not add up, which only a repair can leave.
     """
     counts = app.overview.counts()
     broken = app.minute_book.verify()
@@ -31,6 +32,7 @@ def build_integrity_report(app: Application) -> dict[str, Any]:
         "departments": len(counts.departements),
         "events": events.total,
         "events_held": events.held,
+        "unbalanced_transactions": app.finance.count_unbalanced(),
         "meetings": len(app.meetings.meetings()),
         "register_sealed": len(app.minute_book.entries()),
         "register": "ok" if broken is None else str(broken),

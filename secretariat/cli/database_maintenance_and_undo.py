@@ -216,6 +216,7 @@ _CHECK_LABELS = {
     "departments": N_("Departments"),
     "events": N_("Events of the year"),
     "events_held": N_("Events held"),
+    "unbalanced_transactions": N_("Incomplete transactions"),
     "meetings": N_("Meetings"),
     "register_sealed": N_("Sealed minutes"),
     "register": N_("Register of minutes"),

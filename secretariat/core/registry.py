@@ -27,6 +27,7 @@ class Feature:
         depends_on: Names of the features that it may import; never an optional one.
         is_optional: Whether an association can switch it off.
         is_on_by_default: Whether an optional feature starts on even for an association of persons.
+        is_off_by_default: Whether it starts off even for an association of organisations.
         title: Untranslated name of an optional feature, shown beside its switch.
         summary: Untranslated sentence shown below that name.
     """
@@ -35,6 +36,7 @@ class Feature:
     depends_on: tuple[str, ...] = ()
     is_optional: bool = False
     is_on_by_default: bool = False
+    is_off_by_default: bool = False
     title: str = ""
     summary: str = ""
 

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any
 
-from sqlalchemy import Table, UniqueConstraint, select
+from sqlalchemy import Table, UniqueConstraint, inspect, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_journal import RowChange, from_journal_value, journal_change
@@ -20,7 +20,7 @@ from secretariat.db.unit_of_work import WriteUnit
 
 @cache
 def get_model_class(table: str) -> type[Record]:
-    """Return the ORM class mapped to a table name."""
+    """Return the ORM class mapped to a table name; for a table that classes share, their base class."""
     return next(kind for kind in Record.__subclasses__() if kind.__tablename__ == table)
 
 
@@ -47,8 +47,8 @@ def violates_unique_constraint(session: Session, table: Table, values: Mapping[s
 
 
 def get_row_values(row: Record) -> dict[str, Any]:
-    """Return the values of a row by column name."""
-    return {column.name: getattr(row, column.name) for column in row.__table__.columns}
+    """Return the values of a row by column name, without the columns of other classes in the same table."""
+    return {column.name: getattr(row, column.name) for column in inspect(type(row)).columns}
 
 
 def is_change_current(session: Session, change: RowChange) -> bool:
@@ -62,7 +62,8 @@ def is_change_current(session: Session, change: RowChange) -> bool:
 def restore_row(unit: WriteUnit, change: RowChange) -> None:
     """Restore the former values of an updated row, or insert a deleted row again.
 
-    Does nothing if these values changed since, or if a unique or foreign key constraint would break.
+    Does nothing if these values changed since, if a unique or foreign key constraint would break, or if the row was
+    deleted before an upgrade gave its table a required column.
     """
     session, kind = unit.session, get_model_class(change.table)
     if not change.before or (change.operation == "update" and not is_change_current(session, change)):
@@ -77,7 +78,11 @@ def restore_row(unit: WriteUnit, change: RowChange) -> None:
         referenced_id = before.get(key.parent.name)
         if referenced_id is not None and session.get(get_model_class(key.column.table.name), referenced_id) is None:
             return
-    row = row or kind()
+    if row is None:
+        required = (column for column in table.columns if not column.nullable and column.default is None)
+        if any(column.name not in before for column in required):
+            return
+        row = inspect(kind).polymorphic_map.get(before.get("kind"), inspect(kind)).class_()
     for name, value in before.items():
         setattr(row, name, value)
     unit.add(row)

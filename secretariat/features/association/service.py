@@ -88,7 +88,11 @@ class AssociationService(BaseService):
                 raise AssociationExistsError(N_("This file holds an association already. Create another file."))
             key, departements = secrets.token_hex(32), list(command.departements)
             has_all = command.member_kind.has_organisations
-            features = [feature.name for feature in list_optional_features() if has_all or feature.is_on_by_default]
+            features = [
+                feature.name
+                for feature in list_optional_features()
+                if feature.is_on_by_default or (has_all and not feature.is_off_by_default)
+            ]
             association = copy_fields(
                 Association, command, id=1, card_key=key, departements=departements, enabled_features=features
             )

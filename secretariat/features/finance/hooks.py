@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
@@ -10,8 +11,11 @@ from secretariat.features.finance import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS, UNDO_HANDLERS
 from secretariat.hookspecs.people import PERSONAL_DATA
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 
 if TYPE_CHECKING:
+    from sqlalchemy.orm import Session
+
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
 
@@ -35,6 +39,13 @@ def _get_undo_handlers() -> dict[str, UndoHandler]:
     from secretariat.features.finance.service import UNDO_PAYMENT, withdraw_transaction
 
     return {UNDO_PAYMENT: withdraw_transaction}
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=81)
+def _iter_transaction_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.finance.search import iter_transaction_entries
+
+    return iter_transaction_entries(session, now, today)
 
 
 def _add_commands(commands: Any) -> None:

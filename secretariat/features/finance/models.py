@@ -335,7 +335,7 @@ class ConversionNote(Record):
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         Receivable,
-        N_("Dues"),
+        N_("Dues and other amounts owed"),
         (
             kept_column(Receivable.called_on, N_("Day")),
             kept_column(Receivable.reference, N_("Reference")),
@@ -399,6 +399,7 @@ PERSONAL_DATA_SPECS = (
         known_by=(Transaction.payer,),
         active_on=Transaction.paid_on,
         file=Transaction.receipt_digest,
+        dated=Transaction.paid_on,
     ),
     *ownerless_tables(N_("Accounts"), Account, FinanceCategory, Budget, Split, ConversionNote),
 )

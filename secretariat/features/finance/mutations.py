@@ -144,6 +144,21 @@ def set_booking_date(unit: WriteUnit, transaction: Transaction, on: date | None)
     _touch_receivables(unit, set(unit.session.scalars(settled)))
 
 
+def reassign_to_party(unit: WriteUnit, row: Receivable | Transaction, party_id: int, open_on: date) -> None:
+    """Move a receivable or transaction to another party.
+
+    If it falls in the locked period, before ``open_on``, it stays booked to the original party.
+    """
+    is_locked = (
+        row.called_on if isinstance(row, Receivable) else min(row.paid_on, row.booked_on or date.max)
+    ) < open_on
+    if isinstance(row, Receivable) and not is_locked and open_on > date.min:  # it may have been paid in advance
+        early = select_splits(Split.id).where(Split.receivable_id == row.id, Transaction.booked_on < open_on)
+        is_locked = unit.session.scalar(early.limit(1)) is not None
+    booked_to = row.booked_to or (row.party_id if is_locked else None)
+    row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to
+
+
 def build_credit_values(payment_id: int, paid_on: date) -> dict[str, object]:
     """Build the column values of the receivable that holds a payment's credit."""
     dates = {"called_on": paid_on, "due_on": paid_on, "starts_on": paid_on, "ends_on": paid_on}

@@ -52,7 +52,7 @@ from secretariat.features.finance.queries.accounts import load_account_id_for, l
 from secretariat.features.finance.queries.invoices import load_invoice_rows
 from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.finance.queries.receivables import load_receivable_rows
-from secretariat.features.finance.queries.transactions import load_transaction_rows
+from secretariat.features.finance.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.finance.rules import (
     ZERO,
     AccountKind,
@@ -80,6 +80,7 @@ class FinanceService(BaseService):
     categories = query_method(load_category_rows)
     transactions = query_method(load_transaction_rows)
     receivables = query_method(load_receivable_rows)
+    count_unbalanced = query_method(count_unbalanced_transactions)
     conversion_notes = query_method(load_conversion_notes)
 
     def save_account(self, command: SaveAccount) -> int:

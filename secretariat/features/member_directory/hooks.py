@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, _
-from secretariat.core.routes import MembersImportRoute, MembersRoute, NewMemberRoute
+from secretariat.core.routes import MembersImportRoute, MembersRoute, NewMemberRoute, Route
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.routes import ComposerRoute, WriteToMembersRoute
 from secretariat.features.member_directory import FEATURE
@@ -32,6 +32,7 @@ from secretariat.hookspecs.dashboard import (
     TodoItem,
 )
 from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.member_directory import MEMBER_RECORD_SECTIONS, MemberRecordSection
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.window import DIALOGS, MENU_ENTRIES, PAGES, DialogSpec, Menu, MenuEntry, PageSpec, Tab
 
@@ -43,6 +44,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.core.workstation_settings import Settings
     from secretariat.demo.context import DemoContext
+    from secretariat.ui.widgets.inspector_items import ListEntry
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -247,3 +249,12 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=NewSavedListRoute(),
         ),
     ]
+
+
+def _load_other_debts(app: Application, party_id: int) -> Sequence[tuple[ListEntry, Route]]:
+    from secretariat.features.member_directory.ui.other_debts import load_other_debt_entries
+
+    return load_other_debt_entries(app, party_id)
+
+
+MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(N_("Other amounts owed"), _load_other_debts), order=10)

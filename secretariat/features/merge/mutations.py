@@ -28,10 +28,10 @@ from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import get_mandate_end
 from secretariat.features.dues.models import Due
-from secretariat.features.dues.service.due_adjustment_and_collection import reassign_due_or_payment
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
-from secretariat.features.finance.models import Payment
+from secretariat.features.finance.models import Receivable, Transaction
+from secretariat.features.finance.mutations import reassign_to_party
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.features.meetings.models import Attendance, RollLine
@@ -317,12 +317,14 @@ def _update_membership(unit: WriteUnit, row: Membership, values: dict[str, Any])
 
 def _move_money(unit: WriteUnit, absorbed_id: int, kept_id: int, membership: Membership | None) -> None:
     open_on = load_first_unlocked_date(unit.session)
-    for due in unit.session.query(Due).filter_by(party_id=absorbed_id).all():
-        assert membership is not None
-        reassign_due_or_payment(unit, due, kept_id, open_on)
-        due.membership_id = membership.id
-    for payment in unit.session.query(Payment).filter_by(party_id=absorbed_id).all():
-        reassign_due_or_payment(unit, payment, kept_id, open_on)
+    for receivable in unit.session.query(Receivable).filter_by(party_id=absorbed_id).all():
+        with unit.session.no_autoflush:  # unmerging expects one row change
+            reassign_to_party(unit, receivable, kept_id, open_on)
+            if isinstance(receivable, Due):
+                assert membership is not None
+                receivable.membership_id = membership.id
+    for transaction in unit.session.query(Transaction).filter_by(party_id=absorbed_id).all():
+        reassign_to_party(unit, transaction, kept_id, open_on)
     unit.session.flush()
 
 
@@ -387,12 +389,12 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
         raise merged.obstacle
     for change in (row_change for row_change in reversed(merged.row_changes) if row_change.operation != "insert"):
         row = session.get(get_model_class(change.table), change.first_id)
-        if not isinstance(row, Due | Payment) or "party_id" not in change.after:
+        if not isinstance(row, Receivable | Transaction) or "party_id" not in (change.after or ()):
             restore_row(unit, change)
         elif row.party_id == change.after["party_id"]:  # its period may have been locked since the merge
-            reassign_due_or_payment(unit, row, change.before["party_id"], open_on)
+            reassign_to_party(unit, row, change.before["party_id"], open_on)
             if isinstance(row, Due):
-                row.membership_id = change.before["membership_id"]
+                row.membership_id = change.before.get("membership_id", row.membership_id)
             session.flush()
     delete_inserted_rows(unit, [row_change for row_change in merged.row_changes if row_change.operation == "insert"])
     return merge.name, unit.get(Party, merge.kept_id).name

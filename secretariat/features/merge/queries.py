@@ -16,7 +16,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_money, format_number, format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.change_journal import RowChange, journal_change, load_journal_history, load_row_changes
-from secretariat.db.model_base import Record
+from secretariat.db.model_base import Base, Record
 from secretariat.db.partial_revert import find_inserting_entry, get_model_class, get_row_values, is_change_current
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency, load_enabled_features, load_first_unlocked_date
@@ -26,8 +26,9 @@ from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import load_due_rows, load_invoice_rows
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
-from secretariat.features.finance.models import Invoice, Payment, Split
-from secretariat.features.finance.rules import LATEST, ZERO
+from secretariat.features.finance.models import Invoice, Payment, Receivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.finance.queries.allocations import original_payment_id
+from secretariat.features.finance.rules import LATEST, ZERO, ReceivableKind, TransactionKind
 from secretariat.features.mail.models import Message
 from secretariat.features.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.features.meetings.proxies.models import Proxy
@@ -200,6 +201,7 @@ COLUMNS_BY_FIELD = _COLUMN_GROUPS | {name: (name,) for name in PARTY_FACTS if na
 
 _TITLES = {ADDRESS: N_("Address"), AddressKind.POSTAL: POSTAL, AddressKind.BILLING: BILLING}
 _HISTORY_LIMIT = 500
+_FORMER_ALLOCATIONS_TABLE = "allocation"  # named by the merges made before migration 0033
 
 
 def compare_fields(
@@ -397,6 +399,8 @@ _COUNTERS = (
     RowCounter(Headcount, "people", lambda count: ngettext("{count} headcount", "{count} headcounts", count)),
     RowCounter(Due, "euro", lambda count: ngettext("{count} due", "{count} dues", count)),
     RowCounter(Payment, "euro", lambda count: ngettext("{count} payment", "{count} payments", count)),
+    RowCounter(Receivable, "euro", lambda count: ngettext("{count} amount owed", "{count} amounts owed", count)),
+    RowCounter(Transaction, "euro", lambda count: ngettext("{count} transaction", "{count} transactions", count)),
     RowCounter(Invoice, "euro", lambda count: ngettext("{count} invoice", "{count} invoices", count)),
     RowCounter(
         Registration, "calendar", lambda count: ngettext("{count} registration", "{count} registrations", count)
@@ -418,13 +422,14 @@ def load_row_counters(session: Session) -> dict[type[Record], RowCounter]:
 
 
 def build_party_filter(kind: type[Record], *party_ids: int) -> Any:
-    """Build the SQL condition that a model's row refers to one of these parties in any column."""
+    """Build the SQL condition that a row of exactly this class refers to one of these parties in any column."""
     columns = (
         column
         for column in get_merge_policies()
         if column.table is kind.__table__ and not column.name.startswith("membership")
     )
-    return or_(*(column.in_(party_ids) for column in columns))
+    is_linked = or_(*(column.in_(party_ids) for column in columns))
+    return is_linked & (kind.__table__.c.kind == kind.__identity__) if kind.__identity__ else is_linked
 
 
 def _format_counts(*counts: tuple[type[Record], int], more: Sequence[RowCounter] = ()) -> str:
@@ -538,7 +543,15 @@ def _describe_other_rows(session: Session, absorbed_id: int) -> Iterator[MergeEf
 
     coming = Proxy.meeting_id.in_(select(Meeting.id).where(Meeting.state.in_(UPCOMING_STATES)))
     contributed = [build() for build in MERGE_COUNTERS.enabled(load_enabled_features(session))]
-    kinds: tuple[type[Record], ...] = (Note, Task, PartyFile, Message, *(counter.kind for counter in contributed))
+    kinds: tuple[type[Record], ...] = (
+        Receivable,
+        Transaction,
+        Note,
+        Task,
+        PartyFile,
+        Message,
+        *(counter.kind for counter in contributed),
+    )
     if title := _format_counts(count(Mandate), count(Proxy, coming), *map(count, kinds), more=contributed):
         yield MergeEffect(icon="folder", title=title, detail=_("from the absorbed record"))
 
@@ -570,36 +583,52 @@ def _describe_former_identifiers(kept: MemberDetail, absorbed: MemberDetail) -> 
 class RevertibleMerge:
     """Hold the ``row_changes`` of a merge that can be reverted, and any ``obstacle`` to unmerging.
 
-    Excluded are credit notes, rows of meetings held since, and dues cancelled as duplicates (``still_cancelled``) whose
-    payments have moved or whose period is locked.
+    Excluded are credit notes, rows of meetings held since, rows of tables that an upgrade dropped, and dues cancelled
+    as duplicates (``still_cancelled``) whose payments have moved or whose period is locked.
     """
 
     def __init__(self, session: Session, merge: MergeRow) -> None:
         self.entry_id = find_inserting_entry(session, PartyMerge, merge.id) or 0
-        all_changes = [change for change in load_row_changes(session, self.entry_id) if change.before or change.after]
-        self.credit_notes = [change.first_id for change in all_changes if _is_insert(change, Invoice)]
-        cancelled = [
-            change for change in all_changes if change.table == Due.__tablename__ and "cancelled_on" in change.after
-        ]
-        money_changes = [*cancelled, *(change for change in all_changes if change.table == Split.__tablename__)]
-        is_open = merge.merged_on >= load_first_unlocked_date(session) and all(
-            is_change_current(session, change) for change in money_changes
+        journaled = load_row_changes(session, self.entry_id)
+        all_changes = _drop_transient_splits(
+            [change for change in journaled if change.table in Base.metadata.tables and (change.before or change.after)]
         )
-        is_open = is_open and not any(self._is_called_again(session, change) for change in cancelled)
-        self.still_cancelled = [] if is_open else [change.first_id for change in cancelled]
+        self.credit_notes = [change.first_id for change in all_changes if _is_insert(change, Invoice)]
+        cancelled = [change for change in all_changes if _is_cancellation(change)]
+        money_changes = [*cancelled, *filter(_is_reallocation, all_changes)]
+        dues = [due for change in cancelled if isinstance(due := session.get(Receivable, change.first_id), Due)]
+        is_locked = merge.merged_on < load_first_unlocked_date(session)
+        is_open = not (
+            is_locked
+            or any(change.table == _FORMER_ALLOCATIONS_TABLE for change in journaled)
+            or self._has_money_moved(session, money_changes)
+            or any(self._is_called_again(session, due) for due in dues)
+        )
+        self.still_cancelled = [] if is_open else [due.id for due in dues]
         self.row_changes = [
             change
             for change in all_changes
             if not _is_insert(change, Invoice)
             and (is_open or change not in money_changes)
+            and not (is_locked and change.table == ReceivableAdjustment.__tablename__)
             and not _is_in_final_meeting(session, change)
         ]
         self.obstacle = _find_unmerge_obstacle(
             session, [change for change in all_changes if _is_insert(change, PartyMerge)]
         )
 
-    def _is_called_again(self, session: Session, row_change: RowChange) -> bool:
-        due = session.get_one(Due, row_change.first_id)
+    def _has_money_moved(self, session: Session, changes: Sequence[RowChange]) -> bool:
+        """Return whether a payment that the merge reallocated was since changed, refunded, used again or returned."""
+        if not all(is_change_current(session, change) for change in changes if change.operation != "delete"):
+            return True
+        ids = [change.after["transaction_id"] for change in changes if _is_insert(change, Split)]
+        payment_ids = session.scalars(select(original_payment_id()).where(Transaction.id.in_(ids))).all()
+        later = select(Transaction.id).where(
+            Transaction.payment_id.in_(payment_ids), self.build_created_since_filter(Transaction)
+        )
+        return session.scalar(later.limit(1)) is not None
+
+    def _is_called_again(self, session: Session, due: Due) -> bool:
         same = (Due.party_id == due.party_id, Due.campaign_id == due.campaign_id, Due.cancelled_on.is_(None))
         return session.scalar(select(Due.id).where(*same, self.build_created_since_filter(Due)).limit(1)) is not None
 
@@ -621,7 +650,9 @@ def build_unmerge_preview(session: Session, merge_id: int) -> UnmergePreview:
         if any(
             (row_change.before or {}).get(name) == merge.absorbed_id for name in columns if "membership" not in name
         ):
-            restored_ids.setdefault(get_model_class(row_change.table), set()).add(row_change.first_id)
+            kind = get_model_class(row_change.table)
+            row = session.get(kind, row_change.first_id)
+            restored_ids.setdefault(type(row) if row else kind, set()).add(row_change.first_id)
     later_counts = {
         kind: session.scalar(
             select(func.count(kind.id)).where(
@@ -629,8 +660,9 @@ def build_unmerge_preview(session: Session, merge_id: int) -> UnmergePreview:
             )
         )
         or 0
-        for kind in dict.fromkeys(get_model_class(column.table.name) for column in get_merge_policies())
-        if kind in counters
+        for table in dict.fromkeys(column.table for column in get_merge_policies())
+        for kind in counters
+        if kind.__table__ is table
     }
     return UnmergePreview(
         merge=merge,
@@ -670,6 +702,32 @@ def _describe_irreversible_dues(session: Session, merged: RevertibleMerge) -> It
 
 def _is_insert(row_change: RowChange, kind: type[Record]) -> bool:
     return row_change.table == kind.__tablename__ and row_change.operation == "insert"
+
+
+def _is_cancellation(change: RowChange) -> bool:
+    return change.table == Receivable.__tablename__ and change.operation == "update" and "cancelled_on" in change.after
+
+
+def _is_reallocation(change: RowChange) -> bool:
+    """Return whether a row change is part of moving a payment to another receivable or to its payer's credit."""
+    kind = (change.after or change.before).get("kind")
+    return change.table == Split.__tablename__ or (change.table, kind) in (
+        (Transaction.__tablename__, TransactionKind.REALLOCATION),
+        (Receivable.__tablename__, ReceivableKind.CREDIT),
+    )
+
+
+def _drop_transient_splits(changes: Sequence[RowChange]) -> list[RowChange]:
+    """Leave out the splits and reallocations that one action both inserted and deleted."""
+    inserted, deleted = (
+        {
+            (change.table, change.first_id)
+            for change in changes
+            if change.operation == operation and _is_reallocation(change)
+        }
+        for operation in ("insert", "delete")
+    )
+    return [change for change in changes if (change.table, change.first_id) not in inserted & deleted]
 
 
 def _is_in_final_meeting(session: Session, row_change: RowChange) -> bool:

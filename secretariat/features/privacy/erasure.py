@@ -26,10 +26,11 @@ from secretariat.db.attachment_chunk_deduplication import (
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import RowChange, journal_change, journal_entry, pack_row_values, unpack_row_values
 from secretariat.db.journal_reading import Values, chunk_ids, unpack_block_rows
+from secretariat.db.model_base import Base
 from secretariat.db.personal_data import ErasurePolicy, PersonalDataSpec, get_erased_value
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.models import AccountantExport, BankStatement
-from secretariat.features.finance.models import Invoice
+from secretariat.features.finance.models import Invoice, Transaction
 from secretariat.features.mail.models import Message, MessageFile
 from secretariat.features.members.models import Household, HouseholdMember, Membership, Party
 from secretariat.features.members.rules import State
@@ -173,6 +174,9 @@ class _JournalAnonymizer:
                 if bisect_left(changed, row.first_id) < bisect_left(changed, row.last_id + 1):
                     self._irreversible_entry_ids.add(row.entry_id)
                 self._rewrite_change(SPECS_BY_TABLE[row.table_name], row)
+        # Nothing tells any more whose rows were in a table that an upgrade dropped, and no undo can use them.
+        is_dropped = change.table_name.not_in(list(Base.metadata.tables))
+        self._session.execute(update(journal_change).where(is_dropped).values(before=None, after=None))
 
     def rewrite_messages(self) -> None:
         entry = journal_entry.c
@@ -279,13 +283,14 @@ def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *
     for spec, row in (*affected_files.saved_emails, *(affected_files.documents if with_documents else ())):
         digests.add(_detach_file(eraser, spec, row))
     for spec, row in (*iter_voucher_files(scan), *affected_files.outdated):
-        if not scan.is_retained_by_law(spec, row):
-            outdated.add(_detach_file(eraser, spec, row))
+        if not scan.is_file_retained(spec, row):
+            # another transaction may have the same receipt
+            (digests if spec.kind is Transaction else outdated).add(_detach_file(eraser, spec, row))
     invoices = set(_iter_retained_invoice_parts(eraser))
     for spec in reversed(PERSONAL_DATA_SPECS):
         own = scan.rows[spec.name]
         if spec.file is not None:
-            digests |= {row[spec.file.key] for row in (own | scan.deleted_rows[spec.name]).values()}
+            digests |= {row.get(spec.file.key) for row in (own | scan.deleted_rows[spec.name]).values()}
         if spec.delete_on_erasure:
             eraser.remove(spec, own.keys() - (invoices if spec.kind is MessageFile else set()))
     if with_documents:

@@ -24,11 +24,11 @@ def list_switched_off(run: Run, file: Path) -> list[str]:
 
 
 def test_a_switch_is_kept_in_the_file_and_can_be_undone(run: Run, file: Path) -> None:
-    assert list_switched_off(run, file) == []
+    assert list_switched_off(run, file) == ["gifts"]
     assert run("--db", file, "features", "off", "press").out == "Fonctionnalité «\xa0Presse\xa0» désactivée\n"
-    assert list_switched_off(run, file) == ["press"]
+    assert list_switched_off(run, file) == ["gifts", "press"]
     assert run("--db", file, "undo").code == 0
-    assert list_switched_off(run, file) == []
+    assert list_switched_off(run, file) == ["gifts"]
 
 
 @pytest.mark.parametrize(
@@ -37,6 +37,7 @@ def test_a_switch_is_kept_in_the_file_and_can_be_undone(run: Run, file: Path) ->
         ("bank", "bank list"),
         ("charters", "pledges"),
         ("evoting", "votes 2027-AGO-01 questions"),
+        ("gifts", "gifts list"),
         ("grants", "subsidies"),
         ("invoices", "invoices list"),
         ("newsletter", "mail letter show"),

@@ -23,6 +23,7 @@ from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.finance.models import Payment
+from secretariat.features.finance.mutations import SplitDraft, save_payment
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.models import Attendance, Meeting
@@ -112,18 +113,14 @@ def cluster(app: Application) -> dict[str, int]:
                 )
             )
             if name == "cobalt":
-                payment = unit.add(
-                    Payment(
-                        party_id=ids[name],
-                        number="R-1",
-                        paid_on=date(2027, 3, 12),
-                        amount=Decimal(600),
-                        method=PaymentMethod.TRANSFER,
-                    )
+                payment = Payment(
+                    party_id=ids[name],
+                    number="R-1",
+                    paid_on=date(2027, 3, 12),
+                    amount=Decimal(600),
+                    method=PaymentMethod.TRANSFER,
                 )
-                unit.add(
-                    Allocation(payment_id=payment.id, due_id=due.id, amount=Decimal(600), begins_on=payment.paid_on)
-                )
+                save_payment(unit, payment, [SplitDraft(Decimal(600), due.id)])
     return ids
 
 

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import Column, inspect
 
 from secretariat.db.column_types import EnumType, Json
-from secretariat.db.model_base import Base, Record
+from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 
 DAY = date(2027, 6, 1)
@@ -23,7 +23,7 @@ _PLAIN = {
     bool: False,
 }
 _numbers = count(1)  # many a name or year is there once
-KINDS: dict[str, type[Record]] = {mapper.class_.__tablename__: mapper.class_ for mapper in Base.registry.mappers}
+KINDS: dict[str, type[Record]] = {kind.__tablename__: kind for kind in Record.__subclasses__()}
 
 
 def value(column: Column[Any]) -> Any:

@@ -25,7 +25,6 @@ from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.service.due_adjustment_and_collection import (
     load_amount_and_paid,
     merge_dues,
-    reassign_due_or_payment,
 )
 from secretariat.features.dues.service.due_creation import (
     MAX_FILTERED_PARTIES,
@@ -43,6 +42,7 @@ from secretariat.features.finance.models import (
 )
 from secretariat.features.finance.mutations import (
     reallocate,
+    reassign_to_party,
 )
 from secretariat.features.finance.queries.allocations import (
     load_allocations,
@@ -442,7 +442,7 @@ class _YearSync:
         has_adult = not debtor.minor_ids.issuperset(party_ids)
         keeps_holder = former_holder in party_ids and not (has_adult and former_holder in debtor.minor_ids)
         if party_ids and not keeps_holder and due.id not in self._invoiced_ids:
-            reassign_due_or_payment(self._unit, due, party_ids[0], self._open_on)
+            reassign_to_party(self._unit, due, party_ids[0], self._open_on)
             due.membership_id = debtor.memberships[party_ids[0]]
         wanted = set(party_ids) - {due.party_id}
         if due.id in self._payers:  # those who left were paid up while they were members

@@ -37,10 +37,8 @@ from secretariat.features.dues.service.allocations import cover_increase_with_cr
 from secretariat.features.dues.service.invoiced_dues import check_not_invoiced, issue_credit_note
 from secretariat.features.finance.models import (
     Invoice,
-    Payment,
     ReceivableAdjustment,
     Split,
-    Transaction,
 )
 from secretariat.features.finance.mutations import (
     reallocate,
@@ -48,7 +46,6 @@ from secretariat.features.finance.mutations import (
 from secretariat.features.finance.queries import receivable_balances
 from secretariat.features.finance.queries.allocations import (
     load_allocations,
-    select_splits,
 )
 from secretariat.features.finance.rules import (
     ZERO,
@@ -289,16 +286,3 @@ def merge_dues(unit: WriteUnit, survivor: Due, other: Due, on: date) -> None:
         balance -= part
     unit.session.flush()
     other.cancelled_on, other.reason, other.is_withdrawn = on, reason, True
-
-
-def reassign_due_or_payment(unit: WriteUnit, row: Due | Payment, party_id: int, open_on: date) -> None:
-    """Move a due or payment to another party.
-
-    If it falls in the locked period, before ``open_on``, it stays booked to the original party.
-    """
-    is_locked = (row.called_on if isinstance(row, Due) else row.paid_on) < open_on
-    if isinstance(row, Due) and not is_locked and open_on > date.min:  # it may have been paid before it was called
-        early = select_splits(Split.id).where(Split.receivable_id == row.id, Transaction.booked_on < open_on)
-        is_locked = unit.session.scalar(early.limit(1)) is not None
-    booked_to = row.booked_to or (row.party_id if is_locked else None)
-    row.party_id, row.booked_to = party_id, None if booked_to == party_id else booked_to

@@ -95,6 +95,13 @@ def load_transaction_rows(session: Session, chosen: TransactionFilter) -> tuple[
     return tuple(rows)
 
 
+def count_unbalanced_transactions(session: Session) -> int:
+    """Count the transactions that count although their splits do not add up to their amount."""
+    total = select(func.coalesce(func.sum(Split.amount), 0)).where(Split.transaction_id == Transaction.id)
+    query = select(func.count(Transaction.id)).where(is_booked(), Transaction.amount != total.scalar_subquery())
+    return session.scalar(query) or 0
+
+
 def _list_category_ids(chosen: TransactionFilter, categories: Collection[FinanceCategory]) -> list[int] | None:
     if chosen.category_id is None and chosen.category_kind is None:
         return None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, time
+from functools import partial
 from itertools import groupby
 from zoneinfo import ZoneInfo
 
@@ -30,6 +31,11 @@ from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.events.queries.tickets import load_party_registration_balances
 from secretariat.features.events.rows import group_ticket_payments
+from secretariat.features.finance.queries.receivables import load_receivable_rows
+from secretariat.features.finance.queries.transactions import load_transaction_rows
+from secretariat.features.finance.routes import TransactionsRoute
+from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.finance.rules import ReceivableKind, TransactionKind
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting
@@ -47,6 +53,7 @@ from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.tasks import queries as notes
 from secretariat.features.tasks.rows import PartyFileRow, PartyNoteRow
 from secretariat.features.tasks.rules import NOTE_KIND_STYLES, NoteKind, TaskState
+from secretariat.hookspecs.window import find_page
 
 _MAX_DETAIL_LENGTH = 240  # characters; more than a line can show
 
@@ -64,6 +71,7 @@ def load_member_journal(
         *_iter_ticket_payment_lines(session, party_id, currency),
         *(entry for load in loaders for entry in load(session, party_id, currency)),
         *_iter_due_lines(member, currency),
+        *_iter_other_money_lines(session, party_id, currency),
         *_iter_attendance_lines(member, on, zone),
         *_iter_mandate_lines(session, party_id),
         *_iter_decision_lines(session, member, on),
@@ -260,6 +268,35 @@ def _iter_due_lines(member: MemberOverview, currency: str) -> Iterator[MemberTim
             due.called_on,
             route=MemberDuesRoute(due.party_id),
         )
+
+
+def _iter_other_money_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
+    """Yield the sales, bills and claims, and the transactions that are not numbered payments."""
+    build_line = partial(MemberTimelineEntry, topic=MemberTimelineTopic.MONEY, icon="euro", tone="ok")
+    chosen = ReceivableFilter(party_id=party_id, kinds=(ReceivableKind.OTHER,), is_open=False)
+    for owed in load_receivable_rows(session, chosen):
+        left = _("{amount} left") if owed.amount > 0 else _("{amount} to be paid by the association")
+        state = owed.balance and left.format(amount=format_money(abs(owed.balance), currency))
+        yield build_line(
+            key=f"receivable:{owed.id}",
+            title=owed.description,
+            detail=_join_parts(
+                format_money(abs(owed.amount), currency), _("cancelled") if owed.is_cancelled else state, owed.reference
+            ),
+            on=owed.called_on,
+        )
+    has_list = find_page(TransactionsRoute(), load_enabled_features(session)) is not None
+    for row in load_transaction_rows(session, TransactionFilter(party_id=party_id)):
+        if row.kind is TransactionKind.OTHER:
+            title = _("Payment of {amount} received") if row.amount > 0 else _("{amount} paid by the association")
+            yield build_line(
+                key=f"transaction:{row.id}",
+                title=title.format(amount=format_money(abs(row.amount), currency)),
+                detail=_join_parts(row.destinations, row.description != row.name and row.description),
+                on=row.booked_on,
+                text=row.note,
+                route=TransactionsRoute(TransactionFilter(ids=(row.id,)), row.description) if has_list else None,
+            )
 
 
 def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> Iterator[MemberTimelineEntry]:

@@ -7,6 +7,7 @@ from itertools import chain
 
 from secretariat.core.i18n import N_
 from secretariat.db.model_base import Base, Record
+from secretariat.db.partial_revert import get_model_class
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.hookspecs import BEFORE_DELETION
 from secretariat.features.members.models import (
@@ -72,7 +73,7 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
         if party.id in used:
             raise InUseError(
                 N_(
-                    "“{name}” has dues, events, mandates or meetings: end the membership "
+                    "“{name}” has dues, payments, events, mandates or meetings: end the membership "
                     "(resigned, struck off…) or archive it instead."
                 ),
                 name=party.name,
@@ -108,10 +109,9 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
 
 def _delete_dependent_rows(unit: WriteUnit, party_ids: Sequence[int]) -> None:
     """Delete the parties' :data:`DELETE_WITH_PARTY` rows, and clear other references to them in those tables."""
-    kinds = {mapper.local_table: mapper.class_ for mapper in Base.registry.mappers}
     for table in reversed(Base.metadata.sorted_tables):
         if owner := next((column.name for column in table.columns if column.info == DELETE_WITH_PARTY), ""):
-            kind = kinds[table]
+            kind = get_model_class(table.name)
             _delete(unit, kind, owner, party_ids)
             for column in (key.parent for key in table.foreign_keys if key.column.table.name == Party.__tablename__):
                 for row in unit.session.query(kind).filter(column.in_(party_ids)).all():

@@ -28,7 +28,9 @@ from secretariat.features.dues.queries.due_balances import load_unpaid_dues
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import parse_companion_host
-from secretariat.features.finance.models import Invoice
+from secretariat.features.finance.models import Invoice, Receivable
+from secretariat.features.finance.queries.receivable_balances import BalanceSql
+from secretariat.features.finance.rules import LATEST, ReceivableKind
 from secretariat.features.members.models import Consent, Contact, Guardianship, Membership, Party, PartyMerge
 from secretariat.features.members.queries import resolve_merged_party_id, select_current_memberships
 from secretariat.features.members.queries.households import load_household_ids
@@ -337,6 +339,12 @@ class _DataSubjectLoader:
             if (debtor := self._by_party.get(due.party_id)) is not None:
                 message = N_("{name} still owes the dues {reference}: record their payment, or cancel them, first.")
                 debtor.add_active_role(N_("Owes dues"), message, reference=due.reference)
+        is_recent = Receivable.due_on > years_after(self._today, -DEBT_YEARS)
+        others = BalanceSql(Receivable, LATEST, Receivable.kind == ReceivableKind.OTHER, is_recent)
+        unsettled = others.select(Receivable.party_id, Receivable.reference).where(others.balance != 0)
+        for person, row in self._iter_person_rows(unsettled):
+            message = N_("{reference} is not settled with {name}. Record its payment or cancel it first.")
+            person.add_active_role(N_("Payment outstanding"), message, reference=row.reference)
 
     def _collect_extensions(self) -> None:
         for row in self._session.scalars(select(RetentionExtension).order_by(RetentionExtension.until)):

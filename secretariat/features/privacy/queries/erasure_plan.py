@@ -20,8 +20,7 @@ from secretariat.db.journal_reading import CHUNK_SIZE, Values
 from secretariat.db.model_base import Base, Record
 from secretariat.db.personal_data import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.features.accounting.models import AccountantExport, BankLine, BankStatement
-from secretariat.features.dues.models import Due
-from secretariat.features.finance.models import Account, Payment
+from secretariat.features.finance.models import Account, Receivable, Transaction
 from secretariat.features.finance.rules import AccountKind
 from secretariat.features.mail.models import Mailing, Message, MessageFile
 from secretariat.features.mail.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
@@ -94,7 +93,7 @@ def find_file_mentions(scan: PersonalDataScan, extract_text: TextExtractor, prog
             if row["id"] not in scan.owners[spec.name] and spec.file and mentions_people(row[spec.file.key]):
                 group = mentions.saved_emails if is_saved_email(_get_file_name(row)) else mentions.documents
                 group = mentions.outdated if spec.kind is AccountantExport else group
-                (mentions.kept if scan.is_retained_by_law(spec, row) else group).append((spec, row))
+                (mentions.kept if scan.is_file_retained(spec, row) else group).append((spec, row))
     mentions.removed = {digest for digest in names.keys() - load_digests_in_use(session) if mentions_people(digest)}
     _search_sent_messages(scan, mentions, extract_text, progress)
     return mentions
@@ -114,7 +113,7 @@ def load_digests_in_use(session: Session) -> set[str]:
 
 
 def _get_file_name(row: Values) -> str:
-    return str(row.get("file_name") or row.get("name") or row.get("title"))
+    return str(row.get("file_name") or row.get("receipt_name") or row.get("name") or row.get("title"))
 
 
 def _search_sent_messages(
@@ -219,14 +218,16 @@ def load_online_statements_with_files(scan: PersonalDataScan) -> dict[int, Value
 
 
 def iter_voucher_files(scan: PersonalDataScan) -> Iterator[tuple[PersonalDataSpec, Values]]:
-    """Yield (spec, row) for the bank statements and accounting exports covering their payments."""
+    """Yield (spec, row) for their transactions' receipts, and the statements and exports that cover them."""
     session = scan.session
     lines = scan.get_affected_rows(get_data_spec(BankLine)).values()
     statement_ids = {row["statement_id"] for row in lines} - load_online_statements_with_files(scan).keys()
     statements = load_rows_by_column(session, get_data_spec(BankStatement).table, statement_ids)
     yield from ((get_data_spec(BankStatement), row) for row in statements.values() if row["digest"])
+    transactions = scan.rows[Transaction.__tablename__].values()
+    yield from ((get_data_spec(Transaction), row) for row in transactions if row["receipt_digest"])
     days = [row["booked_on"] for row in lines]
-    for kind, day in ((Due, Due.called_on), (Payment, Payment.paid_on)):
+    for kind, day in ((Receivable, Receivable.called_on), (Transaction, Transaction.paid_on)):
         days += (row[day.key] for row in scan.rows[kind.__tablename__].values())
     for row in map(dict, session.execute(select(AccountantExport.__table__)).mappings().all()):
         if any(row["first_on"] <= day <= row["last_on"] for day in days):
@@ -247,7 +248,7 @@ def _describe_legal_retention(scan: PersonalDataScan, file_mentions: FileMention
     ]
     retained += (
         *file_mentions.kept,
-        *(voucher for voucher in iter_voucher_files(scan) if scan.is_retained_by_law(*voucher)),
+        *(voucher for voucher in iter_voucher_files(scan) if scan.is_file_retained(*voucher)),
     )
     meeting_ids = {
         scan.meeting_ids_by_row[table_spec.name][row["id"]]
@@ -262,11 +263,12 @@ def _describe_legal_retention(scan: PersonalDataScan, file_mentions: FileMention
             len(meeting_ids),
             titles=_format_short_list(list(scan.session.scalars(held))),
         )
-    for spec in (table_spec for table_spec in PERSONAL_DATA_SPECS if table_spec.law is LegalRetention.VOUCHER):
+    for spec in (table_spec for table_spec in PERSONAL_DATA_SPECS if table_spec.dated is not None):
         days = {row["id"]: row[spec.dated.key] for table_spec, row in retained if table_spec is spec and spec.dated}
         if days:
             until = format_short_date(years_after(max(days.values()), VOUCHER_YEARS))
-            yield _("{title} ({count}): ten years, until {date}.", title=_(spec.title), count=len(days), date=until)
+            title = _("Supporting documents of transactions") if spec.kind is Transaction else _(spec.title)
+            yield _("{title} ({count}): ten years, until {date}.", title=title, count=len(days), date=until)
     if any(table_spec.law is LegalRetention.STATUTES for table_spec, _row in retained):
         yield _("The statutes and the identity of the association, where this name stands.")
 

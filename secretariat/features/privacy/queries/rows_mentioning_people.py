@@ -105,9 +105,14 @@ class PersonalDataScan:
         """Return whether the law requires keeping a row unchanged."""
         if spec.law is LegalRetention.MEETING:
             return row["id"] in self.meeting_ids_by_row[spec.name]
-        if spec.law is LegalRetention.VOUCHER and spec.dated is not None:
-            return bool(years_after(row[spec.dated.key], VOUCHER_YEARS) >= self.today)
-        return spec.law is not None
+        return spec.law is not None and self._is_recent(spec, row)
+
+    def is_file_retained(self, spec: PersonalDataSpec, row: Values) -> bool:
+        """Return whether the law requires keeping a row's file, even if the row itself may be anonymised."""
+        return self._is_recent(spec, row) if spec.dated is not None else self.is_retained_by_law(spec, row)
+
+    def _is_recent(self, spec: PersonalDataSpec, row: Values) -> bool:
+        return spec.dated is None or years_after(row[spec.dated.key], VOUCHER_YEARS) >= self.today
 
     @cached_property
     def meeting_ids_by_row(self) -> dict[str, dict[int, int]]:

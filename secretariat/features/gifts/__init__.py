@@ -1,0 +1,13 @@
+"""List the gifts of the book with their donors, and issue tax receipts (COT-12)."""
+
+from secretariat.core.i18n import N_
+from secretariat.core.registry import Feature
+
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "finance", "mail", "member_directory", "members"),
+    is_optional=True,
+    is_off_by_default=True,
+    title=N_("Gifts"),
+    summary=N_("Record gifts and issue tax receipts."),
+)

@@ -1,0 +1,1 @@
+"""Register what the gifts feature contributes to the rest of the program."""

@@ -1,0 +1,99 @@
+"""All that a record owes, is owed or has paid follows a merge, and returns with an unmerge."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from sqlalchemy import select, update
+
+from secretariat.application import Application
+from secretariat.db.change_journal import journal_change
+from secretariat.features.association.models import PeriodLock
+from secretariat.features.finance.models import Payment, Receivable, Transaction
+from secretariat.features.finance.mutations import refund_credit
+from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.finance.rules import PaymentMethod, ReceivableKind
+from secretariat.features.members.rules.errors import InUseError
+from tests.helpers.services.accounting_sample import pay
+from tests.helpers.services.duplicates_sample import merge, prepare_duplicates
+from tests.helpers.services.other_money import add_claim, add_gift
+from tests.helpers.services.privacy_sample import add_person_member
+from tests.helpers.tables import dump_tables
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_locked: bool) -> None:
+    both = prepare_duplicates(app)
+    claim, gift = add_claim(app, both.new, date(2027, 3, 2)), add_gift(app, 50, date(2027, 3, 3), party_id=both.new)
+    if is_locked:
+        with app.store.write("Locked") as unit:
+            unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by="", last_line_id=0))
+    before = dump_tables(app.store)
+    assert "1 somme due, 1 opération" in [effect.title for effect in app.merge.compare(both.old, both.new).effects]
+    merge_id = merge(app, both.old, both.new)
+    others = ReceivableFilter(party_id=both.old, kinds=(ReceivableKind.OTHER,))
+    assert [row.id for row in app.finance.receivables(others)] == [claim]
+    assert gift in [row.id for row in app.finance.transactions(TransactionFilter(party_id=both.old))]
+    with app.store.read() as unit:
+        booked_to = {unit.get(Receivable, claim).booked_to, unit.get(Transaction, gift).booked_to}
+    assert booked_to == {both.new if is_locked else None}
+    assert {"1 somme due", "1 opération"} <= {effect.title for effect in app.merge.preview_unmerge(merge_id).returns}
+    app.merge.unmerge(merge_id)
+    assert dump_tables(app.store) == before
+
+
+def test_a_held_cheque_returns_to_its_own_due(app: Application) -> None:
+    both = prepare_duplicates(app)
+    pay(app, both.new, 100, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
+    before = dump_tables(app.store)
+    app.merge.unmerge(merge(app, both.old, both.new))
+    assert dump_tables(app.store) == before
+
+
+def test_a_duplicate_due_stays_cancelled_once_its_money_was_refunded(app: Application) -> None:
+    both = prepare_duplicates(app)
+    payment_id = pay(app, both.new, 100)
+    merge_id = merge(app, both.old, both.new)
+    with app.store.write("Refunded") as unit:
+        refund_credit(unit, payment_id, Decimal(100), app.today, PaymentMethod.TRANSFER)
+    assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[-1].title
+    app.merge.unmerge(merge_id)
+    assert [(due.is_cancelled, due.paid) for due in app.dues.member_dues(both.new)] == [(True, 0)]
+    assert app.finance.count_unbalanced() == 0
+
+
+def test_a_merge_journaled_with_allocations_is_separated_without_moving_money(app: Application) -> None:
+    both = prepare_duplicates(app)
+    payment_id = pay(app, both.new, 100)
+    merge_id = merge(app, both.old, both.new)
+    with app.store.write("Upgraded") as unit:
+        unit.session.execute(update(journal_change).filter_by(table_name="split").values(table_name="allocation"))
+        unit.mark_table_changed(Transaction)
+    assert "reste annulé" in app.merge.preview_unmerge(merge_id).stays[-1].title
+    app.merge.unmerge(merge_id)
+    with app.store.read() as unit:
+        assert unit.session.scalar(select(Payment.party_id).filter_by(id=payment_id)) == both.new
+    assert app.finance.count_unbalanced() == 0
+
+
+def test_a_member_who_gave_or_is_owed_money_is_not_deleted(app: Application) -> None:
+    prepare_duplicates(app)
+    giver, volunteer = add_person_member(app, "Anne", "Roy"), add_person_member(app, "Luc", "Bel")
+    add_gift(app, 20, party_id=giver)
+    add_claim(app, volunteer)
+    for party_id in (giver, volunteer):
+        with pytest.raises(InUseError, match="des paiements"):
+            app.members.delete_members([party_id])
+
+
+def test_the_activity_of_a_member_shows_gifts_and_claims(app: Application) -> None:
+    both = prepare_duplicates(app)
+    add_gift(app, 20, party_id=both.new)
+    add_claim(app, both.new)
+    details = {line.key.partition(":")[0]: line.detail for line in app.overview.load_record(both.new).journal}
+    assert details["transaction"] == "Dons"
+    assert "à payer par l’association" in details["receivable"]
