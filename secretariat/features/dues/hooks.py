@@ -121,18 +121,15 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
 @UNDO_HANDLERS.implement(FEATURE)
 def _get_undo_handlers() -> dict[str, UndoHandler]:
     from secretariat.features.dues.service.deposit_slips_and_batches import DEPOSIT_SLIP_COUNTER, cancel_deposit_slip
-    from secretariat.features.dues.service.invoiced_dues import INVOICES_COUNTER, undo_invoices
     from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, undo_payments
 
-    return {PAYMENTS_COUNTER: undo_payments, DEPOSIT_SLIP_COUNTER: cancel_deposit_slip, INVOICES_COUNTER: undo_invoices}
+    return {PAYMENTS_COUNTER: undo_payments, DEPOSIT_SLIP_COUNTER: cancel_deposit_slip}
 
 
 @UNDO_GUARDS.implement(FEATURE)
 def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
     from secretariat.features.dues.commit_hooks import release_dues_before_replay
-    from secretariat.features.dues.service.invoiced_dues import check_invoices_preserved
 
-    check_invoices_preserved(unit, changes)
     release_dues_before_replay(unit, changes)
 
 

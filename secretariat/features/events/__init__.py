@@ -2,4 +2,4 @@
 
 from secretariat.core.registry import Feature
 
-FEATURE = Feature(package=__name__, depends_on=("accounting", "association", "dues", "finance", "mail", "members"))
+FEATURE = Feature(package=__name__, depends_on=("association", "dues", "finance", "mail", "members"))

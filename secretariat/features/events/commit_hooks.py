@@ -1,4 +1,4 @@
-"""Provide the commit hooks of events: notices after an action, and the check of locked ticket payments."""
+"""Provide the commit hooks of events: the receivables of places, and notices after an action."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, or_, select, tuple_
 
 from secretariat.core.i18n import ngettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.accounting.commit_hooks import check_external_payments_unlocked
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.date_warnings import format_date_warning
 from secretariat.features.events import queries
-from secretariat.features.events.models import Event, Registration, RegistrationPayment
+from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import (
     EXPECTED,
     OCCUPYING_STATES,
@@ -22,15 +22,59 @@ from secretariat.features.events.rules import (
     RegistrationState,
     local_time_to_utc,
 )
+from secretariat.features.finance.models import ReceivableAdjustment, Split, TicketReceivable, Transaction
+from secretariat.features.finance.queries.allocations import select_splits
+from secretariat.features.finance.queries.receivable_balances import BalanceSql
+from secretariat.features.finance.rules import LATEST
 from secretariat.features.members.commit_hooks import find_departures
 
 _CALLED_OFF = frozenset({EventState.CANCELLED, EventState.POSTPONED})
+_BOOKED_COLUMNS = frozenset(("state", "price", "name", "organisation_name", "person_id", "organisation_id"))
+_MAX_SPANS = 100  # beyond this, one range of ids is cheaper
 _STATES_TO_NOTIFY = EXPECTED | {RegistrationState.WAITING}
 
 
-def check_ticket_payments_unlocked(unit: WriteUnit) -> None:
-    """Raise ``UserError`` if a unit of work changes ticket payments in a locked accounting period."""
-    check_external_payments_unlocked(unit, RegistrationPayment)
+def update_tickets_before_commit(unit: WriteUnit) -> None:
+    """Correct what places owe after an action, an undo or a redo that changed registrations, events or payments."""
+    first, session = len(unit.row_changes), unit.session
+    spans = []
+    for change in unit.row_changes:
+        if change.table == Registration.__tablename__ and (
+            change.operation == "block" or not _BOOKED_COLUMNS.isdisjoint(change.after or ())
+        ):
+            spans.append(Registration.id.between(change.first_id, change.last_id))
+    events = unit.find_changed_rows(Event, "state", "starts_at", "ends_at", "title", "kind")
+    event_ids = [id_ for id_, (before, _after) in events.items() if before]
+    if len(spans) > _MAX_SPANS:
+        ids = unit.touched[Registration.__tablename__]
+        spans = [Registration.id.between(min(ids), max(ids))]
+    changed = or_(Registration.event_id.in_(event_ids), *spans)
+    priced = select(Registration.id).where(changed, (Registration.price > 0) | Registration.receivable_id.is_not(None))
+    has_changed_places = bool(spans or event_ids) and session.scalar(priced.limit(1)) is not None
+    kept_ids = _find_receivables_with_kept_amounts(unit)
+    if not (has_changed_places or kept_ids):
+        return
+    from secretariat.features.events.ticket_ledger import TicketLedger  # every action comes here, and few need it
+
+    ledger = TicketLedger(unit)
+    if has_changed_places:
+        ledger.sync(changed)
+    ledger.limit_kept_amounts(kept_ids)
+    if unit.journal_entry_id is not None:
+        unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first:])
+
+
+def _find_receivables_with_kept_amounts(unit: WriteUnit) -> list[int]:
+    """Return the places with an overpayment kept by the association, if an action moved any money."""
+    if not any(change.table in (Transaction.__tablename__, Split.__tablename__) for change in unit.row_changes):
+        return []
+    query = select(TicketReceivable.id).join(
+        ReceivableAdjustment, ReceivableAdjustment.receivable_id == TicketReceivable.id
+    )
+    query = query.where(~ReceivableAdjustment.is_automatic).group_by(TicketReceivable.id)
+    kept = query.having(func.sum(ReceivableAdjustment.amount) > 0).subquery()
+    balances = BalanceSql(TicketReceivable, LATEST, TicketReceivable.id.in_(select(kept.c.id)))
+    return list(unit.session.scalars(balances.select(TicketReceivable.id).where(balances.balance > 0)))
 
 
 def build_events_notices(unit: WriteUnit) -> Iterator[str]:
@@ -39,6 +83,7 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
     Covers questionable dates, participants to notify, overbooking, and departing members who are still registered.
     """
     yield from _build_date_notices(unit)
+    yield from _build_late_booking_notices(unit)
     moved = {
         id_
         for id_, (before, _after) in unit.find_changed_rows(Event, *Event.list_announced_columns()).items()
@@ -68,6 +113,27 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
                 places=ngettext("{count} place", "{count} places", capacity),
             )
     yield from _build_departure_notices(unit)
+
+
+def _build_late_booking_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice if imported ticket payments are dated in the locked period, and so count from a later date."""
+    blocks = [
+        Transaction.id.between(change.first_id, change.last_id)
+        for change in unit.row_changes
+        if change.table == Transaction.__tablename__ and change.operation == "block"
+    ]
+    if not blocks:
+        return
+    query = select_splits(func.count(), func.min(Transaction.booked_on))
+    query = query.join(Registration, Registration.receivable_id == Split.receivable_id)
+    count, day = unit.session.execute(query.where(or_(*blocks), Transaction.booked_on > Transaction.paid_on)).one()
+    if count:
+        yield ngettext(
+            "{count} payment is dated in a locked period. It enters the accounts on {date}.",
+            "{count} payments are dated in a locked period. They enter the accounts on {date}.",
+            count,
+            date=format_short_date(day),
+        )
 
 
 def _build_date_notices(unit: WriteUnit) -> Iterator[str]:

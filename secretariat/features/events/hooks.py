@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date, datetime, timedelta
-from decimal import Decimal
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, ngettext
 from secretariat.core.routes import EventRoute, EventsRoute, NewEventRoute
-from secretariat.features.accounting.hookspecs import CLOSING_CHECKS, PERIOD_DETAILS
-from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
 from secretariat.features.events import FEATURE
 from secretariat.features.events.routes import (
     CalendarRoute,
@@ -34,7 +30,7 @@ from secretariat.hookspecs.dashboard import (
     TodoItem,
     UpcomingDate,
 )
-from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES
+from secretariat.hookspecs.database import BEFORE_COMMIT, MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_SUGGESTIONS, PaletteCommand, PaletteSuggestion
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -50,9 +46,6 @@ if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
-    from secretariat.features.accounting.queries.money_history import MoneyHistory
-    from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
-    from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.features.mail.rows import MailingRow
     from secretariat.ui.context import UiContext
@@ -74,11 +67,11 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     return PERSONAL_DATA_SPECS
 
 
-@COMMIT_VALIDATORS.implement(FEATURE)
-def _validate_commit(unit: WriteUnit) -> None:
-    from secretariat.features.events.commit_hooks import check_ticket_payments_unlocked
+@BEFORE_COMMIT.implement(FEATURE, order=30)
+def _before_commit(unit: WriteUnit) -> None:
+    from secretariat.features.events.commit_hooks import update_tickets_before_commit
 
-    check_ticket_payments_unlocked(unit)
+    update_tickets_before_commit(unit)
 
 
 @NOTICES.implement(FEATURE, order=10)
@@ -86,34 +79,6 @@ def _iter_notices(unit: WriteUnit) -> Iterator[str]:
     from secretariat.features.events.commit_hooks import build_events_notices
 
     yield from build_events_notices(unit)
-
-
-@PERIOD_DETAILS.implement(FEATURE)
-def _add_period_tickets(session: Session, accounts: PeriodAccounts) -> PeriodAccounts:
-    from secretariat.features.events.queries.tickets import load_period_ticket_payments
-
-    return replace(accounts, tickets=load_period_ticket_payments(session, *accounts.span))
-
-
-@CLOSING_CHECKS.implement(FEATURE)
-def _find_closing_issues(session: Session, _history: MoneyHistory, accounts: PeriodAccounts) -> list[ClosingIssue]:
-    from secretariat.features.events.queries.tickets import find_ticket_issues
-
-    return find_ticket_issues(session, *accounts.span)
-
-
-@UNPAID_TICKETS.implement(FEATURE)
-def _load_unpaid_tickets(session: Session) -> dict[int, list[UnpaidTicket]]:
-    from secretariat.features.events.queries.tickets import load_unpaid_tickets
-
-    return load_unpaid_tickets(session)
-
-
-@UNBANKED_TICKET_CHEQUES.implement(FEATURE)
-def _load_unbanked_cheques(session: Session) -> list[Decimal]:
-    from secretariat.features.events.queries.tickets import load_unbanked_ticket_cheques
-
-    return load_unbanked_ticket_cheques(session)
 
 
 @TICKET_LIST_CHECKS.implement(FEATURE)
@@ -334,13 +299,6 @@ def _iter_guest_entries(session: Session, now: datetime, today: date) -> Iterabl
     from secretariat.features.events.search import iter_guest_entries
 
     return iter_guest_entries(session, now, today)
-
-
-@SEARCH_SOURCES.implement(FEATURE, order=85)
-def _iter_ticket_payment_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
-    from secretariat.features.events.search import iter_ticket_payment_entries
-
-    return iter_ticket_payment_entries(session, now, today)
 
 
 @PALETTE_SUGGESTIONS.implement(FEATURE, order=20)

@@ -19,7 +19,6 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.tickets import RegistrationChannel
-from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.models import FOLLOWS_MERGE
 
 
@@ -82,8 +81,8 @@ class Event(Record):
 class Registration(Record):
     """Store one participant of an event: a member's contact, or a guest known only by name.
 
-    ``price`` is the total, including ``tariff`` and ``options`` (text answers by question). ``ticket`` is the number at
-    a ticket site; ``kept`` is an overpayment that will not be refunded.
+    ``price`` is the quoted total, including ``tariff`` and ``options`` (text answers by question); what is owed and
+    paid is in the book, under ``receivable_id``. ``ticket`` is the number at a ticket site.
     """
 
     __tablename__ = "registration"
@@ -110,7 +109,7 @@ class Registration(Record):
     ticket: Mapped[str] = mapped_column(default="")
     tariff: Mapped[str] = mapped_column(default="")
     options: Mapped[dict[str, Any] | None] = mapped_column(Json, default=None)
-    kept: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
+    receivable_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), default=None, index=True)
 
 
 class EventOption(Record):
@@ -122,25 +121,6 @@ class EventOption(Record):
     name: Mapped[str]
     price: Mapped[Decimal] = mapped_column(Cents, default=Decimal(0))
     is_tariff: Mapped[bool] = mapped_column(default=False)
-
-
-class RegistrationPayment(Record):
-    """Store a payment for a registration, reported by a user or a ticket site (``is_online``); negative for a refund.
-
-    Only the bank line enters the accounts, not this record (decision 055). Tickets of one order share their
-    ``reference``.
-    """
-
-    __tablename__ = "registration_payment"
-
-    registration_id: Mapped[int] = mapped_column(ForeignKey("registration.id"), index=True)
-    amount: Mapped[Decimal] = mapped_column(Cents)
-    paid_on: Mapped[date]
-    method: Mapped[PaymentMethod] = mapped_column(EnumType(PaymentMethod))
-    is_online: Mapped[bool] = mapped_column(default=False)
-    ticket: Mapped[str] = mapped_column(default="")
-    reference: Mapped[str] = mapped_column(default="")
-    payer_email: Mapped[str] = mapped_column(default="")
 
 
 class HalfDay(Record):
@@ -184,19 +164,6 @@ PERSONAL_DATA_SPECS = (
         ),
         whose=(Registration.person_id,),
         beside=(Registration.organisation_id,),
-    ),
-    PersonalDataSpec(
-        RegistrationPayment,
-        N_("Places paid"),
-        (
-            kept_column(RegistrationPayment.paid_on, N_("Day")),
-            kept_column(Event.title, N_("Event")),
-            kept_column(RegistrationPayment.amount, N_("Sum")),
-            erased_column(RegistrationPayment.reference, N_("Reference")),
-            erased_column(RegistrationPayment.payer_email, N_("E-mail")),
-            erased_column(RegistrationPayment.ticket, N_("Ticket")),
-        ),
-        whose=(RegistrationPayment.registration_id,),
     ),
     PersonalDataSpec(
         HalfDayAttendance,

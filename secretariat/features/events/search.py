@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
-from functools import cache, partial
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -14,18 +13,14 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import (
     format_long_date,
-    format_money,
     format_short_day_month,
     join_details,
 )
 from secretariat.core.routes import EventRoute
-from secretariat.features.association.queries import load_currency, load_time_zone
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.association.queries import load_time_zone
 from secretariat.features.events.letter_templates import REMINDER
 from secretariat.features.events.models import CustomEventKind, Event, Registration
-from secretariat.features.events.queries.tickets import load_registration_balances
 from secretariat.features.events.routes import WriteToParticipantsRoute
-from secretariat.features.events.rows import group_ticket_payments
 from secretariat.features.events.rules import NOT_COUNTED, RegistrationState
 from secretariat.hookspecs.palette import PaletteSuggestion
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup, SearchRank, build_note_entry
@@ -110,24 +105,6 @@ def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Itera
     ):
         yield build_note_entry(
             EventRoute(id_, registration_id), title, _("Registration"), text, at.astimezone(zone).date(), name
-        )
-
-
-def iter_ticket_payment_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each payment or refund of event tickets."""
-    format_amount, category = cache(partial(format_money, currency=load_currency(session))), _("Payment")
-    for paid, tickets in group_ticket_payments(load_registration_balances(session)):
-        first, names = tickets[0], ", ".join(ticket.name for ticket in tickets)
-        payer, amount = first.organisation_name or names, format_amount(abs(paid.amount))
-        detail = join_details(payer, _(PAYMENT_METHOD_LABELS[paid.method]), first.title)
-        yield SearchEntry(
-            SearchGroup.PAYMENTS,
-            EventRoute(first.event_id),
-            SearchEntrySource(payer, join_details(first.title, names)),
-            amount if paid.amount > 0 else _("{amount} refunded", amount=amount),
-            detail=detail,
-            day=paid.on,
-            about=f"{category} {detail} {names}",
         )
 
 

@@ -11,6 +11,15 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import ConversionNote
 
 _SENTENCES = {
+    "tickets_booked": N_("“{subject}” ({date}): {amount} noted on registrations are now in your accounts."),
+    "tickets_outside": N_(
+        "“{subject}” ({date}): {amount} noted on registrations count for the event only. Their period is locked, or "
+        "they may already be in a bank line."
+    ),
+    "tickets_unpaid": N_(
+        "“{subject}” ({date}): no payment was noted for the places, so {amount} now show as owed. Note the payments, "
+        "or set the prices to zero."
+    ),
     "opening_balance": N_("{subject}: the balance of {amount} on {date} was taken from your first statement."),
     "unexplained_line": N_(
         "The bank line “{subject}” of {date} ({amount}) had no explanation when its period was locked. It stays there as "

@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from datetime import date, datetime
+from collections.abc import Iterable, Sequence
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 from secretariat.features.finance import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.database import MODELS, UNDO_HANDLERS
+from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
+    from secretariat.db.unit_of_work import WriteUnit
 
 
 @MODELS.implement(FEATURE)
@@ -36,9 +38,24 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 @UNDO_HANDLERS.implement(FEATURE)
 def _get_undo_handlers() -> dict[str, UndoHandler]:
+    from secretariat.features.finance.invoicing import INVOICES_COUNTER, undo_invoices
     from secretariat.features.finance.service import UNDO_PAYMENT, withdraw_transaction
 
-    return {UNDO_PAYMENT: withdraw_transaction}
+    return {UNDO_PAYMENT: withdraw_transaction, INVOICES_COUNTER: undo_invoices}
+
+
+@UNDO_GUARDS.implement(FEATURE)
+def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    from secretariat.features.finance.invoicing import check_invoices_preserved
+
+    check_invoices_preserved(unit, changes)
+
+
+@NOTICES.implement(FEATURE, order=45)
+def _iter_notices(unit: WriteUnit) -> Iterable[str]:
+    from secretariat.features.finance.invoicing import build_credit_note_notices
+
+    return build_credit_note_notices(unit)
 
 
 @SEARCH_SOURCES.implement(FEATURE, order=81)

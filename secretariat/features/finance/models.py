@@ -238,6 +238,7 @@ class Transaction(Record):
     deposit_from: Mapped[date | None] = mapped_column(default=None)
     slip_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
     reference: Mapped[str] = mapped_column(default="")
+    ticket: Mapped[str] = mapped_column(default="")  # its number at a ticket site; ``reference`` is then the order's
     note: Mapped[str] = mapped_column(default="")
     is_cleared: Mapped[bool] = mapped_column(default=False)
     receipt_name: Mapped[str] = mapped_column(default="")
@@ -388,6 +389,7 @@ PERSONAL_DATA_SPECS = (
             erased_column(Transaction.cheque_number, N_("Cheque")),
             erased_column(Transaction.bank, N_("Bank")),
             erased_column(Transaction.reference, N_("Reference")),
+            erased_column(Transaction.ticket, N_("Ticket")),
             erased_column(Transaction.note, N_("Note")),
             kept_column(Transaction.cancelled_on, N_("Cancelled on")),
             erased_column(Transaction.cancel_reason, N_("Reason")),

@@ -29,3 +29,10 @@ class FinancialReportRoute(Route):
     """Open the financial report of the association's year that starts in ``year``."""
 
     year: int | None = None
+
+
+@dataclass(frozen=True)
+class InvoiceReceivablesRoute(Route):
+    """Issue the invoices of receivables, or show those that they have. Offer it only if ``invoices`` is enabled."""
+
+    receivable_ids: tuple[int, ...]

@@ -32,13 +32,13 @@ from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
 from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.dues.service.invoiced_dues import (
+from secretariat.features.dues.text import format_due_period
+from secretariat.features.finance.invoicing import (
     INVOICES_COUNTER,
     InvoiceImmutableError,
     issue_credit_note,
     take_invoice_number,
 )
-from secretariat.features.dues.text import format_due_period
 from secretariat.features.finance.models import Invoice
 from secretariat.features.finance.queries.invoices import load_invoice_rows
 from secretariat.features.finance.rules import ZERO, AdjustmentKind

@@ -24,9 +24,11 @@ from secretariat.features.association.queries import load_currency, load_time_zo
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS, format_mandate_title
-from secretariat.features.events.models import Event, Registration, RegistrationPayment
+from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.rules import EXPECTED, EventState, RegistrationState, local_time_to_utc
 from secretariat.features.events.service.registration_and_check_in import promote_waiting
+from secretariat.features.finance.models import Split
+from secretariat.features.finance.queries.allocations import is_booked, select_splits
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.stale_mail import DEATH_RECORDED
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, RollLine
@@ -142,8 +144,8 @@ def iter_upcoming_registrations(
     The amount is empty if nothing was paid.
     """
     zone = load_time_zone(session)
-    paid = select(func.sum(RegistrationPayment.amount, type_=Cents))
-    paid = paid.where(RegistrationPayment.registration_id == Registration.id)
+    paid = select_splits(func.sum(Split.amount, type_=Cents))
+    paid = paid.where(Split.receivable_id == Registration.receivable_id, is_booked())
     query = (
         select(Registration, Event, paid.scalar_subquery())
         .join(Event, Event.id == Registration.event_id)

@@ -82,11 +82,7 @@ def _format_remark(row: RegistrationRow, detail: EventDetail) -> str:
         return _("On the waiting list")
     if row.state is RegistrationState.EXCUSED:
         return pgettext("she", "excused") if row.is_feminine else pgettext("he", "excused")
-    return (
-        _("{amount} to pay", amount=format_money(row.left, detail.currency))
-        if row.left > 0 and detail.tracks_payments
-        else ""
-    )
+    return _("{amount} to pay", amount=format_money(row.left, detail.currency)) if row.left > 0 else ""
 
 
 def _build_html_labels() -> dict[str, str]:

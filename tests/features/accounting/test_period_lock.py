@@ -45,7 +45,6 @@ NO_FIGURES = {
     "event",
     "event_option",
     "registration",
-    "registration_payment",
     "subsidy",
     "subsidy_step",
     "expense",

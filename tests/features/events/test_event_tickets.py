@@ -11,7 +11,6 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.features.accounting.rules import PeriodLockedError
-from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rules.matching_types import MatchProof
 from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
@@ -22,10 +21,11 @@ from secretariat.features.events.commands.tickets import (
     SetTicketTypes,
 )
 from secretariat.features.events.letter_templates import REGISTRATION, REMINDER
-from secretariat.features.events.queries.tickets import load_period_ticket_payments
 from secretariat.features.events.rows import RegistrationRow
 from secretariat.features.events.rules.tickets import TicketType
 from secretariat.features.events.service.ticket_edits_and_payments import NoOverpaymentError
+from secretariat.features.finance.queries.entries import load_entries
+from secretariat.features.finance.rules import AccountingBasis
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay
 from tests.helpers.services.tickets_sample import (
@@ -113,8 +113,8 @@ def test_a_member_who_is_late_pays_as_a_guest_if_so_decided(app: Application, is
 
 def test_what_is_paid_given_back_and_kept_leaves_dues_alone(app: Application) -> None:
     _event_id, row = listed(app, "Pauline Quéré")
-    dues = (app.dues.debts(), app.dues.payments())
-    assert assert_undoable(app, lambda: pay(app, row, 50)).left == 40
+    debts = app.dues.debts()
+    assert pay(app, row, 50).left == 40
     assert app.events.check_in(row.id).left == 40
     app.events.cancel_registration(row.id)
     assert again(app, row).left == -50
@@ -126,7 +126,7 @@ def test_what_is_paid_given_back_and_kept_leaves_dues_alone(app: Application) ->
     with pytest.raises(NoOverpaymentError):
         app.tickets.keep_overpaid(row.id)
     assert_undoable(app, lambda: app.tickets.delete_payment(back.payments[-1].id))
-    assert (again(app, row).left, (app.dues.debts(), app.dues.payments())) == (-30, dues)
+    assert (again(app, row).left, app.dues.debts()) == (-30, debts)
 
 
 @pytest.mark.parametrize("is_bank_first", [False, True])
@@ -146,7 +146,7 @@ def test_an_order_of_helloasso_and_its_bank_line_are_the_same_money(app: Applica
     accept_first_proposals(app, line)
     import_plan = app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines)).plan
     assert {step.left for step in import_plan.steps} == {0}
-    assert {(row.left, len(row.payments)) for row in app.events.registrations(event_id)} == {(0, 2)}
+    assert {(row.left, len(row.payments)) for row in app.events.registrations(event_id)} == {(0, 1)}
 
 
 def test_a_transfer_pays_the_places_that_it_names_until_it_is_decided_again(app: Application) -> None:
@@ -232,25 +232,19 @@ def test_a_payment_noted_by_hand_is_that_of_its_ticket(app: Application) -> None
 def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
     def printed() -> object:
         with app.store.read() as unit:
-            return load_period_ticket_payments(unit.session, date.min, last_on)
+            return [entry.postings for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on)]
 
     last_on, (event_id, row) = date(2027, 5, 31), listed(app, "Paul Martin")
     (noted,) = pay(app, row, 90, "transfer", paid_on=last_on).payments
     entry, before = app.history()[0].id, printed()
     app.accounting.lock(last_on)
     for change in (
-        lambda: app.tickets.delete_payment(noted.id or 0),
+        lambda: app.tickets.delete_payment(noted.id),
         lambda: app.undo(entry),
         lambda: pay(app, row, 5, paid_on=last_on),
     ):
         with pytest.raises(PeriodLockedError):
             change()
-    app.service(BankService).import_file(
-        "Date;Libellé;Débit;Crédit\n2027-06-01;VIR PAUL MARTIN;;90.00".encode(), file_name="r.csv"
-    )
-    (line,) = app.service(BankService).unmatched_lines()
-    app.service(BankService).match([MatchLine(line_id=line.id, shares=line.proposals[0].shares)])
-    assert any(payment.is_at_bank for payment in again(app, row).payments)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *TWELVE_TICKETS))
     assert sum(registration.paid for registration in registrations_by_name(app, event_id).values()) > 90
     assert printed() == before

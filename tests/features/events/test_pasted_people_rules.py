@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import date
-from decimal import Decimal
 
 import pytest
 from hypothesis import given, settings
@@ -25,12 +24,9 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 )
 from secretariat.features.events.rules.participant_import.text_parser import parse_participant_text
 from secretariat.features.events.rules.tickets import (
-    TicketPaymentEntry,
     TicketType,
     count_catering_requests,
-    sum_ticket_payments,
 )
-from secretariat.features.finance.rules import PaymentMethod
 
 TODAY = date(2027, 6, 1)
 DIRECTORY = DirectoryIndex(
@@ -199,18 +195,6 @@ def test_no_text_is_unreadable_and_none_gives_more_places_than_there_are(bits: l
             == import_plan.added
             <= capacity
         )
-
-
-@given(st.lists(st.tuples(st.integers(1, 500), st.sampled_from(PaymentMethod), *[st.booleans()] * 2), max_size=6))
-def test_money_that_the_bank_shows_too_counts_once(paid: list[tuple[int, PaymentMethod, bool, bool]]) -> None:
-    noted = [
-        TicketPaymentEntry(Decimal(amount), TODAY, method, is_online, id=1)
-        for amount, method, is_online, _is_seen in paid
-    ]
-    seen = [payment._replace(id=None) for payment, (*_fields, is_seen) in zip(noted, paid, strict=True) if is_seen]
-    assert (sum_ticket_payments([*noted, *seen]), sum_ticket_payments(seen)) == tuple(
-        sum(payment.amount for payment in one) for one in (noted, seen)
-    )
 
 
 def test_a_caterer_is_told_of_food_and_of_nothing_else() -> None:

@@ -2,14 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.accounting.documents.export_tables import build_accounting_tables
-from secretariat.features.accounting.rows import AccountingDocumentKind
-from secretariat.features.finance.rules.periods import AccountingPeriod
 from tests.helpers.dashboard import load_todos
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import listed, pay
@@ -43,22 +38,8 @@ def test_the_record_and_the_search_know_what_a_firm_owes_and_paid_for_places(app
     row = listed(app, "Nadia Nasri\nCéline Weber")[1]
     firm = row.organisation_id or 0
     assert flat(app.search.caller_briefing(firm, row.person_id)[0].text) == f"{row.name} doit 45,00 € pour « {TITLE} »"
-    pay(app, row, 45, "transfer")
-    accept_first_proposals(app, *import_bank_lines(app, "28/05/2027;VIR SEPA RECU COBALT SECURITE;;90,00"))
-    (line,) = (entry for entry in app.overview.load_record(firm).journal if entry.key.startswith("place"))
-    assert ("90,00" in line.title, TITLE in line.detail) == (True, True)
-    assert [answer.entry.route for answer in app.search.find("90,00").results] == [line.route]
+    for place in app.events.registrations(row.event_id):
+        pay(app, place, 45, "transfer")
+    paid = [entry for entry in app.overview.load_record(firm).journal if "45,00" in entry.title]
+    assert len(paid) == 2
     assert not any("doit" in fact.text for fact in app.search.caller_briefing(firm))
-
-
-def test_the_accountant_has_each_place_with_its_event_and_what_is_missing_or_paid_ahead(app: Application) -> None:
-    first, second = app.events.registrations(listed(app, "Luc Roy\nZoé Lenoir")[0])
-    pay(app, first, 40, paid_on=date(2027, 5, 20))
-    accept_first_proposals(app, *import_bank_lines(app, f"24/05/2027;VIR {second.name};;90,00"))
-    table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2027, 1, 1), date(2027, 5, 31))))[
-        AccountingDocumentKind.PLACES
-    ]
-    assert ({row[1:3] for row in table.rows}, table.build_totals_row()[5:]) == (
-        {(TITLE, date(2027, 6, 15))},
-        (130, 40, 130),
-    )

@@ -19,7 +19,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue
-from secretariat.features.dues.service.invoiced_dues import InvoiceImmutableError
+from secretariat.features.finance.invoicing import InvoiceImmutableError
 from secretariat.features.finance.rules import AdjustmentKind
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice

@@ -13,7 +13,7 @@ from secretariat.features.committees.commands import SaveCommittee, SaveMandate
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
-from secretariat.features.events.models import RegistrationPayment
+from secretariat.features.events.commands.tickets import RecordTicketPayment
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.commands import AddContact, NewContact
 from secretariat.features.members.rules import ContactRoleKind
@@ -75,10 +75,9 @@ def marc(app: Application) -> Marc:
         events.append(app.events.create_event(CreateEvent(title=title, **hours)))
         app.events.register(RegisterParticipant(event_id=events[-1], person_id=person, organisation_id=firm))
     paid = app.events.detail(events[1]).registrations[0].id
-    with app.store.write("Paid") as unit:
-        unit.add(
-            RegistrationPayment(registration_id=paid, amount=Decimal(45), paid_on=since, method=PaymentMethod.CARD)
-        )
+    app.tickets.record_payment(
+        RecordTicketPayment(registration_id=paid, amount=Decimal(45), paid_on=since, method=PaymentMethod.CARD)
+    )
     return Marc(contact, person, alternate, sample.members, sample.meeting_id, board, tuple(events))
 
 

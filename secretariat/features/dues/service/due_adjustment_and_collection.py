@@ -13,7 +13,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency, check_amount
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import (
     AddDueLines,
@@ -34,7 +34,7 @@ from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtsDetail
 from secretariat.features.dues.rules import DuesStatusResult, compute_vat
 from secretariat.features.dues.service.allocations import cover_increase_with_credit, keep_as_credit
-from secretariat.features.dues.service.invoiced_dues import check_not_invoiced, issue_credit_note
+from secretariat.features.finance.invoicing import check_not_invoiced, credit_active_invoice, issue_credit_note
 from secretariat.features.finance.models import (
     Invoice,
     ReceivableAdjustment,
@@ -243,7 +243,7 @@ def write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> Non
 
 
 def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
-    check_not_invoiced(unit, due)
+    credit_active_invoice(unit, due, reason, load_today(unit))
     due.cancelled_on, due.reason = on, reason
 
 

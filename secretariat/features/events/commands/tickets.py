@@ -95,12 +95,15 @@ class RecordTicketPayment:
     amount: Decimal
     paid_on: date
     method: PaymentMethod
+    cheque_number: str = ""
+    bank: str = ""
     is_refund: bool = False
     paid: Decimal | None = None
     is_another: bool = False
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
+        check.collapse_all_spaces()
         if self.amount <= 0:
             check.add_error("amount", N_("Type an amount above zero."))
         check.parse_choice("method", PaymentMethod)

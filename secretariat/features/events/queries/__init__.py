@@ -27,7 +27,7 @@ from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_enabled_features, load_member_kind, load_year_starting_in
 from secretariat.features.events.models import CustomEventKind, Event, Registration
-from secretariat.features.events.queries.tickets import load_event_prices, load_registration_payments
+from secretariat.features.events.queries.tickets import load_amounts_left, load_event_prices, load_registration_payments
 from secretariat.features.events.rows import (
     AttendeeCount,
     EventDetail,
@@ -53,7 +53,7 @@ from secretariat.features.events.rules import (
     is_kind_suited,
     local_time_to_utc,
 )
-from secretariat.features.events.rules.tickets import ZERO, compute_ticket_balance, sum_ticket_payments
+from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.members.models import Contact, Membership, Party, PartyName
 from secretariat.features.members.rules import Gender, PartyKind, State, infer_gender
 
@@ -123,7 +123,7 @@ def load_event_detail(session: Session, event_id: int, *, now: datetime) -> Even
 def load_registration_rows(session: Session, event_id: int) -> tuple[RegistrationRow, ...]:
     """Load an event's registrations, including cancelled ones, sorted by name."""
     query = (
-        select(Registration, Party.civility, Party.sort_key, Event.time_zone, Event.starts_at, Event.state)
+        select(Registration, Party.civility, Party.sort_key, Event.time_zone, Event.starts_at)
         .join(Event, Event.id == Registration.event_id)
         .outerjoin(Party, Party.id == Registration.person_id)
         .where(Registration.event_id == event_id)
@@ -132,12 +132,13 @@ def load_registration_rows(session: Session, event_id: int) -> tuple[Registratio
     records = session.execute(query).all()
     if not records:
         return ()
-    _row, _civility, _key, zone, starts_at, state = records[0]
+    _row, _civility, _key, zone, starts_at = records[0]
     local = ZoneInfo(zone)
     numbers = _load_member_numbers(session, event_id, starts_at.astimezone(local).date())
-    rows, payments = [], load_registration_payments(session, Registration.event_id == event_id)
+    has_money, of_event = any(record[0].receivable_id for record in records), Registration.event_id == event_id
+    payments = load_registration_payments(session, of_event) if has_money else {}
+    rows, left = [], load_amounts_left(session, of_event) if has_money else {}
     for row, civility, sort_key, *_event in records:
-        paid = sum_ticket_payments(payments[row.id]) if row.id in payments else ZERO
         rows.append(
             copy_fields(
                 RegistrationRow,
@@ -149,9 +150,9 @@ def load_registration_rows(session: Session, event_id: int) -> tuple[Registratio
                 search_key=search_key(row.name, row.organisation_name),
                 sort_key=sort_key or "",
                 options=tuple((row.options or {}).items()),
-                payments=tuple(payments[row.id]),
-                paid=paid,
-                left=compute_ticket_balance(row.price, paid, row.kept, row.state, state),
+                payments=tuple(payments.get(row.id, ())),
+                paid=sum((payment.amount for payment in payments.get(row.id, ())), ZERO),
+                left=left.get(row.id, ZERO),
             )
         )
     return tuple(rows)

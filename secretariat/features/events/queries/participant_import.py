@@ -47,9 +47,8 @@ from secretariat.features.events.rules.tickets import (
     ZERO,
     EventPrices,
     ParticipantPriceCategory,
-    find_manual_payments,
-    sum_ticket_payments,
 )
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.queries import load_former_names
 from secretariat.features.members.rules import Gender, PartyKind, infer_gender
@@ -163,9 +162,16 @@ def _parse_lines(
 
 def _build_registration_snapshot(row: RegistrationRow) -> PlannedRegistration:
     by_ticket: dict[str, Decimal] = {}
+    at_bank, by_hand = ZERO, []
     for payment in row.payments:
-        if payment.ticket:
-            by_ticket[payment.ticket] = by_ticket.get(payment.ticket, ZERO) + payment.amount
+        # A ticket site's statement may have been imported first: its lines are those of the registration's ticket.
+        is_from_statement = payment.is_online and not (payment.ticket or payment.is_editable)
+        if ticket := row.ticket if is_from_statement else payment.ticket:
+            by_ticket[ticket] = by_ticket.get(ticket, ZERO) + payment.amount
+        elif is_from_statement:
+            at_bank += payment.amount
+        elif payment.is_editable or payment.method is not PaymentMethod.CARD:  # else a card terminal took it
+            by_hand.append(payment)
     candidate = ParticipantCandidate(
         ParticipantCandidateKind.KNOWN if row.person_id else ParticipantCandidateKind.GUEST,
         row.name,
@@ -182,8 +188,7 @@ def _build_registration_snapshot(row: RegistrationRow) -> PlannedRegistration:
         state=row.state,
         price=row.price,
         paid=row.paid,
-        at_bank=row.paid
-        - sum_ticket_payments([payment for payment in row.payments if not (payment.is_at_bank and payment.is_online)]),
+        at_bank=at_bank,
         by_ticket=by_ticket,
         ticket=row.ticket,
         tariff=row.tariff,
@@ -191,6 +196,6 @@ def _build_registration_snapshot(row: RegistrationRow) -> PlannedRegistration:
         note=row.note,
         channel=row.channel,
         registered_on=row.registered_at.date(),
-        by_hand=find_manual_payments(row.payments),
+        by_hand=tuple(by_hand),
         refunds=tuple(-payment.amount for payment in row.payments if payment.amount < ZERO),
     )

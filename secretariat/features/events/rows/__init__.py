@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
@@ -13,7 +12,6 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.text_normalization import normalize, search_key
 from secretariat.features.association.rules import Territory
 from secretariat.features.events.rules import (
-    CHARGED_STATES,
     EventGroup,
     EventKind,
     EventMode,
@@ -131,6 +129,7 @@ class RegistrationRow:
     ticket: str = ""
     tariff: str = ""
     options: tuple[tuple[str, str], ...] = ()
+    receivable_id: int | None = None
     payments: tuple[TicketPaymentEntry, ...] = ()
     paid: Decimal = ZERO
     left: Decimal = ZERO
@@ -157,16 +156,6 @@ class EventDetail:
     @property
     def prices(self) -> EventPrices:
         return EventPrices(self.member_price, self.guest_price, self.ticket_types)
-
-    @property
-    def tracks_payments(self) -> bool:
-        """Return whether balances are meaningful; false for a finished event without any recorded payment."""
-        return self.row.status is not EventStatus.HELD or any(row.payments for row in self.registrations)
-
-    @property
-    def charged_registrations(self) -> tuple[RegistrationRow, ...]:
-        """Return the registrations that owe their price because they kept their place."""
-        return tuple(row for row in self.registrations if row.price and row.state in CHARGED_STATES)
 
     @property
     def check_in_since(self) -> datetime | None:
@@ -369,44 +358,16 @@ def last_name_sort_key(row: RegistrationRow) -> tuple[str, str]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegistrationBalanceRow:
-    """Hold a registration with its event, payments and balance.
-
-    ``payments`` counts each amount once. ``left`` is the amount still to pay, or to refund if negative.
-    """
+    """Hold a registration with its event; ``left`` is the amount still to pay, or to refund if negative."""
 
     id: int
     name: str
-    organisation_name: str
     party_ids: tuple[int, ...]
     event_id: int
     title: str
     held_on: date
-    payments: tuple[TicketPaymentEntry, ...]
     left: Decimal
     currency: str
-
-
-def group_ticket_payments(
-    registrations: Iterable[RegistrationBalanceRow],
-) -> list[tuple[TicketPaymentEntry, list[RegistrationBalanceRow]]]:
-    """Sum ticket payments by event, payer, date and method, as the payer would remember them.
-
-    Refunds are summed separately. Returns (total payment, registrations covered) pairs.
-    """
-    groups: defaultdict[object, list[tuple[TicketPaymentEntry, RegistrationBalanceRow]]] = defaultdict(list)
-    for registration in registrations:
-        payer = registration.organisation_name or registration.id
-        for payment in registration.payments:
-            groups[registration.event_id, payer, payment.on, payment.method, payment.amount > 0].append(
-                (payment, registration)
-            )
-    return [
-        (
-            parts[0][0]._replace(amount=sum((payment.amount for payment, _registration in parts), ZERO)),
-            list({registration.id: registration for _payment, registration in parts}.values()),
-        )
-        for parts in groups.values()
-    ]
 
 
 def format_ticket_balance(registration: RegistrationBalanceRow) -> str:

@@ -1,4 +1,4 @@
-"""Compute the price, payments and balance of a registration (decision 055), and the counts for the caterer."""
+"""Compute the price of a registration (decision 055), and the counts for the caterer."""
 
 from __future__ import annotations
 
@@ -12,12 +12,9 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.text_normalization import name_key, split_words
-from secretariat.features.events.rules import CHARGED_STATES, EventState, RegistrationState
 from secretariat.features.finance.rules import PaymentMethod
 
 ZERO = Decimal(0)
-CHECKIN_PAYMENT_METHODS = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD)
-"""Payment methods that are taken at check-in and reach the bank in a deposit."""
 YES = N_("Yes")
 """The answer stored for a selected option."""
 _NEGATIVE_WORDS = frozenset(("non", "no", "not", "0", "faux", "false", "aucun", "aucune", "none", "ne", "neant", "ras"))
@@ -96,95 +93,19 @@ def is_affirmative_answer(answer: str) -> bool:
 
 
 class TicketPaymentEntry(NamedTuple):
-    """Hold a payment for a registration, or a refund if negative.
+    """Hold what the transaction ``id`` pays of a registration, or refunds if negative.
 
-    It has an ``id`` if it was recorded on the registration, and none if it comes from a bank line.
+    Only a payment has a ``number``. It ``is_editable`` if it pays nothing else and is on no statement or deposit slip.
     """
 
+    id: int
     amount: Decimal
     on: date
-    method: PaymentMethod = PaymentMethod.UNKNOWN
-    is_online: bool = False
-    id: int | None = None
-    ticket: str = ""
-
-    @property
-    def is_at_bank(self) -> bool:
-        return self.id is None
-
-
-def sum_ticket_payments(payments: Sequence[TicketPaymentEntry]) -> Decimal:
-    """Return the net amount paid for a registration, counting each payment once."""
-    return sum((payment.amount for payment in deduplicate_payments(payments)), ZERO)
-
-
-def deduplicate_payments(payments: Sequence[TicketPaymentEntry]) -> tuple[TicketPaymentEntry, ...]:
-    """Return the ticket payments, counting once those both recorded and shown on a bank line."""
-    return (*(payment for payment in payments if payment.is_at_bank), *find_unbanked_payments(payments))
-
-
-def find_unbanked_payments(payments: Sequence[TicketPaymentEntry]) -> list[TicketPaymentEntry]:
-    """Return the recorded ticket payments and refunds, or parts of them, that no bank line covers.
-
-    A bank line first covers payments with the same method; then transfers, unless the line is a ticket site's; then
-    payments with an unknown method.
-    """
-    remainders = [payment.amount for payment in payments]
-    pairs = (
-        (rank, line_index, recorded_index)
-        for line_index, line in enumerate(payments)
-        if line.is_at_bank
-        for recorded_index, recorded in enumerate(payments)
-        if not recorded.is_at_bank and (rank := _rank_bank_match(line, recorded))
-    )
-    for _first, line_index, recorded_index in sorted(pairs):
-        if remainders[line_index] * remainders[recorded_index] > 0:
-            covered = min(remainders[line_index], remainders[recorded_index], key=abs)
-            remainders[line_index] -= covered
-            remainders[recorded_index] -= covered
-    left = zip(payments, remainders, strict=True)
-    return [payment._replace(amount=rest) for payment, rest in left if rest and not payment.is_at_bank]
-
-
-def find_manual_payments(payments: Sequence[TicketPaymentEntry]) -> tuple[TicketPaymentEntry, ...]:
-    """Return the payments recorded without a ticket number.
-
-    Card payments found in a bank deposit are excluded: they did not go through a ticket site.
-    """
-    undeposited = find_unbanked_payments(
-        [payment for payment in payments if not (payment.is_at_bank and payment.is_online)]
-    )
-    recorded = (payment for payment in payments if not payment.is_at_bank and not payment.ticket)
-    return tuple(payment for payment in recorded if payment in undeposited or payment.method is not PaymentMethod.CARD)
-
-
-def _rank_bank_match(line: TicketPaymentEntry, recorded: TicketPaymentEntry) -> int:
-    """Rank how well a bank line matches a recorded payment: 1 is best, 0 is no match."""
-    if recorded.is_online:
-        return int(line.is_online)
-    if recorded.method is PaymentMethod.UNKNOWN:
-        return 3
-    return (
-        0
-        if line.is_online
-        else 1
-        if line.method is recorded.method
-        else 2 * (recorded.method is PaymentMethod.TRANSFER)
-    )
-
-
-def compute_ticket_balance(
-    price: Decimal, paid: Decimal, kept: Decimal, state: RegistrationState, event: EventState
-) -> Decimal:
-    """Return the amount left to pay for a registration, or to refund if negative.
-
-    The amount ``kept`` by the association is not refunded. A person without a place owes nothing, and a person on the
-    waiting list is not refunded yet.
-    """
-    if event is not EventState.CANCELLED and state is RegistrationState.WAITING:
-        return ZERO
-    left = (price if state in CHARGED_STATES and event is not EventState.CANCELLED else ZERO) - paid
-    return left if left >= 0 else min(ZERO, left + kept)
+    method: PaymentMethod
+    is_online: bool
+    ticket: str
+    number: str | None
+    is_editable: bool
 
 
 _FOOD_PREFIXES = (

@@ -37,7 +37,6 @@ from secretariat.features.events.models import (
     EventOption,
     HalfDay,
     Registration,
-    RegistrationPayment,
 )
 from secretariat.features.events.queries.attendance_list import load_attendance_list
 from secretariat.features.events.queries.check_in_card_lookup import find_card_holder
@@ -64,6 +63,8 @@ from secretariat.features.events.rules import (
     parse_custom_kind_id,
 )
 from secretariat.features.events.service.registration_and_check_in import RegistrationActions, promote_waiting
+from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
+from secretariat.features.finance.models import Receivable, Split
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 
@@ -78,25 +79,6 @@ def build_registration_values(event_id: int, bulk: BulkEvent, event: dict[str, A
             "price": event["member_price"] if row.organisation_id or row.person_id else event["guest_price"],
         }
         for row in bulk.registrations
-    ]
-
-
-def build_payment_values(events: Sequence[BulkEvent], people: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Build the column values of the payments of imported registrations.
-
-    ``people`` holds the inserted registration rows, in the same order as in ``events``.
-    """
-    return [
-        {
-            "registration_id": row["id"],
-            "amount": row["price"],
-            "paid_on": imported.paid_on,
-            "method": PaymentMethod.CARD,
-        }
-        for imported, row in zip(
-            (registration for bulk in events for registration in bulk.registrations), people, strict=True
-        )
-        if imported.paid_on is not None and row["price"]
     ]
 
 
@@ -354,8 +336,13 @@ class EventsService(EventKindActions, RegistrationActions):
                 rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
                 people.extend(build_registration_values(event_id, bulk, values))
             unit.insert_rows(Event, rows)
-            unit.insert_rows(Registration, people)
-            unit.insert_rows(RegistrationPayment, build_payment_values(events, people))
+            ledger, imported = TicketLedger(unit), (row for bulk in events for row in bulk.registrations)
+            paid = [
+                TicketMoney(id_, values["price"], row.paid_on, PaymentMethod.CARD, is_online=True)
+                for row, values, id_ in zip(imported, people, ledger.insert_registrations(people), strict=True)
+                if row.paid_on is not None and values["price"]
+            ]
+            ledger.insert_money(paid, is_numbered=False)
             return ids
 
     def export_calendar(self, target: Path, starts: date, ends: date) -> int:
@@ -445,6 +432,9 @@ def _delete_event(unit: WriteUnit, event: Event) -> None:
         raise EventHasRegistrationsError(
             N_("“{title}” has registrations and is not deleted: cancel it instead."), title=event.title
         )
+    if any(unit.session.scalar(select(kind.id).filter_by(event_id=event.id).limit(1)) for kind in (Split, Receivable)):
+        message = N_("“{title}” has income or expenses and is not deleted: cancel it instead.")
+        raise EventInUseError(message, title=event.title)
     for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
         copy.copied_from_id = None
     for part in _load_event_parts(unit, event.id):

@@ -15,10 +15,9 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.base_service import BaseService
-from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.events import queries
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
-from secretariat.features.events.models import Event, Registration, RegistrationPayment
+from secretariat.features.events.models import Event, Registration
 from secretariat.features.events.queries.participant_import import (
     find_event_with_same_tickets,
     load_participant_import_context,
@@ -48,6 +47,8 @@ from secretariat.features.events.service.registration_and_check_in import (
     lock_event,
     promote_waiting,
 )
+from secretariat.features.events.ticket_ledger import TicketLedger, TicketMoney
+from secretariat.features.finance.models import Transaction
 from secretariat.features.members.commands import NewContact
 from secretariat.features.members.models import Contact, Party
 from secretariat.features.members.mutations.find_or_create_persons import build_contact_values, build_person_values
@@ -170,7 +171,7 @@ def _write_registrations(
             row.arrived_at = None
         for name, value in values.items():
             setattr(row, name, value)
-    inserted = unit.insert_rows(Registration, list(new.values()))
+    inserted = TicketLedger(unit).insert_registrations(list(new.values()))
     return {key: registration.id for key, registration in registrations.items() if registration.id} | dict(
         zip(new, inserted, strict=True)
     )
@@ -211,23 +212,22 @@ def _write_contacts(unit: WriteUnit, steps: Sequence[ParticipantImportStep], tod
 def _write_payments(
     unit: WriteUnit, context: ParticipantImportContext, steps: Sequence[ParticipantImportStep], ids: dict[object, int]
 ) -> None:
-    rows, open_on = [], load_first_unlocked_date(unit.session)
+    ledger, entries = TicketLedger(unit), []
     for step in steps:
         if step.registration is None or not step.money:
             continue
-        values = RegistrationPayment.column_values(step.line) | {
-            "registration_id": ids[step.registration.key],
-            "amount": step.money,
-            "paid_on": max(open_on, context.get_order_date(step.line) if step.money > 0 else context.today),
-            "payer_email": step.line.payer_email if step.line.is_online else "",
-        }
+        line = step.line
         if step.replaced_payment is None:
-            rows.append(values)
-        else:
-            payment = unit.get(RegistrationPayment, step.replaced_payment.id or 0)
-            for name in values.keys() - {"paid_on", "method"}:  # a file may lack both
-                setattr(payment, name, values[name])
-    unit.insert_rows(RegistrationPayment, rows)
+            day = context.get_order_date(line) if step.money > 0 else context.today
+            money = TicketMoney(ids[step.registration.key], step.money, day, line.method, line.is_online)
+            entries.append(money._replace(ticket=line.ticket, reference=line.reference))
+            continue
+        payment = unit.get(Transaction, step.replaced_payment.id)
+        payment.ticket, payment.reference = line.ticket, payment.reference or line.reference
+        is_movable = step.replaced_payment.is_editable and payment.account_id and payment.paid_on >= ledger.open_on
+        if line.is_online and is_movable:
+            payment.account_id = ledger.get_account_id(line.method, is_online=True)
+    ledger.insert_money(entries)
 
 
 def _set_journal_label(unit: WriteUnit, event: Event, planned: ParticipantImportPlan) -> None:

@@ -25,8 +25,8 @@ from secretariat.features.events.queries.half_days import (
     load_half_days_detail,
 )
 from secretariat.features.events.queries.tickets import (
+    load_amounts_left,
     load_event_prices,
-    load_registration_payments,
     load_registration_price_category,
 )
 from secretariat.features.events.rows import (
@@ -46,7 +46,8 @@ from secretariat.features.events.rules import (
     count_free_places,
 )
 from secretariat.features.events.rules.half_days import HalfDayHours
-from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory, sum_ticket_payments
+from secretariat.features.events.rules.tickets import ZERO, ParticipantPriceCategory
+from secretariat.features.events.ticket_ledger import TicketLedger
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Gender, infer_gender
 
@@ -486,16 +487,15 @@ def _get_arrival_time(unit: WriteUnit, event: Event, at: datetime | None) -> dat
 def _build_check_in(unit: WriteUnit, row: Registration, event: Event) -> EventCheckInResult:
     unit.session.flush()
     person = unit.session.get(Party, row.person_id) if row.person_id is not None else None
-    paid = (
-        sum_ticket_payments(load_registration_payments(unit.session, Registration.id == row.id)[row.id])
-        if row.price
-        else ZERO
-    )
+    left = ZERO
+    if row.price:
+        TicketLedger(unit).sync(Registration.id == row.id)
+        left = load_amounts_left(unit.session, Registration.id == row.id).get(row.id, ZERO)
     return copy_fields(
         EventCheckInResult,
         row,
         registration_id=row.id,
-        left=max(ZERO, row.price - paid),
+        left=max(ZERO, left),
         is_feminine=person is not None and infer_gender(person.civility) is Gender.WOMAN,
         arrived_at=row.arrived_at.astimezone(ZoneInfo(event.time_zone)) if row.arrived_at else None,
         is_member=queries.is_member(unit.session, row.organisation_id, row.person_id),

@@ -7,7 +7,7 @@ from decimal import Decimal
 from sqlalchemy import select
 
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount, get_currency
 from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
@@ -15,6 +15,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.models import Association
+from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, check_payment_editable, get_payer_name
 from secretariat.features.events import queries
 from secretariat.features.events.commands.tickets import (
     EditRegistration,
@@ -22,7 +23,7 @@ from secretariat.features.events.commands.tickets import (
     RenameReason,
     SetTicketTypes,
 )
-from secretariat.features.events.models import Event, EventOption, Registration, RegistrationPayment
+from secretariat.features.events.models import Event, EventOption, Registration
 from secretariat.features.events.queries import tickets as ticket_queries
 from secretariat.features.events.queries.participant_import import load_directory_index
 from secretariat.features.events.queries.tickets import (
@@ -36,13 +37,24 @@ from secretariat.features.events.rules.participant_import.person_matching import
     ParticipantCandidateKind,
     match_participants,
 )
-from secretariat.features.events.rules.tickets import ZERO, TicketPaymentEntry, sum_ticket_payments
+from secretariat.features.events.rules.tickets import ZERO
 from secretariat.features.events.service.participant_import import ParticipantImportActions
 from secretariat.features.events.service.registration_and_check_in import (
     AlreadyRegisteredError,
     find_duplicate_registration,
     lock_event,
 )
+from secretariat.features.events.ticket_ledger import TicketLedger
+from secretariat.features.finance.models import Payment, TicketReceivable, Transaction
+from secretariat.features.finance.mutations import (
+    SplitDraft,
+    add_transaction,
+    delete_transaction,
+    reverse_payment,
+    save_payment,
+    take_payment_number,
+)
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.models import Party
 from secretariat.features.members.mutations.edit_member import record_rename, update_party_names
 from secretariat.features.members.rules.name_parsing import split_full_name
@@ -84,7 +96,7 @@ class TicketsService(ParticipantImportActions):
                 row.price = _validate_amount(unit, "price", command.price)
 
     def record_payment(self, command: RecordTicketPayment) -> None:
-        """Record a payment or refund for a registration; it is not a dues payment and is in no account.
+        """Record a numbered payment for a registration, or a refund. A cheque then awaits a deposit slip.
 
         Raises ``ValidationError`` for a future date or a refund above the amount paid, and a ``UserError`` for a likely
         duplicate.
@@ -102,19 +114,46 @@ class TicketsService(ParticipantImportActions):
             if command.is_refund and amount > row.paid:
                 message = N_("Only {amount} was paid: no more is given back.")
                 raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, code))})
-            new = TicketPaymentEntry(-amount if command.is_refund else amount, command.paid_on, command.method, id=0)
+            signed = -amount if command.is_refund else amount
             if not command.is_another:
-                _check_not_duplicate(row, new, command.paid, code)
+                _check_not_duplicate(row, signed, command, code)
             message = N_("{amount} given back to {name}") if command.is_refund else N_("{amount} received from {name}")
             unit.label(message, amount=format_money(amount, code), name=row.name)
-            unit.save(RegistrationPayment, None, command, amount=new.amount)
+            ledger, registration = TicketLedger(unit), unit.get(Registration, row.id)
+            ledger.create_receivables([registration])
+            debt = unit.get(TicketReceivable, registration.receivable_id or 0)
+            values = {
+                "account_id": ledger.get_account_id(command.method),
+                "paid_on": command.paid_on,
+                "amount": signed,
+                "method": command.method,
+                "cheque_number": command.cheque_number,
+                "description": debt.description,
+                "party_id": debt.party_id,
+                "payer": debt.counterparty,
+            }
+            if command.is_refund:
+                if command.method is PaymentMethod.CARD and any(payment.is_online for payment in row.payments):
+                    values["account_id"] = ledger.get_account_id(command.method, is_online=True)
+                add_transaction(unit, Transaction(**values), [SplitDraft(signed, debt.id)])
+                return
+            payment = Payment(number=take_payment_number(unit, self._today(unit)), bank=command.bank, **values)
+            save_payment(unit, payment, [SplitDraft(signed, debt.id)])
+            unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
 
     def delete_payment(self, payment_id: int) -> None:
-        """Delete a ticket payment recorded by mistake. Raises ``NotFoundError``."""
+        """Cancel a ticket payment recorded by mistake, which keeps its number, or delete a refund.
+
+        Raises ``NotFoundError``, or ``PaymentNotEditableError`` if it is on a deposit slip or a statement.
+        """
         with self._store.write("") as unit:
-            payment = unit.get(RegistrationPayment, payment_id)
-            unit.label(N_("Payment of {name} taken away"), name=unit.get(Registration, payment.registration_id).name)
-            unit.delete(payment)
+            payment = unit.get(Transaction, payment_id)
+            unit.label(N_("Payment of {name} taken away"), name=get_payer_name(unit, payment))
+            check_payment_editable(unit, payment, is_matched=payment.is_cleared)  # type: ignore[arg-type]
+            if isinstance(payment, Payment):
+                reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
+            else:
+                delete_transaction(unit, payment)
 
     def keep_overpaid(self, registration_id: int) -> None:
         """Record that the association keeps a registration's overpayment instead of refunding it.
@@ -127,7 +166,8 @@ class TicketsService(ParticipantImportActions):
                 raise NoOverpaymentError(N_("Nothing is to be given back to {name}."), name=row.name)
             amount_text = format_money(-row.left, queries.load_zone_and_currency(unit.session)[1])
             unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
-            unit.get(Registration, row.id).kept -= row.left
+            debt = unit.get(TicketReceivable, row.receivable_id or 0)
+            TicketLedger(unit).adjust(debt, -row.left, _("Kept by the association"))
 
     def set_ticket_types(self, command: SetTicketTypes) -> None:
         """Replace an event's tariffs and options; existing registrations keep their price.
@@ -166,28 +206,23 @@ def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow
     return next(row for row in queries.load_registration_rows(unit.session, event.id) if row.id == registration_id)
 
 
-def _check_not_duplicate(
-    row: RegistrationRow, new: TicketPaymentEntry, displayed_paid: Decimal | None, code: str
-) -> None:
+def _check_not_duplicate(row: RegistrationRow, amount: Decimal, command: RecordTicketPayment, code: str) -> None:
     """Reject a repeated amount that has the same date or exceeds the balance.
 
-    Also reject any amount if the total paid is no longer ``displayed_paid``.
+    Also reject any amount if the total paid is no longer the one displayed.
     """
-    # a bank line covers the payment, so the total does not change
-    if sum_ticket_payments((*row.payments, new)) == row.paid:
-        return
-    is_beyond = not min(ZERO, row.left) <= new.amount <= max(ZERO, row.left)
+    is_beyond = not min(ZERO, row.left) <= amount <= max(ZERO, row.left)
     for payment in row.payments:
-        if payment.amount == new.amount and (payment.on == new.on or is_beyond):
+        if payment.amount == amount and (payment.on == command.paid_on or is_beyond):
             message = N_("{amount} from {name} are noted already, received on {date}.")
             refund_message = N_("{amount} were given back to {name} already, on {date}.")
             raise DuplicatePaymentError(
-                message if new.amount > 0 else refund_message,
-                amount=format_money(abs(new.amount), code),
+                message if amount > 0 else refund_message,
+                amount=format_money(abs(amount), code),
                 name=row.name,
                 date=format_short_date(payment.on),
             )
-    if displayed_paid not in (None, row.paid):
+    if command.paid not in (None, row.paid):
         raise DuplicatePaymentError(
             N_("What {name} has paid changed meanwhile: it is {amount} now."),
             name=row.name,

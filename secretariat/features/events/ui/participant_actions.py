@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.events.rows import EventDetail, RegistrationRow
-from secretariat.features.events.rules import OCCUPYING_STATES, EventState, EventStatus
+from secretariat.features.events.rules import CHARGED_STATES, OCCUPYING_STATES, EventState, EventStatus
 from secretariat.features.events.rules.tickets import (
     count_catering_requests,
     find_form_answer,
@@ -144,7 +144,7 @@ class ParticipantActions(QObject):
             return
         tickets = self._context.opened.tickets
         yield _("Edit the registration…"), "edit", partial(self.edit, detail, row)
-        if row.price > row.paid:
+        if row.left > 0 or (row.state not in CHARGED_STATES and row.price > row.paid):
             yield _("Note a payment…"), "euro", partial(self.record_payment, detail, row)
         if row.paid > 0:
             yield _("Note a refund…"), "euro", partial(self.record_payment, detail, row, is_refund=True)
@@ -155,7 +155,7 @@ class ParticipantActions(QObject):
             )
             yield keep_text, "check", partial(self._run, tickets.keep_overpaid, row.id)
         for payment in row.payments:
-            if payment.id is not None:
+            if payment.is_editable:
                 text = _(
                     "Noted by mistake: {amount} on {day}",
                     amount=locale_formatting.format_money(payment.amount, detail.currency),

@@ -24,7 +24,6 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.rows import EventDetail, RegistrationRow
 from secretariat.features.events.rules.tickets import (
-    CHECKIN_PAYMENT_METHODS,
     YES,
     ZERO,
     TicketType,
@@ -35,13 +34,12 @@ from secretariat.features.events.rules.tickets import (
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
-_PAYMENT_METHODS = (*CHECKIN_PAYMENT_METHODS, PaymentMethod.TRANSFER)
+_PAYMENT_METHODS = (PaymentMethod.CASH, PaymentMethod.CHEQUE, PaymentMethod.CARD, PaymentMethod.TRANSFER)
 _EMPTY_LINES = 3
 _LONGEST_LABEL = 40
 _FRAME_HEIGHT, _LINE_HEIGHT = 190, 66
@@ -180,9 +178,17 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
     means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
     form.add("method", _("Means of payment"), ComboField(means), 4, missing=_("Say how it was paid."))
     form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, required=True)
-    if "bank" in context.features:
-        hint = _("This is noted on the registration. It enters the accounts with its line of the bank statement.")
-        form.add_widget(label(hint, "small", wrap=True))
+    cheque_fields = (
+        ()
+        if is_refund
+        else (form.add("cheque_number", _("Cheque n°"), QLineEdit(), 4), form.add("bank", _("Bank"), QLineEdit(), 8))
+    )
+
+    def show_cheque_fields(_key: str = "") -> None:
+        for field in cheque_fields:
+            field.setVisible(form.value("method") == PaymentMethod.CHEQUE)
+
+    form.changed.connect(show_cheque_fields)
     title = _("Refund to {name}", name=row.name) if is_refund else _("Payment of {name}", name=row.name)
     price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
     balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
@@ -197,6 +203,7 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
         size=QSize(640, 300),
         draft_name=f"place-paid:{row.id}:{is_refund}",
     ).begin({"amount": max(ZERO, -row.left if is_refund else row.left) or None, "paid_on": context.today()})
+    show_cheque_fields()
 
 
 def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: bool) -> None:

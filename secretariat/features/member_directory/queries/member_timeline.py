@@ -29,8 +29,6 @@ from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
-from secretariat.features.events.queries.tickets import load_party_registration_balances
-from secretariat.features.events.rows import group_ticket_payments
 from secretariat.features.finance.queries.receivables import load_receivable_rows
 from secretariat.features.finance.queries.transactions import load_transaction_rows
 from secretariat.features.finance.routes import TransactionsRoute
@@ -68,7 +66,6 @@ def load_member_journal(
         *_iter_done_task_lines(session, party_id, zone),
         *_iter_message_lines(member, zone),
         *_iter_payment_lines(session, party_id, currency),
-        *_iter_ticket_payment_lines(session, party_id, currency),
         *(entry for load in loaders for entry in load(session, party_id, currency)),
         *_iter_due_lines(member, currency),
         *_iter_other_money_lines(session, party_id, currency),
@@ -231,25 +228,6 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
             payment.paid_on,
             text=_join_parts(payment.cheque_number, payment.reference, payment.note),
             route=route,
-        )
-
-
-def _iter_ticket_payment_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
-    for paid, registrations in group_ticket_payments(load_party_registration_balances(session, party_id)):
-        title = _("Payment of {amount} received") if paid.amount > 0 else _("{amount} refunded")
-        yield MemberTimelineEntry(
-            f"place:{registrations[0].id}:{paid.on}:{paid.method}:{paid.amount}",
-            MemberTimelineTopic.MONEY,
-            "euro",
-            "ok",
-            title.format(amount=format_money(abs(paid.amount), currency)),
-            _join_parts(
-                _(PAYMENT_METHOD_LABELS[paid.method]),
-                registrations[0].title,
-                ", ".join(registration.name for registration in registrations),
-            ),
-            paid.on,
-            route=EventRoute(registrations[0].event_id),
         )
 
 

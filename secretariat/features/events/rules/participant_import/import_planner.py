@@ -248,6 +248,7 @@ class _ParticipantImportPlanner:
                 id=before.id,
                 paid=before.paid,
                 by_ticket=before.by_ticket,
+                at_bank=before.at_bank,
                 by_hand=before.by_hand,
             )
         is_present = self.context.is_over and line.came is not False
@@ -403,7 +404,7 @@ def _add_payment(step: ParticipantImportStep, registration: PlannedRegistration)
                     money=money,
                     replaced_payment=payment,
                 )
-    return replace(step, registration=paid, money=money)
+    return replace(step, registration=paid, money=money - already_banked)
 
 
 def _plan_partial_refund(

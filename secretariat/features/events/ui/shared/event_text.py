@@ -143,45 +143,22 @@ def format_venue(detail: EventDetail) -> str:
 
 
 def format_prices(detail: EventDetail) -> str:
-    """Format an event's prices and the total to be paid; empty for a free event.
-
-    Once payments are recorded, a second line gives the amounts received, due and to refund.
-    """
-    if not (
-        detail.member_price
-        or detail.guest_price
-        or any(row.paid for row in detail.registrations)
-        or detail.charged_registrations
-    ):
-        return ""
+    """Format an event's prices, then the amounts received, to pay and to refund; empty for a free event."""
     member, guest = (
         locale_formatting.format_money(price, detail.currency) for price in (detail.member_price, detail.guest_price)
     )
-    parts = [_("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member]
-    parts = parts if detail.member_price or detail.guest_price else []
-    if any(row.payments for row in detail.registrations):
-        return "\n".join((*parts, _format_payment_totals(detail))).strip()
-    if detail.charged_registrations:
-        total = locale_formatting.format_money(
-            sum((row.price for row in detail.charged_registrations), Decimal(0)), detail.currency
-        )
-        count = len(detail.charged_registrations)
-        parts.append(ngettext("{count} to pay, {total}", "{count} to pay, {total} in all", count, total=total))
-    return " · ".join(parts)
-
-
-def _format_payment_totals(detail: EventDetail) -> str:
+    prices = _("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member
     sums = (
         (_("{amount} received"), sum(row.paid for row in detail.registrations)),
         (_("{amount} to pay"), sum(row.left for row in detail.registrations if row.left > 0)),
         (_("{amount} to give back"), -sum(row.left for row in detail.registrations if row.left < 0)),
     )
-    parts = (
+    totals = " · ".join(
         template.format(amount=locale_formatting.format_money(Decimal(total), detail.currency))
         for template, total in sums
         if total
     )
-    return " · ".join(parts)
+    return f"{prices if detail.member_price or detail.guest_price else ''}\n{totals}".strip()
 
 
 def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> str:
@@ -190,7 +167,7 @@ def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> st
     An amount due comes first so that it is never cut off.
     """
     where = format_affiliation(row.organisation_name, is_member=bool(row.member_number))
-    if row.left and detail.tracks_payments:
+    if row.left:
         template = _("{amount} to pay") if row.left > 0 else _("{amount} to give back")
         return f"{template.format(amount=locale_formatting.format_money(abs(row.left), detail.currency))} · {where}"
     if row.paid:

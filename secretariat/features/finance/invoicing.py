@@ -1,31 +1,30 @@
-"""Protect invoiced dues, even while invoices are switched off: only a credit note cancels an invoice (COT-7)."""
+"""Protect invoiced debts, even while invoices are switched off: only a credit note cancels an invoice (COT-7)."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.db.change_journal import RowChange
 from secretariat.db.undo import NothingToUndoError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import add_switch_hint, load_today
-from secretariat.features.dues import queries
-from secretariat.features.dues.models import Due
-from secretariat.features.finance.models import Invoice
+from secretariat.features.finance.models import Invoice, Receivable
+from secretariat.features.finance.queries.invoices import load_invoice_rows
 
 INVOICES_COUNTER = "dues.credit_invoices"
 
 
 class InvoiceImmutableError(UserError):
-    """Raised when an action would change an invoiced due, or credit an invoice that is not active."""
+    """Raised when an action would change an invoiced debt, or credit an invoice that is not active."""
 
 
 def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Undo invoices by credit notes; being numbered, they are never deleted."""
-    active_ids = [row.id for row in queries.load_invoice_rows(unit.session, values["ids"]) if row.is_active]
+    active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
     if not active_ids:
         raise NothingToUndoError(N_("This invoice was cancelled already."))
     reason, today = _("Issued by mistake"), load_today(unit)
@@ -39,16 +38,37 @@ def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> 
         raise NothingToUndoError(N_("A credit note is never erased: issue the invoice anew."))
 
 
-def check_not_invoiced(unit: WriteUnit, due: Due) -> None:
-    """Raise ``InvoiceImmutableError`` if the due has an active invoice, which freezes its amount."""
-    for row in queries.load_invoice_rows(unit.session, receivable_ids=(due.id,)):
+def check_not_invoiced(unit: WriteUnit, receivable: Receivable) -> None:
+    """Raise ``InvoiceImmutableError`` if a receivable has an active invoice, which freezes its amount."""
+    for row in load_invoice_rows(unit.session, receivable_ids=(receivable.id,)):
         if row.is_active:
             error = InvoiceImmutableError(
                 N_("{reference} has its invoice, {number}: first cancel that by a credit note."),
-                reference=due.reference,
+                reference=receivable.reference,
                 number=row.number,
             )
             raise add_switch_hint(unit.session, "invoices", error)
+
+
+def credit_active_invoice(unit: WriteUnit, receivable: Receivable, reason: str, today: date) -> None:
+    """Issue the credit note for the invoice of a debt that ends, if it has one. The action then cannot be undone."""
+    for row in load_invoice_rows(unit.session, receivable_ids=(receivable.id,)):
+        if row.is_active:
+            issue_credit_note(unit, unit.get(Invoice, row.id), reason, today)
+            unit.is_undoable = False
+
+
+def build_credit_note_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice about the credit notes that an action issued, unless its label names them."""
+    issued = unit.find_changed_rows(Invoice, "cancels_id").values()
+    numbers = sorted(after["number"] for _before, after in issued if after["cancels_id"])
+    if numbers and numbers[0] not in unit.values.values():
+        yield ngettext(
+            "The invoice is cancelled by the credit note {numbers}. Send it from “Invoices”.",
+            "The invoices are cancelled by the credit notes {numbers}. Send them from “Invoices”.",
+            len(numbers),
+            numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
+        )
 
 
 def issue_credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:

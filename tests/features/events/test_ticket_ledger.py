@@ -1,0 +1,136 @@
+"""Check that the book says what each place owes and has paid, whichever way a registration changes."""
+
+from __future__ import annotations
+
+from datetime import date, time
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.db.change_feed import Changes
+from secretariat.features.events.commands import CreateEvent, PostponeEvent, RegisterParticipant
+from secretariat.features.events.commands.tickets import EditRegistration
+from secretariat.features.events.rules import EventKind
+from secretariat.features.finance.queries.entries import load_entries
+from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow
+from secretariat.features.finance.rules import AccountingBasis, AccountKind, ReceivableKind
+from tests.helpers.services.event_tickets import TODAY, again, listed, pay
+from tests.helpers.services.tickets_sample import HELLOASSO, TWELVE_TICKETS, build_list_import, prepare_workshop
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+
+
+def load_debts(app: Application) -> tuple[ReceivableRow, ...]:
+    return app.finance.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,)))
+
+
+def load_balances(app: Application) -> dict[AccountKind, Decimal]:
+    return {account.kind: account.balance for account in app.finance.accounts() if account.balance}
+
+
+def create_event(app: Application, day: date, **fields: object) -> int:
+    hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(12)}
+    return app.events.create_event(CreateEvent(title="Stage", **hours, **fields))
+
+
+def test_a_place_is_owed_by_its_company_on_the_day_of_the_event(app: Application) -> None:
+    event_id, row = listed(app, "Nadia Nasri")
+    (debt,) = load_debts(app)
+    assert (debt.party_id, debt.event_id, debt.due_on, debt.balance) == (
+        row.organisation_id,
+        event_id,
+        date(2027, 6, 15),
+        45,
+    )
+    assert debt.description == "Atelier Facture électronique – Nadia Nasri"
+
+
+def test_a_training_is_a_service_and_a_free_event_owes_nothing(app: Application) -> None:
+    for event_id in (
+        create_event(app, TODAY, kind=EventKind.TRAINING, guest_price=Decimal(450)),
+        create_event(app, TODAY),
+    ):
+        app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
+    (debt,) = app.finance.receivables(ReceivableFilter(is_open=False))
+    assert (debt.name, debt.category, debt.amount) == ("Luc Roy", "Formations et prestations", 450)
+
+
+def test_the_debt_follows_the_waiting_list_the_price_and_the_event(app: Application) -> None:
+    def owed() -> list[tuple[str, Decimal]]:
+        return [(debt.name, debt.balance) for debt in load_debts(app)]
+
+    event_id = prepare_workshop(app, capacity=1)
+    for name in ("Luc Roy", "Zoé Lenoir"):
+        assert_undoable(app, lambda name=name: app.events.register(RegisterParticipant(event_id=event_id, name=name)))
+    luc, zoe = app.events.registrations(event_id)
+    assert owed() == [("Luc Roy", 90)]
+    assert_undoable(app, lambda: app.events.cancel_registration(luc.id))
+    assert owed() == [("Zoé Lenoir", 90)]
+    edit = EditRegistration(
+        registration_id=zoe.id, version=again(app, zoe).version, name="Zoé Lenoire", price=Decimal(30)
+    )
+    assert_undoable(app, lambda: app.tickets.edit_registration(edit))
+    assert owed() == [("Zoé Lenoire", 30)]
+    day = date(2027, 9, 1)
+    app.events.postpone(PostponeEvent(event_id=event_id, starts_on=day, starts=time(9), ends_on=day, ends=time(12)))
+    assert load_debts(app)[0].due_on == day
+    assert_undoable(app, lambda: app.events.cancel_event(event_id))
+    assert owed() == []
+
+
+def test_undoing_a_withdrawal_from_an_event_cancelled_since_owes_nothing(app: Application) -> None:
+    event_id, row = listed(app, "Luc Roy")
+    app.events.cancel_registration(row.id)
+    withdrawal = app.history()[0].id
+    app.events.cancel_event(event_id)
+    app.undo(withdrawal)
+    assert load_debts(app) == ()
+
+
+def test_money_for_a_place_is_a_numbered_payment_in_the_account_of_its_method(app: Application) -> None:
+    row = listed(app, "Luc Roy")[1]
+    pay(app, row, 30, "cash")
+    paid = pay(app, row, 60, "cheque", cheque_number="123")
+    assert [payment.number for payment in paid.payments] == ["PAI-2027-0001", "PAI-2027-0002"]
+    assert load_balances(app) == {AccountKind.CASH: 30, AccountKind.CHEQUES: 60}
+    app.undo()
+    assert (again(app, row).left, load_balances(app)) == (60, {AccountKind.CASH: 30})
+    pay(app, row, 10, "cash", is_refund=True)
+    assert (again(app, row).left, load_balances(app)) == (70, {AccountKind.CASH: 20})
+
+
+def test_a_kept_overpayment_is_not_owed_once_refunded_or_registered_again(app: Application) -> None:
+    event_id, row = listed(app, "Luc Roy")
+    pay(app, row, 50)
+    app.events.cancel_registration(row.id)
+    app.tickets.keep_overpaid(row.id)
+    assert pay(app, row, 20, is_refund=True).left == 0
+    app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
+    assert again(app, row).left == 60
+
+
+def test_a_place_of_a_locked_period_changes_from_today_on(app: Application) -> None:
+    def load_locked_postings() -> object:
+        with app.store.read() as unit:
+            return [entry.postings for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on)]
+
+    last_on, event_id = date(2027, 5, 31), create_event(app, date(2027, 5, 10), guest_price=Decimal(20))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
+    before = load_locked_postings()
+    app.accounting.lock(last_on)
+    app.events.cancel_registration(app.events.registrations(event_id)[0].id)
+    app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir"))
+    assert [(debt.name, debt.called_on) for debt in load_debts(app)] == [("Zoé Lenoir", TODAY)]
+    assert load_locked_postings() == before != []
+
+
+def test_online_tickets_of_a_locked_period_enter_on_the_first_open_day_with_a_notice(app: Application) -> None:
+    event_id, seen = prepare_workshop(app), list[Changes]()
+    app.accounting.lock(date(2027, 5, 31))
+    app.store.changes.subscribe(seen.append)
+    command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1])
+    assert_undoable(app, lambda: app.tickets.import_participants(command))
+    assert load_balances(app) == {AccountKind.ONLINE: 45}
+    assert "01/06/2027" in " ".join(seen[0].notices)
