@@ -27,7 +27,9 @@ def load_debts(app: Application) -> tuple[ReceivableRow, ...]:
 
 
 def load_balances(app: Application) -> dict[AccountKind, Decimal]:
-    return {account.kind: account.balance for account in app.finance.accounts() if account.balance}
+    """Return the balances outside the bank, which holds the sample's dues."""
+    accounts = (account for account in app.finance.accounts() if account.kind is not AccountKind.BANK)
+    return {account.kind: account.balance for account in accounts if account.balance}
 
 
 def create_event(app: Application, day: date, **fields: object) -> int:
@@ -74,7 +76,16 @@ def test_the_debt_follows_the_waiting_list_the_price_and_the_event(app: Applicat
     assert_undoable(app, lambda: app.tickets.edit_registration(edit))
     assert owed() == [("Zoé Lenoire", 30)]
     day = date(2027, 9, 1)
-    app.events.postpone(PostponeEvent(event_id=event_id, starts_on=day, starts=time(9), ends_on=day, ends=time(12)))
+    app.events.postpone(
+        PostponeEvent(
+            event_id=event_id,
+            version=app.events.detail(event_id).row.version,
+            starts_on=day,
+            starts=time(9),
+            ends_on=day,
+            ends=time(12),
+        )
+    )
     assert load_debts(app)[0].due_on == day
     assert_undoable(app, lambda: app.events.cancel_event(event_id))
     assert owed() == []
@@ -93,7 +104,7 @@ def test_money_for_a_place_is_a_numbered_payment_in_the_account_of_its_method(ap
     row = listed(app, "Luc Roy")[1]
     pay(app, row, 30, "cash")
     paid = pay(app, row, 60, "cheque", cheque_number="123")
-    assert [payment.number for payment in paid.payments] == ["PAI-2027-0001", "PAI-2027-0002"]
+    assert [payment.number for payment in paid.payments] == ["PAI-2027-0002", "PAI-2027-0003"]
     assert load_balances(app) == {AccountKind.CASH: 30, AccountKind.CHEQUES: 60}
     app.undo()
     assert (again(app, row).left, load_balances(app)) == (60, {AccountKind.CASH: 30})
@@ -132,5 +143,5 @@ def test_online_tickets_of_a_locked_period_enter_on_the_first_open_day_with_a_no
     app.store.changes.subscribe(seen.append)
     command = build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1])
     assert_undoable(app, lambda: app.tickets.import_participants(command))
-    assert load_balances(app) == {AccountKind.ONLINE: 45}
+    assert load_balances(app) == {AccountKind.ONLINE: 90}
     assert "01/06/2027" in " ".join(seen[0].notices)
