@@ -11,10 +11,10 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import ConversionNote
 
 _SENTENCES = {
-    "tickets_booked": N_("“{subject}” ({date}): {amount} noted on registrations are now in your accounts."),
+    "tickets_booked": N_("Payments noted on registrations to events ({amount}) are now in your accounts."),
     "tickets_outside": N_(
-        "“{subject}” ({date}): {amount} noted on registrations count for the event only. Their period is locked, or "
-        "they may already be in a bank line."
+        "Some payments noted on registrations ({amount}) count for their event only, not in your accounts. Their "
+        "period is locked, or they may already be in a bank line."
     ),
     "tickets_unpaid": N_(
         "“{subject}” ({date}): no payment was noted for the places, so {amount} now show as owed. Note the payments, "

@@ -74,7 +74,7 @@ class _Converter:
         )
         self._unnamed_until = max((line.booked_on + _ENTRY_DELAY for line in unnamed), default=date.min)
         self._counts: defaultdict[str, int] = defaultdict(int)
-        self._notes: defaultdict[tuple[str, str, date], int] = defaultdict(int)
+        self._notes: defaultdict[tuple[str, str, date | None], int] = defaultdict(int)
 
     def convert(self) -> None:
         typed: defaultdict[int, list[_Money]] = defaultdict(list)
@@ -164,7 +164,7 @@ class _Converter:
                 ticket=money.row.ticket,
             )
             self._insert("split", transaction_id=transaction_id, receivable_id=receivable_id, amount=money.rest)
-            self._notes["tickets_outside" if is_memo else "tickets_booked", row.title, day] += money.rest
+            self._notes["tickets_outside" if is_memo else "tickets_booked", "", None] += money.rest
 
     def _is_memo(self, money: _Money) -> bool:
         return bool(money.row.paid_on < self._open_on or money.row.paid_on <= self._unnamed_until)
