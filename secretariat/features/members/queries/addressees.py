@@ -126,6 +126,7 @@ def load_addressees(
     *,
     contact_ids: Collection[int] = (),
     is_private: bool = False,
+    with_non_members: bool = False,
 ) -> dict[int, MemberAddressee]:
     """Load the addressee of all members, or of ``party_ids``, on a date, by party id.
 
@@ -133,6 +134,7 @@ def load_addressees(
         roles: Contact roles in order of preference. With the invoicing role, a billing address takes precedence.
         contact_ids: Contacts to use for their organisations unless they have left, at their own e-mail address or none.
         is_private: Write to each adult alone, and never at a relative's address.
+        with_non_members: Also load those of ``party_ids`` who never were members; they have no number.
     """
     people, emails = load_role_holders(session, on, party_ids), MemberEmailResolver(session, on, party_ids)
     chosen = {}
@@ -151,6 +153,9 @@ def load_addressees(
     query = select_current_memberships(Party, Membership.number).join(Party, Party.id == Membership.party_id)
     if party_ids is not None:
         query = query.where(Party.id.in_(party_ids))
+    parties: list[tuple[Party, str]] = [(party, number) for party, number in session.execute(query)]
+    if with_non_members and (other_ids := set(party_ids or ()) - {party.id for party, _number in parties}):
+        parties += ((party, "") for party in session.scalars(select(Party).where(Party.id.in_(other_ids))))
     addressees = {
         party.id: build_addressee(
             party,
@@ -167,7 +172,7 @@ def load_addressees(
             home=home,
             roles=roles,
         )
-        for party, number in session.execute(query)
+        for party, number in parties
     }
     persons = [addressee for addressee in addressees.values() if not addressee.is_organisation]
     for routed in map(FamilyDirectory(session, on).route, persons) if persons else ():
