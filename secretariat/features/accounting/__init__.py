@@ -1,4 +1,4 @@
-"""Derive the accounts from dues, payments and bank lines, export them for the accountant and lock periods."""
+"""Turn the book into the accountant's journal, export it, and lock periods."""
 
 from secretariat.core.registry import Feature
 

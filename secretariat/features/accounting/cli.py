@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import (
@@ -36,7 +37,7 @@ def add_commands(commands: Any) -> None:
         "--without",
         action="append",
         default=[],
-        choices=[piece.value for piece in AccountingDocumentKind],
+        choices=[*(piece.value for piece in AccountingDocumentKind), "places"],  # older scripts name this list
         help=_("leave this piece out"),
     )
     for parser in (show_parser, journal_parser, file_parser):
@@ -58,10 +59,10 @@ def show_accounts(context: CommandContext, arguments: Any) -> None:
     """Print the accounting totals of a period, its missing items and its status."""
     from secretariat.features.accounting.text import (
         format_accounting_period,
-        format_balance_term,
+        format_basis,
         format_closing_issue,
-        format_journal_difference,
         format_lock_status,
+        list_result_lines,
     )
 
     accounts = context.app.accounting.accounts(_parse_period(context.app, arguments))
@@ -71,31 +72,20 @@ def show_accounts(context: CommandContext, arguments: Any) -> None:
             {
                 **accounts.span._asdict(),
                 "currency": currency_code,
-                "totals": accounts.totals,
+                "basis": accounts.basis,
+                "totals": [asdict(total) | {"in_journal": total.amount} for total in accounts.totals],
                 "missing": accounts.gaps,
                 "lock": accounts.locking,
                 "file": accounts.last_export,
             }
         )
         return
-    labelled_totals = [(format_balance_term(accounts, total), total) for total in accounts.totals]
     echo_table(
-        ("", format_accounting_period(accounts.span), "", _("Total"), ""),
-        [
-            (*labels, format_money(abs(total.amount), currency_code), format_journal_difference(accounts, total))
-            for labels, total in labelled_totals
-        ],
+        (format_accounting_period(accounts.span), _("Total")),
+        [(label, format_money(amount, currency_code)) for label, amount in list_result_lines(accounts)],
     )
-    for text in filter(
-        None,
-        (
-            *(
-                " · ".join(format_closing_issue(gap, currency_code, has_bank="bank" in accounts.features))
-                for gap in accounts.gaps
-            ),
-            format_lock_status(accounts),
-        ),
-    ):
+    issues = (" · ".join(format_closing_issue(gap, currency_code)) for gap in accounts.gaps)
+    for text in filter(None, (format_basis(accounts), *issues, format_lock_status(accounts))):
         echo(text)
 
 
@@ -106,7 +96,7 @@ def show_journal(context: CommandContext, arguments: Any) -> None:
     accounts = context.app.accounting.accounts(_parse_period(context.app, arguments))
     lines, currency_code = iter_fec_lines(accounts), accounts.association.currency
     if arguments.json:
-        echo_json_rows(lines, "entry=number on journal=book piece account member=party label debit credit")
+        echo_json_rows(lines, "entry=number on journal=book piece account account_name member=party label debit credit")
         return
     echo_table(
         (

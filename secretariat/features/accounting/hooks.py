@@ -16,12 +16,8 @@ from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.ui.context import UiContext
-    from secretariat.ui.page_base import Page
 
 
 @MODELS.implement(FEATURE)
@@ -52,28 +48,3 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("accounts",), _add_commands))
-
-
-def _load_page() -> Callable[[UiContext], Page]:
-    from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
-
-    return AccountingExportView
-
-
-PAGES.add(
-    FEATURE,
-    PageSpec(key="accountant", tab=Tab.DUES, label=N_("Accountant"), routes=(AccountingRoute,), load=_load_page),
-    order=50,
-)
-
-
-@PALETTE_COMMANDS.implement(FEATURE, order=40)
-def _list_palette_commands() -> list[PaletteCommand]:
-    return [
-        PaletteCommand(
-            title=N_("File for the accountant"),
-            keywords=N_("accounts FEC journal entries lock unlock closing"),
-            icon="lock",
-            route=AccountingRoute(),
-        )
-    ]

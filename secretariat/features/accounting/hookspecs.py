@@ -10,11 +10,10 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
-    from secretariat.features.accounting.queries.money_history import MoneyHistory
     from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
 
 PERIOD_DETAILS: Hook[Callable[[Session, PeriodAccounts], PeriodAccounts]] = Hook()
-"""Return the accounts with the feature's own list filled in, such as its tickets. The entries must not change."""
+"""Return the accounts with the feature's own list filled in, such as its hours. The entries must not change."""
 
-CLOSING_CHECKS: Hook[Callable[[Session, MoneyHistory, PeriodAccounts], Iterable[ClosingIssue]]] = Hook()
+CLOSING_CHECKS: Hook[Callable[[Session, PeriodAccounts], Iterable[ClosingIssue]]] = Hook()
 """Return what should be resolved before the period is closed."""

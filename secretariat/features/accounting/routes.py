@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from secretariat.core.routes import DuesRoute
+from secretariat.core.routes import Route
 
 
-class AccountingRoute(DuesRoute):
+class AccountingRoute(Route):
     """Open the page that exports and locks the accounts."""

@@ -7,13 +7,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.journal_entries import AccountingEntry, DuesBalanceTerm
+from secretariat.features.accounting.rules.chart_of_accounts import JournalCode, LedgerAccount
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
 from secretariat.features.finance.rows.invoices import InvoiceRow
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules import ZERO, AccountingBasis, PaymentMethod
+from secretariat.features.finance.rows import ReceivableRow
 from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
@@ -21,44 +22,40 @@ class AccountingDocumentKind(enum.StrEnum):
     """List the documents that the accountant's export may contain besides its cover page."""
 
     JOURNAL = "journal"
+    BALANCE = "balance"
     PAYMENTS = "payments"
     DUES = "dues"
     OWED = "owed"
     INVOICES = "invoices"
     SLIPS = "slips"
     LINES = "lines"
-    PLACES = "places"
+    RECEIPTS = "receipts"
     HOURS = "hours"
 
 
 class ClosingIssueKind(enum.StrEnum):
     """List the kinds of closing issues; none of them prevents the export."""
 
+    NO_OPENING = "no_opening"
     NO_STATEMENT = "no_statement"
     STATEMENT = "statement"
     DISAGREEING = "disagreeing"
-    LATE_LINES = "late_lines"
+    LINES = "lines"
     BANK_DIFFERENCE = "apart"
-    TWICE = "twice"
+    UNSEEN = "unseen"
+    NEGATIVE_CASH = "negative_cash"
     CHEQUES = "cheques"
     KEPT = "kept"
-    BOUNCES = "bounces"
-    GONE_BACK = "gone_back"
-    LINES = "lines"
-    LATER = "later"
-    SLIPS = "slips"
-    UNSEEN = "unseen"
     CREDITS = "credits"
     LEFT = "left"
-    PLACES = "places"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClosingIssue:
     """Summarise the unresolved items of one kind in a period.
 
-    Statement issues have ``days`` and an ``account`` name. For bank lines, ``amount`` is the money received less
-    ``spent``. ``pieces`` holds payment numbers.
+    Issues of one account have its name in ``account``, and may have ``days``. For bank lines and transactions,
+    ``amount`` is the money received less ``spent``. ``pieces`` holds voucher numbers.
     """
 
     lack: ClosingIssueKind
@@ -70,26 +67,51 @@ class ClosingIssue:
     pieces: tuple[str, ...] = ()
 
 
+class JournalLine(NamedTuple):
+    """Hold a debit (positive) or a credit on an account number; ``party_id`` is set on the accounts of third parties."""
+
+    account: str
+    account_name: str
+    party_id: int | None
+    amount: Decimal
+
+
+class AccountingEntry(NamedTuple):
+    """Hold a balanced entry of the accountant's journal; ``piece`` is its voucher number."""
+
+    on: date
+    book: JournalCode
+    piece: str
+    label: str
+    lines: tuple[JournalLine, ...]
+
+    def net_amount(self, *prefixes: str) -> Decimal:
+        """Return the debits minus the credits on the accounts whose number starts with one of the prefixes."""
+        return sum((line.amount for line in self.lines if line.account.startswith(prefixes)), ZERO)
+
+
+class DuesBalanceTerm(enum.StrEnum):
+    """List the terms of the dues balance: owed before + called − received + advances = owed after."""
+
+    OWED_BEFORE = "owed_before"
+    CALLED = "called"
+    RECEIVED = "received"
+    ADVANCES = "advances"
+    OWED_AFTER = "owed_after"
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DuesBalanceTotal:
-    """Hold one term of the dues balance, as on the screens (``amount``) and as ``in_journal``.
-
-    ``count`` is the number of members, dues or payments.
-    """
+    """Hold one term of the dues balance; ``count`` is the number of members, dues or payments."""
 
     term: DuesBalanceTerm
     amount: Decimal
-    in_journal: Decimal
     count: int
-
-    @property
-    def difference(self) -> Decimal:
-        return self.amount - self.in_journal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PeriodPaymentRow:
-    """Describe the net amount that a payment allocated to one due in a period; credit has no ``reference``.
+    """Describe what a payment gave to one receivable or category in a period; credit has no ``reference``.
 
     A payment cancelled within the period has a zero ``amount``, and its original amount in ``cancelled``.
     """
@@ -115,7 +137,6 @@ class PeriodDueRow:
     name: str
     reference: str
     year: str
-    starts_on: date
     due_on: date
     owed_before: Decimal
     called: Decimal
@@ -138,7 +159,7 @@ class PeriodChequeRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PeriodBankLineRow:
-    """Describe a bank line with its matched voucher numbers or accounts; ``is_waiting`` means unmatched.
+    """Describe a bank line with the voucher numbers of its transactions; ``is_waiting`` means unmatched.
 
     An online payment reaches the bank later, as another line.
     """
@@ -149,7 +170,6 @@ class PeriodBankLineRow:
     text: str
     amount: Decimal
     pieces: tuple[str, ...]
-    accounts: tuple[LedgerAccount, ...]
     is_waiting: bool
     is_online: bool
 
@@ -185,16 +205,15 @@ class VolunteerPeriodRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class PeriodTicketRow:
-    """Describe a ticket payment for an event; it is in the accounts only if ``is_at_bank``."""
+class PeriodReceiptRow:
+    """Describe the file kept with a transaction, whose voucher number is ``piece``."""
 
     on: date
-    title: str
-    held_on: date
-    name: str
-    method: PaymentMethod
+    piece: str
+    description: str
     amount: Decimal
-    is_at_bank: bool
+    file_name: str
+    digest: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -211,6 +230,7 @@ class PeriodAccounts:
     today: date
     years: tuple[AccountingPeriod, ...]
     quarters: tuple[AccountingPeriod, ...]
+    basis: AccountingBasis
     entries: tuple[AccountingEntry, ...]
     members: Mapping[int, tuple[str, str]]
     numbers: Mapping[LedgerAccount, str]
@@ -219,6 +239,8 @@ class PeriodAccounts:
     gaps: tuple[ClosingIssue, ...]
     payments: tuple[PeriodPaymentRow, ...]
     dues: tuple[PeriodDueRow, ...]
+    owed: tuple[ReceivableRow, ...]
+    receipts: tuple[PeriodReceiptRow, ...]
     invoices: tuple[InvoiceRow, ...]
     cheques: tuple[PeriodChequeRow, ...]
     lines: tuple[PeriodBankLineRow, ...]
@@ -227,7 +249,6 @@ class PeriodAccounts:
     locked_until: date | None
     features: frozenset[str]  # names of those in use
     volunteered: tuple[VolunteerPeriodRow, ...] = ()
-    tickets: tuple[PeriodTicketRow, ...] = ()
 
     @property
     def is_over(self) -> bool:
@@ -235,8 +256,9 @@ class PeriodAccounts:
 
     @property
     def is_empty(self) -> bool:
-        """Return whether the period has no activity and no outstanding balance."""
-        return not (self.entries or self.payments or self.lines)
+        """Return whether the period has no activity and nothing is owed."""
+        has_entries = any(entry.book is not JournalCode.OPENING for entry in self.entries)
+        return not (has_entries or self.payments or self.lines or self.owed)
 
     @property
     def wants_fec(self) -> bool:
@@ -259,9 +281,9 @@ class PeriodAccounts:
         """Return the latest export of this period, or None."""
         return next(iter(self.files), None)
 
-    def total(self, term: DuesBalanceTerm) -> DuesBalanceTotal:
-        """Return the total for one term of the dues balance."""
-        return next(total for total in self.totals if total.term is term)
+    def net_amount(self, *prefixes: str) -> Decimal:
+        """Return the closing balance, debit positive, of the accounts whose number starts with one of the prefixes."""
+        return sum((entry.net_amount(*prefixes) for entry in self.entries), ZERO)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.atomic_write import write_atomically
@@ -29,8 +29,10 @@ from secretariat.features.association.base_service import BaseService, query_met
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.models import PeriodLock
 from secretariat.features.association.queries import load_and_hold_active_locks, load_locked_until, load_logo
-from secretariat.features.dues.models import Due
-from secretariat.features.finance.models import Payment
+from secretariat.features.finance.models import Account
+from secretariat.features.finance.queries.accounts import load_account_balances
+from secretariat.features.finance.queries.entries import load_accounting_basis
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
@@ -57,7 +59,9 @@ class PeriodLockActions(BaseService):
                     N_("The accounts are locked already, until {date}."), date=format_short_date(locks[-1].until)
                 )
             last_line_id = unit.session.scalar(select(func.max(BankLine.id))) or 0
-            unit.add(PeriodLock(until=until, locked_on=today, locked_by=self._store.person, last_line_id=last_line_id))
+            _restate_later_openings(unit, until)
+            basis, person = load_accounting_basis(unit.session).value, self._store.person
+            unit.add(PeriodLock(until=until, locked_on=today, locked_by=person, basis=basis, last_line_id=last_line_id))
             unit.is_undoable = False
 
     def unlock(self, command: UnlockAccounts) -> None:
@@ -78,8 +82,7 @@ class PeriodLockActions(BaseService):
                 )
             for lock in lifted:
                 lock.unlocked_on, lock.reason = self._today(unit), command.reason
-            days = (Due.called_on, Payment.paid_on, BankLine.booked_on)
-            has_past = any(unit.session.scalar(select(exists().where(day <= day_before))) for day in days)
+            has_past = (queries.load_first_date(unit.session) or date.max) <= day_before
             if has_past and all(lock.until != day_before for lock in locks):
                 unit.add(
                     PeriodLock(
@@ -90,7 +93,21 @@ class PeriodLockActions(BaseService):
                 select(AccountantExport).where(AccountantExport.last_on > day_before)
             ).all():
                 export.is_withdrawn = True
+            late = select(Account).where(Account.opening_counts_from > command.first_on)
+            for account in unit.session.scalars(late).all():
+                account.opening_counts_from = command.first_on
             unit.is_undoable = False
+
+
+def _restate_later_openings(unit: WriteUnit, until: date) -> None:
+    """Move to the first open date the opening balances dated later, leaving every balance as it is.
+
+    Earlier balances are computed backwards from an opening, so a transaction entered before it would change them.
+    """
+    first_on, balances = until + timedelta(days=1), load_account_balances(unit.session, until)
+    for account in unit.session.scalars(select(Account).where(Account.opened_on > first_on)).all():
+        if (account.opening_counts_from or date.min) <= until:
+            account.opened_on, account.opening_balance = first_on, balances[account.id]
 
 
 class EmptyPeriodError(UserError):
@@ -138,10 +155,13 @@ class AccountingService(PeriodLockActions):
                 )
             with_statements = AccountingDocumentKind.LINES in pieces and "bank" in accounts.features
             originals = queries.load_original_statements(unit.session, span) if with_statements else ()
-            archive = AccountantArchive(
-                accounts, pieces, build_letterhead(accounts.association, load_logo(unit.session)), originals
-            )
-            contents, fingerprint = "/".join(archive.names), archive.compute_fingerprint()
+            receipts = [
+                (f"{receipt.piece} {receipt.file_name}", load_attachment_content(unit.session, receipt.digest))
+                for receipt in (accounts.receipts if AccountingDocumentKind.RECEIPTS in pieces else ())
+            ]
+            head = build_letterhead(accounts.association, load_logo(unit.session))
+            archive = AccountantArchive(accounts, pieces, head, originals, receipts)
+            contents, fingerprint = "/".join((*archive.names, *(name for name, _content in receipts))), archive.compute_fingerprint()
             previous = _find_reusable_archive(unit.session, accounts, contents, fingerprint)
         with write_atomically(target) as partial, TemporaryDirectory(prefix=partial.stem, dir=partial.parent) as folder:
             try:

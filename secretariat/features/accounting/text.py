@@ -6,7 +6,7 @@ from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_day_month,
@@ -14,19 +14,12 @@ from secretariat.core.locale_formatting import (
     format_money,
     format_short_date,
 )
-from secretariat.features.accounting.rows import (
-    ClosingIssue,
-    ClosingIssueKind,
-    DuesBalanceTotal,
-    PeriodAccounts,
-    PeriodDueRow,
-)
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
+from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.features.association.rules import Territory
+from secretariat.features.finance.rules import ZERO, AccountingBasis
 from secretariat.features.finance.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 
-_MAX_NUMBERS = 5  # payment numbers listed per issue
+_GIFTS = "754"
 
 
 def format_accounting_period(span: AccountingPeriod) -> str:
@@ -40,136 +33,82 @@ def build_archive_name(accounts: PeriodAccounts) -> str:
     return _("Accounts-{period}", period=accounts.year or "_".join(map(date.isoformat, accounts.span))) + ".zip"
 
 
-def format_balance_term(accounts: PeriodAccounts, total: DuesBalanceTotal) -> tuple[str, str, str]:
-    """Return ``(sign, label, count text)`` for a line of the dues balance, whose amount is shown unsigned."""
-    span, year, count = accounts.span, accounts.year, total.count
-    plus, minus = "+−" if total.amount >= 0 else "−+"
-    members = ngettext("{count} member", "{count} members", count) if count else ""
-    match total.term:
-        case DuesBalanceTerm.OWED_BEFORE:
-            return "", _("Still owed on {date}", date=format_date(span.first_on)), members
-        case DuesBalanceTerm.CALLED:
-            name = _("Dues charged in {year}", year=year) if year else _("Dues charged in the period")
-            name = name if total.amount >= 0 else _("Cancelled or reduced, beyond what was called")
-            calls = ngettext("{count} due", "{count} dues", count) if count else ""
-            return plus, name, _append_future_dues(accounts, calls, lambda due: due.called)
-        case DuesBalanceTerm.RECEIVED:
-            name = _("Received in {year}", year=year) if year else _("Received in the period")
-            name = name if total.amount >= 0 else _("Unpaid or given back, beyond what was received")
-            return minus, name, ngettext("{count} payment", "{count} payments", count) if count else ""
-        case DuesBalanceTerm.ADVANCES:
-            return plus, _("Received in advance") if total.amount >= 0 else _("Paid by earlier advances"), ""
-    return (
-        "=",
-        _("Owed on {date}", date=format_date(span.last_on)),
-        _append_future_dues(accounts, members, lambda due: due.owed),
-    )
 
 
-def _append_future_dues(accounts: PeriodAccounts, count: str, part: Callable[[PeriodDueRow], Decimal]) -> str:
-    """Append to a count the amount called for later years, which is owed but not yet income.
-
-    For example, « 351 cotisations, dont 121 240,00 € pour 2027 ».
-    """
-    later = [due for due in accounts.dues if due.starts_on > accounts.span.last_on and part(due) > 0]
-    if not (count and later):
-        return count
-    amount = format_money(sum(map(part, later), Decimal(0)), accounts.association.currency)
-    years = format_list(sorted({due.year for due in later}))
-    return _("{count}, with {amount} for {years}", count=count, amount=amount, years=years)
 
 
-def format_journal_difference(accounts: PeriodAccounts, total: DuesBalanceTotal) -> str:
-    """Describe the difference between a total on screen and in the journal; empty if they agree."""
-    amount = format_money(abs(total.difference), accounts.association.currency)
-    return _("{amount} of difference", amount=amount) if total.difference else ""
 
 
-def format_closing_issue(gap: ClosingIssue, code: str, *, has_bank: bool = True) -> tuple[str, str]:
+def format_basis(accounts: PeriodAccounts) -> str:
+    """Say in one sentence on which date income and expenses count in a period's journal."""
+    if accounts.basis is AccountingBasis.CASH:
+        return _("Cash basis: income and expenses count on the day they are paid.")
+    return _("Accrual basis: income and expenses count as soon as they are owed.")
+
+
+def list_result_lines(accounts: PeriodAccounts) -> list[tuple[str, Decimal]]:
+    """Return ``(label, amount)`` for a period's income, expenses and result, then for each account at its end."""
+    income, expenses = -accounts.net_amount("7"), accounts.net_amount("6")
+    balances: dict[str, Decimal] = {}
+    for entry in accounts.entries:
+        for line in entry.lines:
+            if line.account.startswith("5"):
+                balances[line.account_name] = balances.get(line.account_name, ZERO) + line.amount
+    on = format_short_date(min(accounts.span.last_on, max(accounts.today, accounts.span.first_on)))
+    return [
+        (pgettext("books", "Income"), income),
+        (pgettext("books", "Expenses"), expenses),
+        (pgettext("books", "Result"), income - expenses),
+        *((_("{account} on {date}", account=name, date=on), amount) for name, amount in balances.items() if amount),
+    ]
+
+
+def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
     """Return ``(title, effect on the accounts)`` for a closing issue; ``code`` is the currency."""
     count, amount = gap.count, _format_received_and_spent(gap, code) if gap.spent else format_money(gap.amount, code)
-    numbers = ", ".join(gap.pieces[:_MAX_NUMBERS]) + "…" * (count > _MAX_NUMBERS)
+    first, last = map(format_short_date, gap.days) if gap.days else ("", "")
     match gap.lack:
+        case ClosingIssueKind.NO_OPENING:
+            title = _("The opening balance of “{account}” is missing", account=gap.account)
+            return title, _("The account is counted as starting from zero")
         case ClosingIssueKind.NO_STATEMENT:
             return _("No bank statement"), _("Nothing was checked against the bank")
         case ClosingIssueKind.STATEMENT:
-            assert gap.days is not None
-            title = _(
-                "Statement from {first} to {last}",
-                first=format_short_date(gap.days[0]),
-                last=format_short_date(gap.days[1]),
-            )
+            title = _("Statement from {first} to {last}", first=first, last=last)
             return title, _("{account}: without it, the balance is not verified", account=gap.account)
-        case ClosingIssueKind.LATE_LINES:
-            title = ngettext("{count} bank line came after the lock", "{count} bank lines came after the lock", count)
-            return title, _("{amount}, counted on the first day after it", amount=amount)
         case ClosingIssueKind.DISAGREEING:
-            assert gap.days is not None
-            first, last = map(format_short_date, gap.days)
             title = _("Two statements disagree from {first} to {last}", first=first, last=last)
             return title, _("{account}: a movement may be counted twice", account=gap.account)
+        case ClosingIssueKind.LINES:
+            title = ngettext("{count} bank line not explained", "{count} bank lines not explained", count)
+            return title, _("{amount}, not in the accounts yet", amount=amount)
         case ClosingIssueKind.BANK_DIFFERENCE:
             assert gap.amount is not None
-            title, amount = _("The accounts differ from the statements"), format_money(abs(gap.amount), code)
+            title = _("The balance of “{account}” differs from the statement of {date}", account=gap.account, date=last)
+            amount = format_money(abs(gap.amount), code)
             if gap.amount > 0:
                 return title, _("{amount} more than at the bank", amount=amount)
             return title, _("{amount} less than at the bank", amount=amount)
-        case ClosingIssueKind.LATER:
-            title = ngettext(
-                "{count} bank line is explained after the period",
-                "{count} bank lines are explained after the period",
-                count,
-            )
-            return title, _("{amount}, in the suspense account", amount=amount)
         case ClosingIssueKind.UNSEEN:
             title = ngettext(
-                "{count} payment or refund is on no statement", "{count} payments or refunds are on no statement", count
+                "{count} transaction is on no statement", "{count} transactions are on no statement", count
             )
-            return title, _("{amount}, counted at the bank: {numbers}", amount=amount, numbers=numbers)
-        case ClosingIssueKind.TWICE:
-            title = ngettext(
-                "{count} bank line seems to be typed already", "{count} bank lines seem to be typed already", count
-            )
-            return title, _("{amount}, counted twice at the bank until matched", amount=amount)
+            return title, _("{amount}, counted in the bank balance", amount=amount)
+        case ClosingIssueKind.NEGATIVE_CASH:
+            title = _("“{account}” is below zero on {date}", account=gap.account, date=last)
+            return title, _("{amount}: an income or a cash withdrawal is missing", amount=amount)
         case ClosingIssueKind.CHEQUES:
             title = ngettext("{count} cheque not brought to the bank", "{count} cheques not brought to the bank", count)
             return title, _("{amount}, noted as “to be banked”", amount=amount)
         case ClosingIssueKind.KEPT:
             title = ngettext("{count} cheque kept for later", "{count} cheques kept for later", count)
             return title, _("{amount}, counted as received once brought to the bank", amount=amount)
-        case ClosingIssueKind.GONE_BACK:
-            title = ngettext(
-                "{count} cancelled payment is still at the bank",
-                "{count} cancelled payments are still at the bank",
-                count,
-            )
-            return title, _(
-                "{amount} came in, and no line of the bank takes them out again: {numbers}",
-                amount=amount,
-                numbers=numbers,
-            )
-        case ClosingIssueKind.BOUNCES:
-            title = ngettext("{count} unpaid cheque to see to", "{count} unpaid cheques to see to", count)
-            return title, _("{amount}, still counted as received", amount=amount)
-        case ClosingIssueKind.LINES:
-            title = ngettext("{count} bank line not explained", "{count} bank lines not explained", count)
-            return title, _("{amount}, in the suspense account", amount=amount)
-        case ClosingIssueKind.SLIPS:
-            title = ngettext("{count} slip without its bank line", "{count} slips without their bank lines", count)
-            return title, _("{amount}, counted as being at the bank", amount=amount)
         case ClosingIssueKind.CREDITS:
-            title = ngettext("{count} payment with money left", "{count} payments with money left", count)
-            return title, _("{amount}, given to no dues", amount=amount)
+            title = ngettext("{count} payment from an unknown payer", "{count} payments from unknown payers", count)
+            return title, _("{amount}, not counted as income", amount=amount)
         case ClosingIssueKind.LEFT:
             title = ngettext("{count} due of a member who left", "{count} dues of members who left", count)
             return title, _("{amount}, still counted as owed", amount=amount)
-        case ClosingIssueKind.PLACES:
-            title = _("Money for places at events is in no account")
-            return title, (
-                _("{amount}: it counts once its bank line is classed under events", amount=amount)
-                if has_bank
-                else _("{amount}, listed separately for the accountant", amount=amount)
-            )
 
 
 def _format_received_and_spent(gap: ClosingIssue, code: str) -> str:
@@ -182,7 +121,7 @@ def _format_received_and_spent(gap: ClosingIssue, code: str) -> str:
 
 def format_gift_declaration_reminder(accounts: PeriodAccounts) -> str:
     """Return the reminder to declare tax receipts for a full year with gifts; otherwise an empty string."""
-    has_gifts = any(entry.net_amount(LedgerAccount.GIFTS) for entry in accounts.entries)
+    has_gifts = bool(accounts.net_amount(_GIFTS))
     if not (has_gifts and accounts.year and accounts.association.territory is Territory.METROPOLE):
         return ""
     message = _(

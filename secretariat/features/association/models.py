@@ -135,6 +135,7 @@ class PeriodLock(Record):
     locked_on: Mapped[date]
     locked_by: Mapped[str]
     last_line_id: Mapped[int] = mapped_column(Identifier)
+    basis: Mapped[str] = mapped_column(String(32), default="accrual")  # that of the accountant's file
     unlocked_on: Mapped[date | None] = mapped_column(default=None)
     reason: Mapped[str] = mapped_column(default="")
 

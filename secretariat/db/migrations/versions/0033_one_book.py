@@ -114,6 +114,7 @@ def _alter(table: str) -> Any:
 
 
 def _add_accounts() -> None:
+    op.add_column("books_lock", sa.Column("basis", sa.String(32), nullable=False, server_default="accrual"))
     with _alter("bank_account") as batch:
         batch.add_column(sa.Column("kind", sa.String(32), nullable=False, server_default="bank"))
         batch.add_column(sa.Column("ledger_number", sa.String(), nullable=False, server_default="512000"))

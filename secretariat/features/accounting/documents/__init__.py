@@ -25,10 +25,10 @@ from secretariat.features.accounting.documents.export_tables import (
 from secretariat.features.accounting.rows import AccountingDocumentKind, PeriodAccounts
 from secretariat.features.accounting.text import (
     format_accounting_period,
-    format_balance_term,
+    format_basis,
     format_closing_issue,
     format_gift_declaration_reminder,
-    format_journal_difference,
+    list_result_lines,
     format_lock_status,
 )
 from secretariat.formats.fec_writer import build_fec_bytes, build_fec_file_name
@@ -39,22 +39,12 @@ from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_li
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 
 _RULES = (
+    N_("The entries follow from what the association recorded. Nobody has certified them."),
     N_(
-        "The entries follow from the calls, payments, slips and bank lines that were recorded. They are a part of the "
-        "association’s accounts, and nobody has certified them."
+        "A reduction, a cancellation, an unpaid cheque or a refund is dated of its own day. A cheque is at the bank "
+        "from the day of its slip. A bank line that is not explained makes no entry."
     ),
-    N_(
-        "Dues are owed from the day of their call; called before their year, they are deferred income until it begins. "
-        "A reduction, a cancellation, an unpaid cheque or a refund is dated of its own day."
-    ),
-    N_(
-        "A transfer is at the bank from the day of its payment, a cheque from the day of its slip. A bank line that is "
-        "not explained is in the suspense account, even if its payment was typed too."
-    ),
-    N_(
-        "Only what members owe or advanced, deferred income and cheques in hand are brought forward: the opening "
-        "balances of the bank and of the other accounts are not."
-    ),
+    N_("Every balance is brought forward. The earlier results and the opening balances are in account 110 or 119."),
 )
 _LANDSCAPE_FROM = 7
 
@@ -99,7 +89,7 @@ class AccountantArchive:
     """Bundle a cover page and the selected non-empty documents; ``names`` lists their file names.
 
     ``originals`` are the ``(name, content)`` of the bank files. They go in a subfolder, numbered because banks reuse
-    the same name.
+    the same name. ``receipts`` are those of the files kept with transactions.
     """
 
     def __init__(
@@ -108,6 +98,7 @@ class AccountantArchive:
         pieces: Collection[AccountingDocumentKind],
         head: Letterhead,
         originals: Iterable[tuple[str, bytes]],
+        receipts: Iterable[tuple[str, bytes]] = (),
     ) -> None:
         self._accounts, self._head = accounts, head
         self._folder = safe_file_name(_("Original statements"))
@@ -115,6 +106,8 @@ class AccountantArchive:
             f"{self._folder}/{safe_file_name(f'{rank:02} {name}')}": content
             for rank, (name, content) in enumerate(originals, start=1)
         }
+        self._statement_count, receipts_folder = len(self._originals), safe_file_name(_("Supporting documents"))
+        self._originals |= {f"{receipts_folder}/{safe_file_name(name)}": content for name, content in receipts}
         chosen = {piece: table for piece, table in build_accounting_tables(accounts).items() if piece in pieces}
         self._tables = {get_export_file_name(accounts, piece, table): table for piece, table in chosen.items()}
         self.names = (safe_file_name("0 " + _("Overview") + ".pdf"), *self._tables)
@@ -167,29 +160,19 @@ class AccountantArchive:
     def _build_cover_page(self) -> SectionedSummaryContent:
         accounts, code = self._accounts, self._accounts.association.currency
         amount = PdfColumn(title=_("Total"), width=2.2, align=Align.RIGHT)
-        sums = []
-        for total in accounts.totals:
-            sign, name, count = format_balance_term(accounts, total)
-            agreed = format_journal_difference(accounts, total) or _("the same")
-            sums.append((f"{sign} {name}".strip(), count, format_money(abs(total.amount), code), agreed))
         content_rows = [(name, table.detail, format_money(table.total, code)) for name, table in self._tables.items()]
-        if files := len(self._originals):
+        if files := self._statement_count:
             sent = ngettext("{count} file, as the bank sent it", "{count} files, as the bank sent them", files)
             content_rows.append((self._folder, sent, ""))
         parts = (
             SummarySection(
-                title=_("Dues"),
-                rows=sums,
-                columns=(
-                    PdfColumn(title=_("Line"), width=4.2),
-                    PdfColumn(title=_("How many"), width=5),
-                    amount,
-                    PdfColumn(title=_("In the journal"), width=2.2, align=Align.RIGHT),
-                ),
+                title=_("Totals"),
+                rows=[(label, format_money(total, code)) for label, total in list_result_lines(accounts)],
+                columns=(PdfColumn(title=_("Line"), width=9.2), amount),
             ),
             SummarySection(
                 title=_("What is missing"),
-                rows=[format_closing_issue(gap, code, has_bank="bank" in accounts.features) for gap in accounts.gaps],
+                rows=[format_closing_issue(gap, code) for gap in accounts.gaps],
                 columns=(PdfColumn(title=_("Point to settle")), PdfColumn(title=_("What becomes of it"))),
                 texts=() if accounts.gaps else (_("Nothing that the program can see."),),
             ),
@@ -200,7 +183,7 @@ class AccountantArchive:
             ),
             SummarySection(
                 title=_("How the entries are made"),
-                texts=(*map(_, _RULES), *filter(None, [format_gift_declaration_reminder(accounts)])),
+                texts=(format_basis(accounts), *map(_, _RULES), *filter(None, [format_gift_declaration_reminder(accounts)])),
             ),
         )
         return SectionedSummaryContent(

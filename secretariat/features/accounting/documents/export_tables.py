@@ -10,8 +10,8 @@ from decimal import Decimal
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date
-from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind, PeriodAccounts
-from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
+from secretariat.features.accounting.rows import AccountingDocumentKind, PeriodAccounts
+from secretariat.features.accounting.rules.chart_of_accounts import JournalCode
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.finance.rules import ZERO
 from secretariat.formats.fec_writer import FecLine
@@ -62,23 +62,22 @@ def iter_fec_lines(accounts: PeriodAccounts) -> Iterator[FecLine]:
     Entries are derived from recorded data, so their validation date is their own date.
     """
     for number, entry in enumerate(accounts.entries, start=1):
-        label = _(entry.cause.label, about=entry.about, name=entry.name).strip()
-        for post, amount in entry.amounts:
-            member, name = accounts.members[post.party_id] if post.party_id else ("", "")
+        for line in entry.lines:
+            member, name = accounts.members[line.party_id] if line.party_id else ("", "")
             yield FecLine(
                 book=entry.book.value,
                 book_name=_(entry.book.label),
                 number=number,
                 on=entry.on,
-                account=accounts.numbers[post.account],
-                account_name=_(post.account.label),
-                party=f"M{member}" if member else f"P{post.party_id}" if post.party_id else "",
+                account=line.account,
+                account_name=line.account_name,
+                party=f"M{member}" if member else f"P{line.party_id}" if line.party_id else "",
                 party_name=name,
                 piece=entry.piece,
                 piece_on=entry.on,
-                label=label,
-                debit=max(amount, ZERO),
-                credit=max(-amount, ZERO),
+                label=entry.label,
+                debit=max(line.amount, ZERO),
+                credit=max(-line.amount, ZERO),
                 valid_on=entry.on,
             )
 
@@ -94,6 +93,7 @@ def _build_journal_table(accounts: PeriodAccounts) -> AccountingTable:
             (pgettext("books", "Journal"), 1.4),
             (pgettext("books", "Voucher"), 3),
             (pgettext("books", "Account"), 1.6),
+            (_("Name of the account"), 3.4),
             (_("Member"), 4),
             (pgettext("books", "Wording"), 6),
             (pgettext("books", "Debit"), 2.4),
@@ -106,6 +106,7 @@ def _build_journal_table(accounts: PeriodAccounts) -> AccountingTable:
                 line.book,
                 line.piece,
                 line.account,
+                line.account_name,
                 f"{line.party} {line.party_name}".strip(),
                 line.label,
                 line.debit or None,
@@ -113,7 +114,36 @@ def _build_journal_table(accounts: PeriodAccounts) -> AccountingTable:
             )
             for line in iter_fec_lines(accounts)
         ],
-        summed=(7, 8),
+        summed=(8, 9),
+    )
+
+
+def _build_trial_balance_table(accounts: PeriodAccounts) -> AccountingTable:
+    sums: dict[tuple[str, str], list[Decimal]] = {}
+    for entry in accounts.entries:
+        for line in entry.lines:
+            opening, debit, credit = sums.get(key := (line.account, line.account_name), (ZERO, ZERO, ZERO))
+            if entry.book is JournalCode.OPENING:
+                sums[key] = [opening + line.amount, debit, credit]
+            else:
+                sums[key] = [opening, debit + max(line.amount, ZERO), credit + max(-line.amount, ZERO)]
+    return AccountingTable(
+        title=_("Trial balance"),
+        detail=ngettext("{count} account, with its balance", "{count} accounts, with their balances", len(sums)),
+        headers=(
+            (pgettext("books", "Account"), 1.6),
+            (_("Name of the account"), 5),
+            (_("Brought forward"), 2.4),
+            (pgettext("books", "Debit"), 2.4),
+            (pgettext("books", "Credit"), 2.4),
+            (pgettext("books", "Balance"), 2.4),
+        ),
+        rows=[
+            (*key, opening, debit, credit, opening + debit - credit)
+            for key, (opening, debit, credit) in sorted(sums.items())
+        ],
+        summed=(3, 2, 4, 5),
+        is_pdf=True,
     )
 
 
@@ -121,7 +151,7 @@ def _build_payments_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.payments)
     return AccountingTable(
         title=pgettext("books", "Payments received"),
-        detail=ngettext("{count} line, by day, means and dues", "{count} lines, by day, means and dues", count),
+        detail=ngettext("{count} line, by day and means", "{count} lines, by day and means", count),
         headers=(
             (_("Date"), 2),
             (_("Receipt n°"), 2.8),
@@ -130,7 +160,7 @@ def _build_payments_table(accounts: PeriodAccounts) -> AccountingTable:
             (_("Paid by"), 2.6),
             (pgettext("payment", "Means"), 2.2),
             (_("Reference"), 3),
-            (pgettext("books", "Dues paid"), 3),
+            (pgettext("books", "For"), 3),
             (_("Year"), 1.3),
             (pgettext("payment", "Amount"), 2.4),
             (_("Cancelled, not counted"), 2.2),
@@ -187,36 +217,38 @@ def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
     )
 
 
+
+
 def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
-    last_on, count = accounts.span.last_on, accounts.total(DuesBalanceTerm.OWED_AFTER).count
-    on = min(last_on, accounts.today)
-    has_ahead = any(due.owed and due.starts_on > last_on for due in accounts.dues)
+    last_on, count = accounts.span.last_on, len(accounts.owed)
+    on, has_bills = min(last_on, accounts.today), any(row.balance < 0 for row in accounts.owed)
     return AccountingTable(
         title=_("Owed on {date}", date=format_date(last_on)),
-        detail=ngettext("{count} member, the oldest debt first", "{count} members, the oldest debt first", count),
+        detail=ngettext("{count} line, the oldest debt first", "{count} lines, the oldest debt first", count),
         headers=(
             (_("No."), 1),
-            (_("Member"), 5),
-            (_("Reference"), 2.6),
+            (_("Name"), 4),
+            (_("Reference"), 2.8),
+            (_("Category"), 3),
             (_("Due date"), 2),
             (_("Days late"), 1.6),
-            (_("Left to pay"), 2),
-            *[(_("Of which called ahead"), 2.2)] * has_ahead,
+            (_("Owed to the association"), 2.2),
+            *[(_("Owed by the association"), 2.2)] * has_bills,
         ),
         rows=[
             (
-                _get_member_number(accounts, due.party_id),
-                due.name,
-                due.reference,
-                due.due_on,
-                max(0, (on - due.due_on).days) or None,
-                due.owed,
-                *[due.owed if due.starts_on > last_on else None] * has_ahead,
+                _get_member_number(accounts, row.party_id),
+                row.name,
+                row.reference,
+                row.category,
+                row.due_on,
+                max(0, (on - row.due_on).days) or None,
+                max(row.balance, ZERO) or None,
+                *[max(-row.balance, ZERO) or None] * has_bills,
             )
-            for due in sorted(accounts.dues, key=lambda due: due.due_on)
-            if due.owed
+            for row in accounts.owed
         ],
-        summed=(5, 6) if has_ahead else (5,),
+        summed=(6, 7) if has_bills else (6,),
         is_pdf=True,
     )
 
@@ -310,13 +342,28 @@ def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
                 line.text,
                 None if line.is_online else line.amount,
                 *[line.amount if line.is_online else None] * has_online,
-                ", ".join(
-                    (*line.pieces, *(f"{accounts.numbers[account]} {_(account.label)}" for account in line.accounts))
-                ),
+                ", ".join(line.pieces),
             )
             for line in accounts.lines
         ],
         summed=(4, 5) if has_online else (4,),
+    )
+
+
+def _build_receipts_table(accounts: PeriodAccounts) -> AccountingTable:
+    count = len(accounts.receipts)
+    return AccountingTable(
+        title=_("Supporting documents"),
+        detail=ngettext("{count} file kept with a transaction", "{count} files kept with transactions", count),
+        headers=(
+            (_("Date"), 2),
+            (pgettext("books", "Voucher"), 2.6),
+            (pgettext("books", "Wording"), 6),
+            (pgettext("payment", "Amount"), 2.2),
+            (_("File"), 5),
+        ),
+        rows=[(row.on, row.piece, row.description, row.amount, row.file_name) for row in accounts.receipts],
+        summed=(3,),
     )
 
 
@@ -348,58 +395,22 @@ def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
     )
 
 
-def _build_tickets_table(accounts: PeriodAccounts) -> AccountingTable:
-    """Build the table of ticket payments, with the prepaid amounts that the accountant should defer.
-
-    The amounts in no account add up to the corresponding closing issue.
-    """
-    rows: list[tuple[Cell, ...]] = [
-        (
-            payment.on,
-            payment.title,
-            payment.held_on,
-            payment.name,
-            _(PAYMENT_METHOD_LABELS[payment.method]),
-            payment.amount,
-            None if payment.is_at_bank else payment.amount,
-            payment.amount if payment.held_on > accounts.span.last_on else None,
-        )
-        for payment in accounts.tickets
-    ]
-    reported_missing = sum((gap.amount or ZERO for gap in accounts.gaps if gap.lack is ClosingIssueKind.PLACES), ZERO)
-    if rest := reported_missing - sum(payment.amount for payment in accounts.tickets if not payment.is_at_bank):
-        rows.append((None, _("Classed by hand, or refunds on no statement"), None, "", "", None, rest, None))
-    return AccountingTable(
-        title=_("Places paid"),
-        detail=_("By event, with its date"),
-        headers=(
-            (_("Date"), 2),
-            (_("Event"), 5),
-            (_("Date of the event"), 2.2),
-            (_("Name"), 4),
-            (pgettext("payment", "Means"), 2.4),
-            (pgettext("payment", "Amount"), 2.2),
-            (_("Of which in no account"), 2.4),
-            (_("Of which paid ahead"), 2.2),
-        ),
-        rows=rows,
-        summed=(5, 6, 7),
-    )
 
 
 def _get_member_number(accounts: PeriodAccounts, party_id: int | None) -> str:
-    return accounts.members[party_id][0] if party_id else ""
+    return accounts.members.get(party_id or 0, ("", ""))[0]
 
 
 _BUILDERS: dict[AccountingDocumentKind, Callable[[PeriodAccounts], AccountingTable]] = {
     AccountingDocumentKind.JOURNAL: _build_journal_table,
+    AccountingDocumentKind.BALANCE: _build_trial_balance_table,
     AccountingDocumentKind.PAYMENTS: _build_payments_table,
     AccountingDocumentKind.DUES: _build_dues_table,
     AccountingDocumentKind.OWED: _build_owed_table,
     AccountingDocumentKind.INVOICES: _build_invoices_table,
     AccountingDocumentKind.SLIPS: _build_deposit_slips_table,
     AccountingDocumentKind.LINES: _build_bank_lines_table,
-    AccountingDocumentKind.PLACES: _build_tickets_table,
+    AccountingDocumentKind.RECEIPTS: _build_receipts_table,
     AccountingDocumentKind.HOURS: _build_hours_table,
 }
 _OPTIONAL_DOCUMENTS = {AccountingDocumentKind.LINES: "bank", AccountingDocumentKind.INVOICES: "invoices"}

@@ -3,38 +3,30 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.attachments import load_attachment_content
 from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
-from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankStatement
+from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankLine, BankStatement
 from secretariat.features.accounting.queries.closing_checks import find_closing_issues
-from secretariat.features.accounting.queries.money_history import MoneyHistory
-from secretariat.features.accounting.queries.period_transactions_and_totals import (
-    compute_cross_checked_totals,
-    list_period_bank_lines,
-    list_period_cheques,
-    list_period_dues,
-    list_period_payments,
-)
-from secretariat.features.accounting.rows import AccountantExportRow, PeriodAccounts, PeriodLockRow
+from secretariat.features.accounting.queries.period_lists import (compute_dues_totals, list_period_bank_lines, list_period_cheques, list_period_dues, list_period_payments, list_period_receipts, load_member_names)
+from secretariat.features.accounting.queries.journal import JournalBuilder
+from secretariat.features.accounting.rows import AccountantExportRow, AccountingEntry, PeriodAccounts, PeriodLockRow
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.journal_entries import (
-    AccountingEntry,
-    build_journal_entries,
-    select_period_entries,
-)
 from secretariat.features.association.queries import load_active_locks, load_association_detail, load_enabled_features
 from secretariat.features.association.rules import compute_membership_period
-from secretariat.features.dues.queries import load_invoice_rows
-from secretariat.features.finance.models import Account
-from secretariat.features.finance.rules import AccountKind
+from secretariat.features.finance.models import Account, Receivable, Transaction
+from secretariat.features.finance.queries.entries import load_accounting_basis
+from secretariat.features.finance.queries.invoices import load_invoice_rows
+from secretariat.features.finance.queries.receivables import load_receivable_rows
+from secretariat.features.finance.rows import ReceivableFilter
+from secretariat.features.finance.rules import AccountingBasis, AccountKind
 from secretariat.features.finance.rules.periods import (
     AccountingPeriod,
     choose_default_year,
@@ -42,28 +34,33 @@ from secretariat.features.finance.rules.periods import (
     list_years_since,
 )
 
+_FIGURES_PREFIX = "2-"
+"""Start of the hash of entries derived from the one book; the hash of an older export cannot be compared with it."""
+
 
 def load_period_accounts(session: Session, span: AccountingPeriod | None, today: date) -> PeriodAccounts:
     """Derive a period's entries, lists, totals and issues, in a constant number of SQL statements.
 
-    Without ``span``, uses last year while it awaits closing, otherwise this year.
+    Without ``span``, uses last year while it awaits closing, otherwise this year. A locked period keeps the basis that
+    it had when it was locked.
     """
-    association, history, locks = load_association_detail(session), MoneyHistory(session), load_active_locks(session)
-    all_entries = build_journal_entries(history.dues.values(), list(history.payments.values()), history.lines.values())
+    association, locks = load_association_detail(session), load_active_locks(session)
     this_year = compute_membership_period(association.year_kind, association.year_start_month, today)
-    years = list_years_since(
-        all_entries[0].on if all_entries else today, AccountingPeriod(this_year.starts_on, this_year.ends_on)
-    )
+    years = list_years_since(load_first_date(session) or today, AccountingPeriod(this_year.starts_on, this_year.ends_on))
     until = locks[-1].until if locks else None
     span = span or choose_default_year(today, years, until)
     year = compute_membership_period(association.year_kind, association.year_start_month, span.first_on)
-    entries, numbers = select_period_entries(all_entries, *span), load_account_numbers(session)
-    dues, payments, lines = (
-        list_period_dues(session, history, span),
-        list_period_payments(history, span),
-        list_period_bank_lines(history, span),
-    )
-    figures = _hash_entries(entries, numbers)
+    lock = next((lock for lock in locks if lock.until >= span.last_on), None)
+    basis = AccountingBasis(lock.basis) if lock else load_accounting_basis(session)
+    numbers, members = load_account_numbers(session), load_member_names(session)
+    entries = JournalBuilder(session, numbers, members).build(basis, span)
+    dues, payments = list_period_dues(session, members, span), list_period_payments(session, members, span)
+    figures = _hash_entries(entries)
+
+    def is_outdated(export: AccountantExport) -> bool:
+        is_comparable = lock is None or export.figures.startswith(_FIGURES_PREFIX)
+        return export.is_withdrawn or (is_comparable and export.figures != figures)
+
     accounts = PeriodAccounts(
         association=association,
         span=span,
@@ -71,32 +68,37 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
         today=today,
         years=tuple(years),
         quarters=tuple(list_recent_quarters(today, years[0])),
-        entries=tuple(entries),
-        members=history.members,
+        basis=basis,
+        entries=entries,
+        members=members,
         numbers=numbers,
         figures=figures,
         payments=payments,
         dues=dues,
-        lines=lines,
-        totals=compute_cross_checked_totals(session, span, entries, dues, payments),
+        owed=load_receivable_rows(session, ReceivableFilter(on=span.last_on)),
+        receipts=list_period_receipts(session, span),
+        lines=list_period_bank_lines(session, span),
+        totals=compute_dues_totals(dues, payments),
         gaps=(),
-        invoices=tuple(
-            replace(row, party_id=history.dues[row.due_id].party_id)
-            for row in load_invoice_rows(session)
-            if span.contains(row.issued_on)
-        ),
-        cheques=list_period_cheques(history, span),
+        invoices=tuple(row for row in load_invoice_rows(session) if span.contains(row.issued_on)),
+        cheques=list_period_cheques(session, members, span),
         locked_until=until,
         features=load_enabled_features(session),
         files=tuple(
-            copy_fields(AccountantExportRow, export, is_outdated=export.is_withdrawn or export.figures != figures)
+            copy_fields(AccountantExportRow, export, is_outdated=is_outdated(export))
             for export in load_period_exports(session, span)
         ),
-        locking=next((copy_fields(PeriodLockRow, lock) for lock in locks if lock.until >= span.last_on), None),
+        locking=copy_fields(PeriodLockRow, lock) if lock else None,
     )
     for complete in PERIOD_DETAILS.enabled(accounts.features):
         accounts = complete(session, accounts)
-    return replace(accounts, gaps=find_closing_issues(session, history, accounts))
+    return replace(accounts, gaps=find_closing_issues(session, accounts))
+
+
+def load_first_date(session: Session) -> date | None:
+    """Load the date of the earliest receivable, transaction or bank line, or None without any."""
+    columns = (Receivable.called_on, Transaction.paid_on, BankLine.booked_on)
+    return min(filter(None, (session.scalar(select(func.min(column))) for column in columns)), default=None)
 
 
 def load_account_numbers(session: Session) -> dict[LedgerAccount, str]:
@@ -119,15 +121,15 @@ def load_original_statements(session: Session, span: AccountingPeriod) -> list[t
     query = (
         select(BankStatement.digest, BankStatement.file_name)
         .join(Account)
-        .where(~(Account.kind == AccountKind.ONLINE).label("is_online"), *overlaps)
+        .where(Account.kind != AccountKind.ONLINE, *overlaps)
     )
     names = {row[0]: row[1] for row in session.execute(query.order_by(BankStatement.first_on, BankStatement.id))}
     return [(name, load_attachment_content(session, digest)) for digest, name in names.items() if digest]
 
 
-def _hash_entries(entries: Sequence[AccountingEntry], numbers: Mapping[LedgerAccount, str]) -> str:
+def _hash_entries(entries: Sequence[AccountingEntry]) -> str:
     digest = hashlib.sha256()
     for entry in entries:
-        for post, amount in entry.amounts:
-            digest.update(f"{entry.on} {entry.piece} {numbers[post.account]} {post.party_id} {amount:.2f}\n".encode())
-    return digest.hexdigest()
+        for line in entry.lines:
+            digest.update(f"{entry.on} {entry.piece} {line.account} {line.party_id} {line.amount:.2f}\n".encode())
+    return _FIGURES_PREFIX + digest.hexdigest()

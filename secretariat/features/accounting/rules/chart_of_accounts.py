@@ -1,4 +1,4 @@
-"""Define the chart of accounts and the journals (domain 5.1)."""
+"""Define the journals, and the ledger accounts that are neither an account nor a category (domain 5.1)."""
 
 from __future__ import annotations
 
@@ -8,25 +8,16 @@ from secretariat.core.i18n import N_, TextChoices
 class LedgerAccount(TextChoices):
     """List the accounts by default number, which the accountant may override."""
 
+    RETAINED = "110000", N_("Surplus brought forward")
+    LOSSES = "119000", N_("Deficit brought forward")
+    SUPPLIERS = "401000", N_("Suppliers")
     MEMBERS = "411000", N_("Members")
     ADVANCES = "419100", N_("Advances received")
+    GRANTS = "441000", N_("Subsidies receivable")
     TAX = "445710", N_("Tax collected")
     WAITING = "471000", N_("Suspense account")
+    PREPAID = "486000", N_("Prepaid expenses")
     DEFERRED = "487000", N_("Deferred income")
-    CHEQUES = "511200", N_("Cheques to be banked")
-    CARDS = "511500", N_("Cards and online payments")
-    BANK = "512000", N_("Bank")
-    CASH = "530000", N_("Cash box")
-    TRANSFERS = "580000", N_("Internal transfers")
-    EVENT_COSTS = "625700", N_("Receptions")
-    FEES = "627000", N_("Bank services")
-    OTHER_COSTS = "658000", N_("Sundry expenses")
-    EVENTS = "706000", N_("Services and events")
-    GRANTS = "741000", N_("Operating grants")
-    GIFTS = "754100", N_("Gifts received")
-    DUES = "756000", N_("Dues")
-    OTHER_INCOME = "758000", N_("Sundry income")
-    OPENING = "890000", N_("Opening balance sheet")
 
 
 class JournalCode(TextChoices):
@@ -34,6 +25,8 @@ class JournalCode(TextChoices):
 
     OPENING = "AN", N_("Balances brought forward")
     DUES = "CO", N_("Dues")
+    SALES = "VE", N_("Sales and other income")
+    PURCHASES = "AC", N_("Purchases")
     BANK = "BQ", N_("Bank")
     CASH = "CA", N_("Cash box")
     OTHER = "OD", N_("Other operations")

@@ -47,7 +47,7 @@ def load_account_balances(session: Session, on: date = LATEST, period_end: date 
     balance entered after a lock then shows at both ends of the period.
     """
     movements: defaultdict[int, list[tuple[date, Decimal]]] = defaultdict(list)
-    for account_id, day, amount in _iter_daily_movements(session):
+    for account_id, day, amount in iter_daily_movements(session):
         movements[account_id].append((day, amount))
     balances = {}
     for account in session.scalars(select(Account)):
@@ -62,7 +62,7 @@ def _sum_until(movements: list[tuple[date, Decimal]], on: date) -> Decimal:
     return sum((amount for day, amount in movements if day <= on), ZERO)
 
 
-def _iter_daily_movements(session: Session) -> Iterator[tuple[int, date, Decimal]]:
+def iter_daily_movements(session: Session) -> Iterator[tuple[int, date, Decimal]]:
     """Yield ``(account id, date, amount)`` for the accounts' own transactions, then for transfers from the others."""
     own = select(Transaction.account_id, Transaction.booked_on, func.sum(Transaction.amount, type_=Cents))
     own = own.where(is_booked(), Transaction.account_id.is_not(None))

@@ -1,1 +1,0 @@
-"""Provide the « Comptable » screen for exporting the accounts and locking periods."""
