@@ -17,9 +17,9 @@ import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
 
-import secretariat.features.accounting.ui.export_and_lock_page
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.logo_and_signatory_settings
+import secretariat.features.bookkeeping.ui.accountant_page
 import secretariat.features.charters.ui.forms
 import secretariat.features.committees.ui.editors
 import secretariat.features.committees.ui.page
@@ -761,7 +761,7 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
         {"reached": "Trente élus"},
     ),
     (
-        secretariat.features.accounting.ui.export_and_lock_page,
+        secretariat.features.bookkeeping.ui.accountant_page,
         rare_forms.open_account_numbers,
         {"512000": "512100"},
         {"530000": "531000"},

@@ -29,8 +29,8 @@ import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
-from secretariat.features.accounting.ui.export_and_lock_page import PeriodField
 from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
+from secretariat.features.bookkeeping.ui.accountant_page import PeriodField
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, OtherMemberLine

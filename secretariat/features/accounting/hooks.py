@@ -6,14 +6,10 @@ from collections.abc import Iterable
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core.i18n import N_
 from secretariat.features.accounting import FEATURE
-from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
-from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
-from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec

@@ -12,9 +12,9 @@ from typing import NamedTuple
 from secretariat.features.accounting.rules.chart_of_accounts import JournalCode, LedgerAccount
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
+from secretariat.features.finance.rows import ReceivableRow
 from secretariat.features.finance.rows.invoices import InvoiceRow
 from secretariat.features.finance.rules import ZERO, AccountingBasis, PaymentMethod
-from secretariat.features.finance.rows import ReceivableRow
 from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
@@ -68,7 +68,7 @@ class ClosingIssue:
 
 
 class JournalLine(NamedTuple):
-    """Hold a debit (positive) or a credit on an account number; ``party_id`` is set on the accounts of third parties."""
+    """Hold a debit (positive) or a credit on an account number; ``party_id`` is set on third-party accounts."""
 
     account: str
     account_name: str

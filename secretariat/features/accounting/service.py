@@ -18,6 +18,7 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, load_attachment_content, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.accounting import queries
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
@@ -32,7 +33,6 @@ from secretariat.features.association.queries import load_and_hold_active_locks,
 from secretariat.features.finance.models import Account
 from secretariat.features.finance.queries.accounts import load_account_balances
 from secretariat.features.finance.queries.entries import load_accounting_basis
-from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.finance.rules.periods import AccountingPeriod
 
 
@@ -161,7 +161,10 @@ class AccountingService(PeriodLockActions):
             ]
             head = build_letterhead(accounts.association, load_logo(unit.session))
             archive = AccountantArchive(accounts, pieces, head, originals, receipts)
-            contents, fingerprint = "/".join((*archive.names, *(name for name, _content in receipts))), archive.compute_fingerprint()
+            contents, fingerprint = (
+                "/".join((*archive.names, *(name for name, _content in receipts))),
+                archive.compute_fingerprint(),
+            )
             previous = _find_reusable_archive(unit.session, accounts, contents, fingerprint)
         with write_atomically(target) as partial, TemporaryDirectory(prefix=partial.stem, dir=partial.parent) as folder:
             try:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from datetime import date
 from decimal import Decimal
 
@@ -10,7 +9,6 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date,
     format_day_month,
-    format_list,
     format_money,
     format_short_date,
 )
@@ -31,12 +29,6 @@ def format_accounting_period(span: AccountingPeriod) -> str:
 def build_archive_name(accounts: PeriodAccounts) -> str:
     """Return the file name of the accountant's export, e.g. « Dossier-2026.zip »."""
     return _("Accounts-{period}", period=accounts.year or "_".join(map(date.isoformat, accounts.span))) + ".zip"
-
-
-
-
-
-
 
 
 def format_basis(accounts: PeriodAccounts) -> str:

@@ -25,7 +25,6 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.db.change_journal import RowChange
     from secretariat.db.unit_of_work import WriteUnit
-    from secretariat.features.accounting.queries.money_history import MoneyHistory
     from secretariat.features.accounting.rows import ClosingIssue, PeriodAccounts
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -46,10 +45,10 @@ def _load_probable_payments(session: Session) -> dict[int, date]:
 
 
 @CLOSING_CHECKS.implement(FEATURE)
-def _find_closing_issues(session: Session, history: MoneyHistory, accounts: PeriodAccounts) -> list[ClosingIssue]:
+def _find_closing_issues(session: Session, accounts: PeriodAccounts) -> list[ClosingIssue]:
     from secretariat.features.bank.queries.closing_checks import find_bank_issues
 
-    return find_bank_issues(session, history, accounts)
+    return find_bank_issues(session, accounts)
 
 
 def _add_commands(commands: Any) -> None:

@@ -247,7 +247,7 @@ def reverse_payment(
     delete_reallocations(unit, payment, ended_on + timedelta(days=1))
     reversal = Reversal(
         payment_id=payment.id,
-        account_id=(slip or payment).account_id,
+        account_id=_load_holding_account_id(unit, slip or payment),
         paid_on=ended_on,
         amount=-rest,
         method=payment.method,
@@ -286,6 +286,13 @@ def refund_credit(
     unit.touch(payment)
     refund = Refund(payment_id=payment_id, account_id=account_id, paid_on=on, amount=-amount, method=method)
     return add_transaction(unit, refund, [SplitDraft(-amount)])
+
+
+def _load_holding_account_id(unit: WriteUnit, transaction: Transaction) -> int | None:
+    """Load the account that holds a transaction's money; a locked cheque reaches the bank by a separate transfer."""
+    is_in_hand = unit.get(Account, transaction.account_id or 0).kind is AccountKind.CHEQUES
+    is_transferred = is_in_hand and transaction.method is PaymentMethod.CHEQUE and transaction.deposit_from is None
+    return load_default_account_id(unit.session) if is_transferred else transaction.account_id
 
 
 def _load_net_splits(unit: WriteUnit, payment: Transaction, sign: int = 1) -> list[SplitDraft]:

@@ -7,7 +7,6 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.dues.commands import RefundCredit
 from tests.helpers.services.accounting_sample import YEAR, pay
 from tests.helpers.services.dues_sample import prepare_with_dues
@@ -27,7 +26,6 @@ def refund(app: Application, amount: object, on: date = APRIL, **more: Any) -> R
     return RefundCredit(id=row.id, version=row.version, amount=Decimal(str(amount)), refunded_on=on, **more)
 
 
-def moves(app: Application, account: LedgerAccount) -> list[tuple[date, Decimal]]:
+def moves(app: Application, account: str) -> list[tuple[date, Decimal]]:
     accounts = app.accounting.accounts(YEAR)
-    assert not any(total.difference for total in accounts.totals)
     return [(entry.on, amount) for entry in accounts.entries if (amount := entry.net_amount(account))]

@@ -17,8 +17,8 @@ import secretariat.features.member_directory.ui.contact_transfer_death_dialogs
 import secretariat.ui
 from secretariat.core.routes import CommitteesRoute, DuesRoute
 from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView, open_unlock_dialog
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.bookkeeping.ui.accountant_page import AccountingExportView, open_unlock_dialog
 from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField

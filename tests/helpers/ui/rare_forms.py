@@ -11,7 +11,7 @@ from typing import Any
 
 from secretariat.core.routes import DuesRoute
 from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.accounting.ui.export_and_lock_page import open_account_numbers_dialog
+from secretariat.features.bookkeeping.ui.accountant_page import open_account_numbers_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import PaymentRoute

@@ -28,8 +28,8 @@ from secretariat.features.accounting.text import (
     format_basis,
     format_closing_issue,
     format_gift_declaration_reminder,
-    list_result_lines,
     format_lock_status,
+    list_result_lines,
 )
 from secretariat.formats.fec_writer import build_fec_bytes, build_fec_file_name
 from secretariat.formats.table_writer import write_table
@@ -183,7 +183,11 @@ class AccountantArchive:
             ),
             SummarySection(
                 title=_("How the entries are made"),
-                texts=(format_basis(accounts), *map(_, _RULES), *filter(None, [format_gift_declaration_reminder(accounts)])),
+                texts=(
+                    format_basis(accounts),
+                    *map(_, _RULES),
+                    *filter(None, [format_gift_declaration_reminder(accounts)]),
+                ),
             ),
         )
         return SectionedSummaryContent(

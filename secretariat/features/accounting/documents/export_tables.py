@@ -217,8 +217,6 @@ def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
     )
 
 
-
-
 def _build_owed_table(accounts: PeriodAccounts) -> AccountingTable:
     last_on, count = accounts.span.last_on, len(accounts.owed)
     on, has_bills = min(last_on, accounts.today), any(row.balance < 0 for row in accounts.owed)
@@ -393,8 +391,6 @@ def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
         summed=(4, 5),
         is_pdf=True,
     )
-
-
 
 
 def _get_member_number(accounts: PeriodAccounts, party_id: int | None) -> str:

@@ -15,8 +15,16 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.features.accounting.hookspecs import PERIOD_DETAILS
 from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankLine, BankStatement
 from secretariat.features.accounting.queries.closing_checks import find_closing_issues
-from secretariat.features.accounting.queries.period_lists import (compute_dues_totals, list_period_bank_lines, list_period_cheques, list_period_dues, list_period_payments, list_period_receipts, load_member_names)
 from secretariat.features.accounting.queries.journal import JournalBuilder
+from secretariat.features.accounting.queries.period_lists import (
+    compute_dues_totals,
+    list_period_bank_lines,
+    list_period_cheques,
+    list_period_dues,
+    list_period_payments,
+    list_period_receipts,
+    load_member_names,
+)
 from secretariat.features.accounting.rows import AccountantExportRow, AccountingEntry, PeriodAccounts, PeriodLockRow
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.association.queries import load_active_locks, load_association_detail, load_enabled_features
@@ -46,7 +54,9 @@ def load_period_accounts(session: Session, span: AccountingPeriod | None, today:
     """
     association, locks = load_association_detail(session), load_active_locks(session)
     this_year = compute_membership_period(association.year_kind, association.year_start_month, today)
-    years = list_years_since(load_first_date(session) or today, AccountingPeriod(this_year.starts_on, this_year.ends_on))
+    years = list_years_since(
+        load_first_date(session) or today, AccountingPeriod(this_year.starts_on, this_year.ends_on)
+    )
     until = locks[-1].until if locks else None
     span = span or choose_default_year(today, years, until)
     year = compute_membership_period(association.year_kind, association.year_start_month, span.first_on)

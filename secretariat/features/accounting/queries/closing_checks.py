@@ -10,7 +10,6 @@ from decimal import Decimal
 from sqlalchemy import exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.db.column_types import Cents
 from secretariat.features.accounting.hookspecs import CLOSING_CHECKS
 from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
 from secretariat.features.accounting.rows import ClosingIssue, ClosingIssueKind, PeriodAccounts
@@ -114,15 +113,13 @@ def _load_expected_balance(session: Session, account_id: int, span: AccountingPe
     is_waiting = BankLine.booked_on.between(span.first_on, on) & ~exists().where(BankMatch.line_id == BankLine.id)
     if session.scalar(select(BankLine.id).where(is_of_account, is_waiting).limit(1)):
         return None
-    matched = (
-        select(func.sum(BankMatch.amount, type_=Cents))
-        .join(BankLine, BankLine.id == BankMatch.line_id)
-        .join(Transaction, Transaction.id == BankMatch.transaction_id)
-        .where(is_of_account)
-    )
-    early = session.scalar(matched.where(Transaction.booked_on <= on, BankLine.booked_on > on)) or ZERO
-    late = session.scalar(matched.where(Transaction.booked_on > on, BankLine.booked_on <= on)) or ZERO
-    return on, closing + early - late
+    matched = select(BankMatch.transaction_id).join(BankLine).where(is_of_account)
+    early = Transaction.id.in_(matched.where(BankLine.booked_on > on)) & (Transaction.booked_on <= on)
+    late = Transaction.id.in_(matched.where(BankLine.booked_on <= on)) & (Transaction.booked_on > on)
+    for id_, day, amount in iter_daily_movements(session, early | late):
+        if id_ == account_id:
+            closing += amount if day <= on else -amount
+    return on, closing
 
 
 def _iter_unseen_transactions(session: Session, accounts: PeriodAccounts) -> Iterator[ClosingIssue]:

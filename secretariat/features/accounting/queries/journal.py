@@ -137,9 +137,8 @@ class JournalBuilder:
                 name = name or receivable.counterparty
             elif receivable_id in self._due_labels:
                 subjects.append(self._due_labels[receivable_id])
-            elif posting.target in self._own_numbers:
-                if posting.target.kind is TargetKind.CATEGORY or entry.cause in _BETWEEN_ACCOUNTS:
-                    subjects.append(self._own_numbers[posting.target][1])
+            elif posting.target.kind is TargetKind.CATEGORY or entry.cause in _BETWEEN_ACCOUNTS:
+                subjects.append(self._own_numbers[posting.target][1])
             issued = [invoice for invoice in self._invoices.get(receivable_id, ()) if invoice.issued_on <= entry.on]
             invoice_numbers += [
                 invoice.number

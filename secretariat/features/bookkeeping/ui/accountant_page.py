@@ -6,17 +6,16 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QPoint, QSize, Qt, Signal
-from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QAbstractButton, QLineEdit, QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.date_parsing_and_holidays import DateTense, add_months
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_list, format_short_date
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
-from secretariat.core.routes import DuesRoute, PaymentsRoute, Route
+from secretariat.core.routes import Route
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
@@ -24,47 +23,36 @@ from secretariat.features.accounting.documents import write_accounting_table
 from secretariat.features.accounting.documents.export_tables import AccountingTable, build_accounting_tables
 from secretariat.features.accounting.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.text import build_archive_name, format_accounting_period
-from secretariat.features.accounting.ui.closing_and_export_cards import (
-    ClosingIssuesCard,
-    DuesBalanceCard,
-    ExportDocumentsCard,
-    PeriodLockCard,
-    find_supporting_document,
-)
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.routes import IdentitySettingsRoute
-from secretariat.features.dues.routes import CampaignYearRoute, LateDuesRoute
+from secretariat.features.bookkeeping.ui.accountant_cards import (
+    ClosingIssuesCard,
+    ExportDocumentsCard,
+    PeriodLockCard,
+)
 from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.formats.eml_writer import Attachment, ComposedMail, write_mail
-from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.ensure_visible import scroll_into_view
-from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
-    Pill,
     button,
     column,
     divider_line,
     icon_button,
     make_stack,
-    row,
-    shortcut_hint,
     with_accessible_name,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, PageHeader, Panel, ScrollColumn, make_centred_panel
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -154,10 +142,12 @@ def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
         page,
         form,
         title=_("Numbers of the accounts"),
-        subtitle=_("Change them only if your accountant asks you to."),
+        subtitle=_(
+            "Change them only if your accountant asks you to. Each account and category has its own number too."
+        ),
         verb=_("Save"),
         send=page.context.opened.accounting.set_account_numbers,
-        size=QSize(760, 600),
+        size=QSize(760, 480),
         draft_name="accounts",
         make=lambda values: SetAccountNumbers(
             numbers={LedgerAccount(key): number for key, number in values.items()}, over=accounts.numbers
@@ -165,80 +155,42 @@ def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
     ).begin({account.value: number for account, number in accounts.numbers.items()})
 
 
-_NARROW_WIDTH = 1100
-
-
 class AccountingExportView(Page):
-    """Show the accounting page of the Dues section: a three-step header and four cards in one or two columns."""
+    """Show a period in three cards: what to check, the accountant's file, and the lock."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context, self._can_write = context, not context.opened.store.is_read_only
         self.accounts: PeriodAccounts | None = None
         self._tables: dict[AccountingDocumentKind, AccountingTable] = {}
-        self._is_narrow: bool | None = None
         self._is_exporting = False
-        self.pill, self.period, self.steps = Pill(), PeriodField(self), ProgressStepper()
-        self.export_button = button(
-            _("Make the file"),
-            "primary",
-            icon="download",
-            on=self.export_rows,
-            tip=shortcut_hint(_("Make the file"), "Ctrl+E"),
-        )
+        self.period = PeriodField(self)
         self.more = icon_button("more", _("More actions"), on=self._show_more_menu)
-        self.header = PageHeader(_("File for the accountant"), "", self.period, self.export_button, self.more)
-        self.header.beside.insertWidget(1, self.pill)
-        self._head = Panel("surface", margins=(24, 10, 24, 10), spacing=8)
-        self._head.add(self.header, self.steps)
-        self.gaps, self.totals, self.pieces = ClosingIssuesCard(), DuesBalanceCard(), ExportDocumentsCard()
+        self.header = PageHeader(_("File for the accountant"), "", self.period, self.more)
+        self._head = Panel("surface", margins=(24, 10, 24, 10))
+        self._head.add(self.header)
+        self.gaps, self.pieces = ClosingIssuesCard(), ExportDocumentsCard(self.export_rows)
         self.locking = PeriodLockCard(self.lock_period)
         self._body = Panel("window", margins=(24, 12, 24, 12))
-        self._left, self._right = column(self.totals, self.pieces, None, spacing=12), column(None, spacing=12)
-        self._columns = row((self._left, 7), (self._right, 3), spacing=16)
-        self._body.add(self._columns, None)
+        self._body.add(column(self.gaps, self.pieces, self.locking, spacing=12), None)
         self.empty = EmptyState("table", "")
         self._stack = make_stack(make_centred_panel(self.empty, "window"), ScrollColumn(self._body))
         self.setLayout(column(self._head, divider_line(), (self._stack, 1), spacing=0))
-        self._arrange_cards(is_narrow=False)
         self.live = LiveQuery(self, context)
-        self._connect_signals()
-        self.export_button.setEnabled(False)
-        self.show_period(None)
-
-    def _connect_signals(self) -> None:
         self.period.chosen.connect(self.show_period)
-        self.steps.chosen.connect(self._go_to_step)
-        self.gaps.remedy_requested.connect(self._on_remedy_requested)
-        self.totals.term_chosen.connect(self._drill_down)
+        self.gaps.remedy_requested.connect(self._open_remedy)
         for piece, piece_line in self.pieces.lines.items():
-            piece_line.tick.toggled.connect(self._update_steps)
             piece_line.preview_requested.connect(partial(self.preview_document, piece))
             piece_line.siren_requested.connect(lambda: self.context.go_to(IdentitySettingsRoute()))
+        self.show_period(None)
 
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Hide the steps and subtitle when the page is short, and rearrange the cards for its width."""
-        super().resizeEvent(event)
-        for widget in (self.steps, self.header.subtitle):
-            widget.setVisible(self.height() >= COMPACT_HEIGHT)
-        self._arrange_cards(is_narrow=self.width() < theme.current().px(_NARROW_WIDTH))
-
-    def _arrange_cards(self, *, is_narrow: bool) -> None:
-        """Lay out the cards in two columns, or in one with the missing items first."""
-        if is_narrow != self._is_narrow:
-            self._is_narrow = is_narrow
-            for card in (self.gaps, self.locking):  # without removeWidget, a card keeps its old height
-                self._left.removeWidget(card)
-                self._right.removeWidget(card)
-            layout = self._left if is_narrow else self._right
-            layout.insertWidget(0, self.gaps)
-            layout.insertWidget(layout.count() - 1, self.locking)
-            self._columns.setStretch(1, 0 if is_narrow else 3)
+    def _open_remedy(self, route: Route) -> None:
+        self.context.go_to(route)
 
     def _update_tab_order(self) -> None:
-        """Make the tab order follow the steps. Must run again whenever a button is created."""
+        """Make the tab order follow the cards. Must run again whenever a button is created."""
         buttons = [child for card in self.focus_areas()[1:] for child in card.findChildren(QAbstractButton)]
-        set_tab_order(self, (self.period, self.export_button, self.more, self.steps, *buttons))
+        set_tab_order(self, (self.period, self.more, *buttons))
 
     # Loading
 
@@ -264,8 +216,6 @@ class AccountingExportView(Page):
             period_text if accounts.is_over else _("{span} · not over: provisional file", span=period_text)
         )
         self.period.show_accounts(accounts)
-        self.export_button.setText(_("Make the file again") if accounts.last_export else _("Make the file"))
-        self.export_button.setEnabled(not accounts.is_empty)
         self.empty.set_texts(
             _("Nothing happened in {year}", year=accounts.year)
             if accounts.year
@@ -275,60 +225,16 @@ class AccountingExportView(Page):
         self.empty.set_actions([])
         self._stack.setCurrentIndex(0 if accounts.is_empty else 1)
         self.gaps.show_accounts(accounts, can_write=self._can_write)
-        self.totals.show_accounts(accounts)
         self.pieces.show_tables(accounts, self._tables)
         self.locking.show_accounts(accounts, can_write=self._can_write)
-        self.pill.set_state(*_compute_pill_state(accounts))
-        self._update_steps()
         if self._body.isVisible():
             self._update_tab_order()
 
     def _show_load_error(self, error: UserError) -> None:
         """Replace the figures, which may be out of date, with the error and a retry button."""
-        self.empty.set_texts(_("The dues could not be read"), str(error))
+        self.empty.set_texts(_("The accounts could not be read"), str(error))
         self.empty.set_actions([button(_("Try again"), "primary", icon="refresh", on=self.live.reload)])
         self._stack.setCurrentIndex(0)
-
-    def _update_steps(self) -> None:
-        if (accounts := self.accounts) is None:
-            return
-        last_export, is_locked, count = (
-            accounts.last_export,
-            accounts.locking is not None,
-            len(self.pieces.selected_documents()) + 1,
-        )
-        export_text = ngettext("{count} piece", "{count} pieces", count)
-        if last_export is not None:
-            export_text = (
-                _("To be sent again")
-                if last_export.is_outdated
-                else _("made on {date}", date=format_short_date(last_export.made_on))
-            )
-        is_exported = last_export is not None and not last_export.is_outdated
-        reported_text = ngettext("{count} point told of", "{count} points told of", len(accounts.gaps))
-        points = reported_text if is_exported and accounts.gaps else _format_issue_count(accounts)
-        steps = (
-            ("check", pgettext("books", "Check"), points, is_locked or is_exported or not accounts.gaps),
-            ("make", _("Make and send"), export_text, is_exported),
-            (
-                "lock",
-                pgettext("books", "Lock"),
-                _("until {date}", date=format_short_date(accounts.span.last_on)),
-                is_locked,
-            ),
-        )
-        current_key = next((key for key, _name, _detail, is_done in steps if not is_done), "")
-        self.steps.set_steps(
-            [
-                ProgressStep(
-                    key=key,
-                    name=name,
-                    detail=detail,
-                    state="done" if is_done else "current" if key == current_key else "later",
-                )
-                for key, name, detail, is_done in (() if accounts.is_empty else steps)
-            ]
-        )
 
     # User actions
 
@@ -362,9 +268,8 @@ class AccountingExportView(Page):
             action=_("Prepare the e-mail"),
             on_action=partial(self._prepare_mail, accounts, target),
         )
-        # the steps are hidden, so show the lock card
-        if self.steps.isHidden() and accounts.is_over and accounts.locking is None:
-            self._go_to_step("lock")
+        if accounts.is_over and accounts.locking is None:
+            scroll_into_view(self.locking)
 
     def _prepare_mail(self, accounts: PeriodAccounts, archive: Path) -> None:
         """Open a draft in the mail program with the archive attached and no recipient."""
@@ -408,17 +313,12 @@ class AccountingExportView(Page):
         """Ask for confirmation, then lock the displayed period. Enter answers « Pas maintenant »."""
         accounts, accounting = self.accounts, self.context.opened.accounting
         assert accounts is not None
-        dues, payments = (accounts.total(term).count for term in (DuesBalanceTerm.CALLED, DuesBalanceTerm.RECEIVED))
-        count_texts = [ngettext("{count} due", "{count} dues", dues)]
-        count_texts.append(ngettext("{count} payment", "{count} payments", payments))
-        if deposit_slips := len({cheque.deposit_slip for cheque in accounts.cheques}):
-            count_texts.append(ngettext("{count} deposit of cheques", "{count} deposits of cheques", deposit_slips))
-        message = _("{things} can no longer change, nor anything before them.", things=format_list(count_texts))
+        message = _("The amounts and dates up to that day can no longer change. You can unlock them, with a reason.")
         if count := len(accounts.gaps):
             message += " " + ngettext("{count} point is not settled.", "{count} points are not settled.", count)
         question = _("Lock the accounts until {date}?", date=format_short_date(accounts.span.last_on))
         if self.context.ask(self, question, message, verb=pgettext("books", "Lock"), safe=_("Not now")):
-            self.export_button.setFocus()
+            self.pieces.export_button.setFocus()
             act(self.context, lambda _progress: accounting.lock(accounts.span.last_on))
 
     def build_more_menu(self) -> QMenu:
@@ -455,63 +355,9 @@ class AccountingExportView(Page):
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         menu.popup(self.more.mapToGlobal(QPoint(self.more.width() - menu.sizeHint().width(), self.more.height())))
 
-    def _on_remedy_requested(self, target: Route | AccountingDocumentKind | None) -> None:
-        if isinstance(target, AccountingDocumentKind):
-            self.preview_document(target)
-        elif target is not None:
-            self.context.go_to(target)
-        elif self.accounts is not None:
-            open_unlock_dialog(self, self.accounts)
-
-    def _drill_down(self, term: DuesBalanceTerm) -> None:
-        """Open the screen or document behind a total.
-
-        A total that does not reconcile is a bug, so the bug report dialog opens instead.
-        """
-        accounts = self.accounts
-        assert accounts is not None
-        span = accounts.span
-        if accounts.total(term).difference:
-            BugDialog(self, "\n".join(map(str, (span, *accounts.totals))), accounts.figures[:8].upper()).open()
-        elif (piece := find_supporting_document(accounts, term)) is not None:
-            self.preview_document(piece)
-        elif term is DuesBalanceTerm.OWED_BEFORE:
-            months = 3 if span in accounts.quarters else 12
-            self.show_period(AccountingPeriod(add_months(span.first_on, -months), span.day_before))
-        elif term is DuesBalanceTerm.CALLED:
-            is_called = any(due.year == accounts.year for due in accounts.dues)
-            self.context.go_to(CampaignYearRoute(span.first_on.year) if is_called else DuesRoute())
-        else:
-            self.context.go_to(LateDuesRoute() if term is DuesBalanceTerm.OWED_AFTER else PaymentsRoute())
-
-    def _go_to_step(self, key: str) -> None:
-        card = {"check": self.gaps, "make": self.pieces}.get(key, self.locking)
-        scroll_into_view(card)
-        usable = (child for child in card.findChildren(QAbstractButton) if child.isVisible() and child.isEnabled())
-        next(usable, self.export_button).setFocus(Qt.FocusReason.TabFocusReason)
-
     def activate(self) -> None:
         self.period.setFocus()
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self._head, self.gaps, self.totals, self.pieces, self.locking]
-
-
-def _format_issue_count(accounts: PeriodAccounts) -> str:
-    count = len(accounts.gaps)
-    text = ngettext("{count} point to settle", "{count} points to settle", count)
-    return text if count else pgettext("books", "Complete")
-
-
-def _compute_pill_state(accounts: PeriodAccounts) -> tuple[str, str, str]:
-    """Return the (text, tone, sign) of the status pill beside the title."""
-    if accounts.is_empty:
-        return "", "neutral", ""
-    if accounts.last_export is not None and accounts.last_export.is_outdated:
-        return _("To be sent again"), "warn", "act"
-    if accounts.locking is not None:
-        return _("Locked on {date}", date=format_date(accounts.locking.locked_on)), "ok", "done"
-    if accounts.gaps:
-        return _format_issue_count(accounts), "warn", "part"
-    return (_format_issue_count(accounts), "ok", "done") if accounts.is_over else (_("Provisional"), "info", "wait")
+        return [self._head, self.gaps, self.pieces, self.locking]

@@ -14,7 +14,12 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_association_detail, load_currency, load_today
+from secretariat.features.association.queries import (
+    load_association_detail,
+    load_currency,
+    load_first_unlocked_date,
+    load_today,
+)
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
@@ -62,6 +67,7 @@ from secretariat.features.finance.rules import (
     PaymentMethod,
     PaymentReversal,
 )
+from secretariat.features.finance.rules.periods import DAY
 from secretariat.pdf.atomic_file_output import Target
 
 DEPOSIT_SLIP_COUNTER = "dues.undo_slip"
@@ -212,13 +218,20 @@ class DepositSlipActions(PaymentActions):
                     date=format_short_date(first),
                 )
                 raise ValidationError({"banked_on": error})
-            _move_to_bank(unit, self._deposit_cheques(unit, (payment.id,), command.banked_on)[0])
+            if command.banked_on < (open_on := load_first_unlocked_date(unit.session)):
+                error = UserError(
+                    N_("The accounts are locked until {until}: type a day from {first} on."),
+                    until=format_short_date(open_on - DAY),
+                    first=format_short_date(open_on),
+                )
+                raise ValidationError({"banked_on": error})
+            _move_to_bank(unit, self._deposit_cheques(unit, (payment.id,), command.banked_on)[0], command.banked_on)
 
     def mark_cheques_deposited(self, payment_ids: Collection[int]) -> None:
         """Record that cheques were deposited today without a slip. Raises like :meth:`create_deposit_slip`."""
         with self._store.write(N_("Cheques noted as at the bank already")) as unit:
             for cheque in self._deposit_cheques(unit, payment_ids, self._today(unit)):
-                _move_to_bank(unit, cheque)
+                _move_to_bank(unit, cheque, self._today(unit))
 
     def _lock_editable_payment(self, unit: WriteUnit, payment_id: int, version: int | None = None) -> Payment:
         """Lock and load a payment, checking that it is neither cancelled nor deposited."""
@@ -268,8 +281,14 @@ class DepositSlipActions(PaymentActions):
         return cheques
 
 
-def _move_to_bank(unit: WriteUnit, cheque: Payment) -> None:
-    cheque.deposit_from, cheque.account_id = None, load_default_account_id(unit.session)
+def _move_to_bank(unit: WriteUnit, cheque: Payment, on: date) -> None:
+    """Count a cheque at the bank since it was received or, if that date is locked, by a transfer on a date."""
+    cheque.deposit_from, bank_id = None, load_default_account_id(unit.session)
+    if (cheque.booked_on or on) >= load_first_unlocked_date(unit.session):
+        cheque.account_id = bank_id
+        return
+    transfer = Transaction(account_id=bank_id, paid_on=on, amount=cheque.amount, description=cheque.number)
+    add_transaction(unit, transfer, [SplitDraft(cheque.amount, account_id=cheque.account_id)])
 
 
 def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -62,13 +62,13 @@ def _sum_until(movements: list[tuple[date, Decimal]], on: date) -> Decimal:
     return sum((amount for day, amount in movements if day <= on), ZERO)
 
 
-def iter_daily_movements(session: Session) -> Iterator[tuple[int, date, Decimal]]:
+def iter_daily_movements(session: Session, *conditions: ColumnElement[bool]) -> Iterator[tuple[int, date, Decimal]]:
     """Yield ``(account id, date, amount)`` for the accounts' own transactions, then for transfers from the others."""
     own = select(Transaction.account_id, Transaction.booked_on, func.sum(Transaction.amount, type_=Cents))
-    own = own.where(is_booked(), Transaction.account_id.is_not(None))
+    own = own.where(is_booked(), Transaction.account_id.is_not(None), *conditions)
     yield from session.execute(own.group_by(Transaction.account_id, Transaction.booked_on)).all()  # type: ignore[misc]
     other = select_splits(Split.account_id, Transaction.booked_on, func.sum(Split.amount, type_=Cents))
-    other = other.where(is_booked(), Split.account_id.is_not(None))
+    other = other.where(is_booked(), Split.account_id.is_not(None), *conditions)
     for account_id, day, amount in session.execute(other.group_by(Split.account_id, Transaction.booked_on)):
         yield account_id, day, -amount
 

@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
+from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.routes import PaymentsRoute
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind
-from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 from secretariat.features.accounting.text import format_closing_issue
-from secretariat.features.accounting.ui.export_and_lock_page import AccountingExportView
+from secretariat.features.bookkeeping.ui.accountant_page import AccountingExportView
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.finance.rules import PaymentMethod
@@ -190,7 +190,7 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     view, handed = shown(opened), list[Path]()
     opened.context.ask_save = lambda _parent, _title, name, _kinds: home / name
     monkeypatch.setattr(
-        "secretariat.features.accounting.ui.export_and_lock_page.open_file", lambda _context, path: handed.append(path)
+        "secretariat.features.bookkeeping.ui.accountant_page.open_file", lambda _context, path: handed.append(path)
     )
     hands.click(view.pieces.lines[AccountingDocumentKind.DUES].tick)
     hands.press("Ctrl+E")
