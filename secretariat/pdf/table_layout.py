@@ -81,10 +81,11 @@ class PdfTableLayout:
         size: float = 8.5,
         pitch: float = 4.2,
         tallest: float = 200.0,
+        padding: float = _PAD,
     ) -> None:
         total_weight = sum(column.width for column in columns)
         self._left, self._wide = left, wide
-        self._size, self._pitch = size, pitch
+        self._size, self._pitch, self._padding = size, pitch, padding  # above and below a row
         self._line_limit = max(1, int((tallest - 2 * _PAD) / pitch))
         self._aligns = [column.align for column in columns]
         self._widths = [wide * column.width / total_weight for column in columns]
@@ -127,12 +128,12 @@ class PdfTableLayout:
 
         For PDF tagging, the first cell opens a table row, and every cell is tagged, even an empty one.
         """
-        height = (end - start) * self._pitch + 2 * _PAD
+        height = (end - start) * self._pitch + 2 * self._padding
         texts = []
         for index, cell in enumerate(lines):
             mark = marks[index > 0]
             for row, line in enumerate(cell[start:end] or ((),)):
-                baseline = _PAD + row * self._pitch + self._pitch / 2 + self._size * 0.12
+                baseline = self._padding + row * self._pitch + self._pitch / 2 + self._size * 0.12
                 texts.append(
                     PlacedText(
                         self._compute_text_x(index, line), baseline, line, self._size, fill, None if row else mark

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
@@ -19,6 +20,9 @@ from secretariat.features.finance.commands import SaveAccount, SaveFinanceCatego
 from secretariat.features.finance.mutations import SplitDraft
 from secretariat.features.finance.rows import AccountRow, FinanceCategoryRow
 from secretariat.features.finance.rules import AccountKind, CategoryKind
+from secretariat.features.finance.report_tables import build_printed_tables, describe_basis, format_report_dates, format_report_title
+from secretariat.features.finance.rows.financial_report import FinancialReport
+from secretariat.features.finance.rules import AccountingBasis
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -56,6 +60,50 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("--label", metavar="TEXT", default="")
     for parser in (account, income, expense, transfer):
         parser.add_argument("--on", metavar=_("DATE"), default="")
+    report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
+    report.add_argument("--year", type=int, help=_("the calendar year in which the association’s year starts"))
+    report.add_argument("--basis", choices=[basis.value for basis in AccountingBasis])
+    report.add_argument("--pdf", type=Path, metavar=_("FILE"))
+    report.add_argument("--xlsx", type=Path, metavar=_("FILE"))
+
+
+def print_report(context: CommandContext, arguments: Any) -> None:
+    finance = context.app.finance
+    report = finance.report(arguments.year, AccountingBasis(arguments.basis) if arguments.basis else None)
+    if arguments.pdf:
+        finance.write_report_pdf(report, arguments.pdf)
+    if arguments.xlsx:
+        finance.write_report_workbook(report, arguments.xlsx)
+    if arguments.json:
+        echo_json(_build_report_json(report))
+        return
+    for line in (format_report_title(report), format_report_dates(report), describe_basis(report.basis)):
+        echo(line)
+    for table in build_printed_tables(report):
+        echo("")
+        echo_table(
+            (table.title, *table.headers),
+            [(line.label, *(format_money(cell.amount, report.currency) for cell in line.cells)) for line in table.lines],
+        )
+
+
+def _build_report_json(report: FinancialReport) -> dict[str, object]:
+    totals = ("income", "expenses", "result", "owed", "to_pay", "credits", "vat", "deferred")
+    return {
+        "year": report.year,
+        "basis": report.basis.value,
+        "currency": report.currency,
+        **{name: f"{getattr(report, name):.2f}" for name in totals},
+        "categories": [
+            {"name": row.name, "kind": row.kind.value, "amount": f"{row.amount:.2f}"}
+            for row in report.categories
+            if row.amount
+        ],
+        "accounts": [
+            {"name": row.name, "opening": f"{row.opening:.2f}", "closing": f"{row.closing:.2f}"}
+            for row in report.accounts
+        ],
+    }
 
 
 def print_accounts(context: CommandContext, arguments: Any) -> None:

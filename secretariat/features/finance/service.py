@@ -6,7 +6,8 @@ import mimetypes
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -62,6 +63,14 @@ from secretariat.features.finance.rules import (
     ReceivableKind,
     TransactionKind,
 )
+from sqlalchemy.orm import Session
+from secretariat.features.association.queries import load_association, load_association_detail, load_logo, load_year_starting_in
+from secretariat.features.finance.queries.financial_report import load_book_years, load_financial_report
+from secretariat.features.finance.rows.financial_report import FinancialReport
+from secretariat.features.finance.rules import AccountingBasis
+
+if TYPE_CHECKING:
+    from secretariat.pdf.atomic_file_output import Target
 
 UNDO_PAYMENT = "finance.cancel_payment"
 _RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
@@ -231,11 +240,63 @@ class FinanceService(BaseService):
                 )
                 unit.touch(receivable)
 
+    def report(self, year: int | None = None, basis: AccountingBasis | None = None) -> FinancialReport:
+        """Load the financial report of the year that starts in ``year``, by default the current one."""
+        with self._store.read() as unit:
+            today = self._today(unit)
+            year = load_book_years(unit.session, today)[0].first_on.year if year is None else year
+            return load_financial_report(unit.session, year, today, basis)
+
+    def write_report_pdf(self, report: FinancialReport, target: Target) -> int:
+        """Write the financial report as a PDF and return the page count. Raises ``PdfWriteError``."""
+        with self._store.read() as unit:
+            return render_financial_report(unit.session, report, target)
+
+    def write_report_workbook(self, report: FinancialReport, target: Path) -> None:
+        from secretariat.features.finance.report_documents import write_financial_report_workbook
+
+        write_financial_report_workbook(target, report)
+
+    def set_budget(self, category_id: int, year: int, amount: Decimal | None) -> None:
+        """Set or, with None, remove a category's budget for the year that starts in ``year``. Raises ``UserError``."""
+        with self._store.write("") as unit:
+            category = unit.get(FinanceCategory, category_id)
+            label = load_year_starting_in(unit.session, year).label
+            unit.label(N_("Budget {year} saved: {name}"), year=label, name=category.display_name)
+            budget = unit.session.scalar(select(Budget).filter_by(category_id=category_id, year=year))
+            if amount is None:
+                if budget is not None:
+                    unit.delete(budget)
+                return
+            if amount < 0:
+                raise UserError(N_("Type the budget without a minus sign, even for an expense."))
+            budget = budget or Budget(category_id=category_id, year=year)
+            budget.amount = check_amount(amount, load_currency(unit.session))
+            unit.add(budget)
+
+    def set_basis(self, basis: AccountingBasis) -> None:
+        """Choose when income and expenses count in the financial report, for all years."""
+        is_cash = basis is AccountingBasis.CASH
+        message = N_("The report counts only what is paid") if is_cash else N_("The report counts unpaid amounts too")
+        with self._store.write(message) as unit:
+            load_association(unit.session).accounting_basis = basis.value
+
     def mark_conversion_notes_read(self) -> None:
         """Stop showing what the upgrade did."""
         with self._store.write(N_("Notes on the upgrade read")) as unit:
             for note in unit.session.scalars(select(ConversionNote)):
                 note.is_read = True
+
+
+def render_financial_report(
+    session: Session, report: FinancialReport, target: Target, *, invariant: bool = False
+) -> int:
+    """Write the financial report under the association's letterhead, and return the page count."""
+    from secretariat.features.association.letterhead_data import build_letterhead
+    from secretariat.features.finance.report_documents import write_financial_report_pdf
+
+    letterhead = build_letterhead(load_association_detail(session), load_logo(session))
+    return write_financial_report_pdf(target, report, letterhead, invariant=invariant)
 
 
 def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction:

@@ -154,7 +154,7 @@ def format_chapter_listing(
 def _format_tables(report: AnnualReport) -> list[str]:
     """Tabulate the main figures that are not zero, by theme if there are many."""
     sections = {
-        title: [figure for card in cards for figure in report.get_card_figures(card) if _is_printed(figure)]
+        title: [figure for card in cards for figure in report.get_card_figures(card) if _is_printed(report, figure)]
         for title, cards in _TABLE_SECTIONS
     }
     printed = [figure for figures in sections.values() for figure in figures]
@@ -178,7 +178,9 @@ def _format_table(report: AnnualReport, title: str, figures: Sequence[IndicatorF
     return "\n".join(f"| {' | '.join(row[:width])} |" for row in rows)
 
 
-def _is_printed(figure: IndicatorFigure) -> bool:
+def _is_printed(report: AnnualReport, figure: IndicatorFigure) -> bool:
+    if figure.key == "collected" and report.get("income") is not None:
+        return False  # it follows a year's dues whenever they are paid, so it would contradict the financial report
     return bool(figure.value) and figure.key not in _WORKING_FIGURES
 
 

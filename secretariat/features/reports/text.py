@@ -118,6 +118,8 @@ def format_figure_definition(report: AnnualReport, figure: IndicatorFigure) -> s
 
 def format_card_title(report: AnnualReport, card: ReportCard) -> str:
     """Return a report card's title, with provinces instead of départements where they apply."""
+    if card is ReportCard.MONEY and report.get("income") is not None:
+        return _("The finances")
     if card is ReportCard.MONEY and report.get("subsidies") is None:
         return _("Dues")
     return translate_for_report(report, card.label)

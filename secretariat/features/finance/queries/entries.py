@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from datetime import date
 
-from sqlalchemy import case, func, select
+from sqlalchemy import ColumnElement, case, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.member_kind import MemberKind
@@ -35,22 +36,29 @@ def load_accounting_basis(session: Session) -> AccountingBasis:
     return AccountingBasis.CASH if load_member_kind(session) is MemberKind.PERSONS else AccountingBasis.ACCRUAL
 
 
-def load_entries(session: Session, basis: AccountingBasis, last_on: date = LATEST) -> list[BookEntry]:
+def load_entries(
+    session: Session, basis: AccountingBasis, last_on: date = LATEST, category_ids: Collection[int] | None = None
+) -> list[BookEntry]:
     """Derive every entry up to a date, oldest first.
 
-    Opening balances make no entry: ``load_account_balances`` includes them.
+    Opening balances make no entry: ``load_account_balances`` includes them. With ``category_ids`` it is quicker, but
+    only the postings to those categories are complete.
     """
-    receivables, splits = _load_receivables(session), _load_splits(session, last_on)
+    bad_debts_id, of_receivables, of_splits = load_category_id(session, CategoryKey.BAD_DEBTS), [], []
+    if category_ids is not None and bad_debts_id not in category_ids:
+        of_receivables.append(Receivable.finance_category_id.in_(category_ids))
+        settled = select(Receivable.id).where(*of_receivables)
+        of_splits.append(Split.category_id.in_(category_ids) | Split.receivable_id.in_(settled))
+    receivables, splits = _load_receivables(session, *of_receivables), _load_splits(session, last_on, *of_splits)
     for split in splits:
         if split.receivable_id is not None:
             receivables[split.receivable_id].splits.append(split)
     first_month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
-    bad_debts_id = load_category_id(session, CategoryKey.BAD_DEBTS)
     settings = EntrySettings(basis, load_currency(session), first_month, bad_debts_id)
     return [entry for entry in build_entries(receivables, splits, settings) if entry.on <= last_on]
 
 
-def _load_receivables(session: Session) -> dict[int, ReceivableHistory]:
+def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dict[int, ReceivableHistory]:
     own, payment = Receivable.__table__.c, Transaction.__table__.c
     query = (
         select(
@@ -72,21 +80,24 @@ def _load_receivables(session: Session) -> dict[int, ReceivableHistory]:
             own.former_rules_until,
         )
         .outerjoin_from(Receivable.__table__, Transaction.__table__, payment.id == own.payment_id)
+        .where(*conditions)
         .order_by(own.id)
     )
     receivables = {row[0]: ReceivableHistory(*row) for row in session.execute(query).all()}
     line = ReceivableAdjustment.__table__.c
-    for row in session.execute(select(*line).order_by(line.noted_on, line.id)):
+    changes = select(*line).join(Receivable, Receivable.id == line.receivable_id).where(*conditions)
+    for row in session.execute(changes.order_by(line.noted_on, line.id)):
         is_waiver = row.kind is AdjustmentKind.REDUCTION and not row.is_automatic and row.former_headcount is None
         change = AmountChange(row.noted_on, row.amount, row.kind is AdjustmentKind.VAT, is_waiver)
         receivables[row.receivable_id].changes.append(change)
     invoices = select(Invoice.receivable_id, Invoice.issued_on, Invoice.number, Invoice.tax, Invoice.cancels_id)
+    invoices = invoices.join(Receivable, Receivable.id == Invoice.receivable_id).where(*conditions)
     for receivable_id, on, number, tax, cancels_id in session.execute(invoices.order_by(Invoice.id)):
         receivables[receivable_id].invoices.append(InvoiceIssue(on, number, None if cancels_id else tax))
     return receivables
 
 
-def _load_splits(session: Session, last_on: date) -> list[BookedSplit]:
+def _load_splits(session: Session, last_on: date, *conditions: ColumnElement[bool]) -> list[BookedSplit]:
     original_table = Transaction.__table__.alias("original")
     split, own, original = Split.__table__.c, Transaction.__table__.c, original_table.c
     query = (
@@ -108,7 +119,7 @@ def _load_splits(session: Session, last_on: date) -> list[BookedSplit]:
         )
         .join_from(Split.__table__, Transaction.__table__, own.id == split.transaction_id)
         .outerjoin(original_table, original.id == own.payment_id)
-        .where(own.booked_on <= last_on, own.kind != TransactionKind.MEMO)
+        .where(own.booked_on <= last_on, own.kind != TransactionKind.MEMO, *conditions)
         .order_by(own.booked_on, own.id, split.id)
     )
     return list(map(BookedSplit._make, session.execute(query).all()))

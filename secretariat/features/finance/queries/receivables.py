@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from sqlalchemy import ColumnElement
 from sqlalchemy.orm import Session
 
@@ -47,6 +49,12 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
         )
         for receivable, name, amount, paid in session.execute(query)
     )
+
+
+def load_unsettled_rows(session: Session, on: date) -> list[ReceivableRow]:
+    """Load what others still owe on a date (positive balances) and the bills still to pay, but no overpayment."""
+    rows = load_receivable_rows(session, ReceivableFilter(on=on))
+    return [row for row in rows if row.balance * row.amount > 0]
 
 
 def _build_conditions(chosen: ReceivableFilter) -> list[ColumnElement[bool]]:

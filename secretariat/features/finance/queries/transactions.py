@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
@@ -27,17 +28,139 @@ from secretariat.features.finance.rules import (
     ReceivableKind,
     TransactionKind,
 )
+from secretariat.core.money import Currency
+from secretariat.features.finance.queries.accounts import load_account_balances
+from secretariat.features.finance.queries.entries import load_entries
+from secretariat.features.finance.queries.receivables import load_unsettled_rows
+from secretariat.features.finance.rules import BookFigure
+from secretariat.features.finance.rules.entries import FIGURE_TARGETS, EntryCause, TargetKind
+from secretariat.features.finance.rules.periods import DAY
 from secretariat.features.members.models import Party
 
 _RECEIVABLE_LABELS = {ReceivableKind.CREDIT: N_("Credit"), ReceivableKind.VAT: N_("VAT")}
+_CAUSE_LABELS = {
+    EntryCause.CALLED: N_("amount owed"),
+    EntryCause.CHANGED: N_("amount changed"),
+    EntryCause.CANCELLED: N_("no longer owed"),
+    EntryCause.INVOICED: N_("VAT of the invoice"),
+    EntryCause.CREDITED: N_("VAT of the credit note"),
+    EntryCause.BEGUN: N_("start of the period"),
+    EntryCause.AHEAD: N_("paid in advance"),
+}
+_MOST_IDS = 500  # in one SQL statement
 
 
 def load_transaction_rows(session: Session, chosen: TransactionFilter) -> tuple[TransactionRow, ...]:
     """Load the transactions that count and match a filter, latest first.
 
     A reallocation moves no money, so it is listed only under what it concerns. A memo is listed only for its event,
-    its grant or its receivable.
+    its grant or its receivable. The shares of a figure of the financial report add up to it, with expenses negative.
     """
+    if not chosen.is_report_figure:
+        return _load_rows(session, chosen)
+    if chosen.figure is BookFigure.BALANCE:
+        return (*_load_rows(session, chosen), _load_opening_row(session, chosen))
+    rows = _load_unsettled_rows if chosen.figure in (BookFigure.OWED, BookFigure.TO_PAY) else _load_entry_rows
+    return tuple(sorted(rows(session, chosen), key=lambda row: (row.booked_on, abs(row.id)), reverse=True))
+
+
+def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[TransactionRow]:
+    """Load a row for each entry in a figure of the report: its transaction, or else the change of a receivable."""
+    categories = {category.id: category for category in session.scalars(select(FinanceCategory))}
+    category_ids = _list_category_ids(chosen, categories.values())
+    kinds = FIGURE_TARGETS[chosen.figure or BookFigure.RESULT]
+    currency, rows, shares = load_currency(session), [], {}
+    names = dict(session.execute(select(Party.id, Party.name)).all())
+    for index, entry in enumerate(load_entries(session, chosen.basis, chosen.last_on or LATEST, category_ids), start=1):
+        if entry.on < (chosen.first_on or date.min):
+            continue
+        postings = [
+            posting
+            for posting in entry.postings
+            if posting.target.kind in kinds and (category_ids is None or posting.target.id in category_ids)
+        ]
+        if not (share := ZERO - sum(posting.amount for posting in postings)):
+            continue
+        if entry.transaction_id is not None:
+            shares[entry.transaction_id] = share
+            continue
+        name = names.get(entry.party_id or 0, entry.name)
+        category_id = postings[0].target.id if postings[0].target.kind is TargetKind.CATEGORY else None
+        label = " · ".join(filter(None, (name, entry.description, _(_CAUSE_LABELS[entry.cause]))))
+        row = _build_derived_row(-index, entry.on, label, share, currency, number=entry.voucher, name=name)
+        destination = categories[category_id].display_name if category_id else ""
+        rows.append(_link_to_receivable(row, entry.party_id, entry.receivable_id, category_id, destination))
+    if len(shares) <= _MOST_IDS:
+        chosen = replace(chosen, ids=tuple(shares))
+    return [*rows, *(replace(row, share=shares[row.id]) for row in _load_rows(session, chosen) if row.id in shares)]
+
+
+def _load_unsettled_rows(session: Session, chosen: TransactionFilter) -> list[TransactionRow]:
+    currency, rows = load_currency(session), []
+    for owed in load_unsettled_rows(session, chosen.last_on or LATEST):
+        if (owed.balance > 0) == (chosen.figure is BookFigure.OWED):
+            label = " · ".join(filter(None, (owed.name, owed.description)))
+            row = _build_derived_row(
+                -owed.id, owed.called_on, label, owed.balance, currency, number=owed.reference, name=owed.name
+            )
+            rows.append(_link_to_receivable(row, owed.party_id, owed.id, owed.category_id, owed.category))
+    return rows
+
+
+def _load_opening_row(session: Session, chosen: TransactionFilter) -> TransactionRow:
+    assert chosen.first_on and chosen.account_id  # noqa: PT018
+    balance = load_account_balances(session, chosen.first_on - DAY, chosen.last_on or LATEST)[chosen.account_id]
+    return _build_derived_row(-1, chosen.first_on, _("Balance at the start"), balance, load_currency(session))
+
+
+def _build_derived_row(
+    row_id: int, on: date, label: str, share: Decimal, currency: Currency, *, number: str = "", name: str = ""
+) -> TransactionRow:
+    """Build a row that is no transaction. Like a reallocation, it has no account and moves no money."""
+    return TransactionRow(
+        id=row_id,
+        version=0,
+        kind=TransactionKind.REALLOCATION,
+        number=number,
+        booked_on=on,
+        description=label,
+        party_id=None,
+        name=name,
+        account_id=None,
+        account="",
+        amount=share,
+        share=share,
+        splits=(),
+        method=PaymentMethod.UNKNOWN,
+        cheque_number="",
+        bank="",
+        note="",
+        payment_id=None,
+        is_cancelled=False,
+        is_cleared=False,
+        receipt_name="",
+        search_key=search_key(label, number, format_short_date(on), format_money(abs(share), currency)),
+    )
+
+
+def _link_to_receivable(
+    row: TransactionRow, party_id: int | None, receivable_id: int | None, category_id: int | None, category: str
+) -> TransactionRow:
+    split = SplitRow(
+        amount=row.share,
+        receivable_id=receivable_id,
+        receivable_kind=None,
+        reference=row.number,
+        category_id=category_id,
+        account_id=None,
+        event_id=None,
+        grant_id=None,
+        destination=category,
+    )
+    return replace(row, party_id=party_id, splits=(split,))
+
+
+def _load_rows(session: Session, chosen: TransactionFilter) -> tuple[TransactionRow, ...]:
     accounts = {account.id: account.display_name for account in session.scalars(select(Account))}
     categories = {category.id: category for category in session.scalars(select(FinanceCategory))}
     category_ids = _list_category_ids(chosen, categories.values())
@@ -140,7 +263,7 @@ def _build_conditions(
     if split_conditions:
         settling = of_splits.outerjoin(Receivable, Receivable.id == Split.receivable_id)
         conditions.append(Transaction.id.in_(settling.where(*split_conditions)))
-    else:
+    elif chosen.figure not in FIGURE_TARGETS:
         conditions.append(Transaction.kind != TransactionKind.REALLOCATION)
     if not (chosen.event_id or chosen.grant_id or chosen.receivable_id):
         conditions.append(Transaction.kind != TransactionKind.MEMO)

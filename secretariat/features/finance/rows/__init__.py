@@ -10,6 +10,7 @@ from secretariat.features.finance.rules import (
     ZERO,
     AccountingBasis,
     AccountKind,
+    BookFigure,
     CategoryKey,
     CategoryKind,
     PaymentMethod,
@@ -49,8 +50,8 @@ class FinanceCategoryRow:
 class TransactionFilter:
     """Select transactions; every field that is set narrows the list. Dates are inclusive.
 
-    A category, event or grant is matched by a split, or by the receivable that the split settles. ``basis`` says which
-    figure of the financial report the list explains.
+    A category, event or grant is matched by a split, or by the receivable that the split settles. A filter on dates and
+    categories alone, or on a ``figure``, lists that figure of the financial report on the ``basis``.
     """
 
     first_on: date | None = None
@@ -64,6 +65,13 @@ class TransactionFilter:
     receivable_id: int | None = None
     ids: tuple[int, ...] | None = None
     basis: AccountingBasis = AccountingBasis.CASH
+    figure: BookFigure | None = None
+
+    @property
+    def is_report_figure(self) -> bool:
+        others = (self.account_id, self.event_id, self.grant_id, self.party_id, self.receivable_id, self.ids)
+        is_by_category = bool(self.category_id or self.category_kind) and all(other is None for other in others)
+        return is_by_category or self.figure is not None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,7 +94,8 @@ class TransactionRow:
     """Hold a transaction as it was entered, and its signed ``share`` in the filter that selected it.
 
     The share is the part in the chosen category, event or grant, or the movement of the chosen account; otherwise it is
-    the amount less any transfer. ``is_cleared`` is the tick of the chosen account.
+    the amount less any transfer. ``is_cleared`` is the tick of the chosen account. In a figure of the financial
+    report, a row with a negative ``id`` is no transaction: it is an amount owed or an opening balance.
     """
 
     id: int
@@ -111,6 +120,10 @@ class TransactionRow:
     is_cleared: bool
     receipt_name: str
     search_key: str
+
+    @property
+    def is_transaction(self) -> bool:
+        return self.id > 0
 
     @property
     def is_transfer(self) -> bool:

@@ -31,6 +31,18 @@ class AccountingBasis(enum.StrEnum):
     ACCRUAL = "accrual"
 
 
+class BookFigure(enum.StrEnum):
+    """List the figures of the financial report that are not the total of a category or of a kind of category."""
+
+    RESULT = "result"
+    BALANCE = "balance"  # of an account
+    OWED = "owed"
+    TO_PAY = "to_pay"
+    CREDITS = "credits"
+    VAT = "vat"
+    DEFERRED = "deferred"
+
+
 class CategoryKind(enum.StrEnum):
     INCOME = "income"
     EXPENSE = "expense"

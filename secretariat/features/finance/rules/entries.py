@@ -15,7 +15,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from secretariat.core.money import Currency, round_half_up
-from secretariat.features.finance.rules import ZERO, AccountingBasis, ReceivableKind, TransactionKind
+from secretariat.features.finance.rules import ZERO, AccountingBasis, BookFigure, ReceivableKind, TransactionKind
 
 
 class TargetKind(enum.StrEnum):
@@ -31,6 +31,15 @@ class TargetKind(enum.StrEnum):
     VAT = "vat"
     DEFERRED_INCOME = "deferred_income"
     PREPAID_EXPENSE = "prepaid_expense"
+
+
+FIGURE_TARGETS = {
+    BookFigure.RESULT: (TargetKind.CATEGORY,),
+    BookFigure.CREDITS: (TargetKind.CREDIT, TargetKind.UNKNOWN_CREDIT),
+    BookFigure.VAT: (TargetKind.VAT,),
+    BookFigure.DEFERRED: (TargetKind.DEFERRED_INCOME,),
+}
+"""The targets whose credits less debits make a figure."""
 
 
 class PostingTarget(NamedTuple):

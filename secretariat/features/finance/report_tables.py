@@ -1,0 +1,146 @@
+"""Arrange the financial report as tables, which the page, the PDF, the workbook and the command line all show."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.features.finance.rows import TransactionFilter
+from secretariat.features.finance.rows.financial_report import CategoryFigures, FinancialReport
+from secretariat.features.finance.rules import ZERO, AccountingBasis, BookFigure, CategoryKind
+
+
+class ReportCell(NamedTuple):
+    """Hold an amount with the ``filter`` that lists it, or with the ``(category id, year)`` of its budget."""
+
+    amount: Decimal | None
+    filter: TransactionFilter | None = None
+    budget_key: tuple[int, int] | None = None
+
+
+class ReportLine(NamedTuple):
+    label: str
+    cells: tuple[ReportCell, ...]
+    is_total: bool = False
+
+
+class ReportTable(NamedTuple):
+    title: str
+    headers: tuple[str, ...]
+    lines: tuple[ReportLine, ...]
+
+
+def format_report_title(report: FinancialReport) -> str:
+    return _("Financial report {past_year}", past_year=report.format_year())
+
+
+def format_report_dates(report: FinancialReport) -> str:
+    first, last = map(format_date, report.period)
+    return _("From {first} to {last} included", first=first, last=last)
+
+
+def describe_basis(basis: AccountingBasis) -> str:
+    """Say in plain words when income and expenses count."""
+    if basis is AccountingBasis.CASH:
+        return _("Income and expenses count on the day when they are paid (cash basis).")
+    return _("Income and expenses count as soon as they are owed, even if unpaid (accrual basis).")
+
+
+def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()) -> list[ReportTable]:
+    """Build the tables of income, expenses and result, with the categories in use and those of ``shown_ids``."""
+    headers = (
+        report.format_year(),
+        report.format_year(-1),
+        _("Budget {year}", year=report.format_year()),
+        _("Budget {year}", year=report.format_year(1)),
+    )
+    tables = []
+    for kind, title, total_label in (
+        (CategoryKind.INCOME, pgettext("financial report", "Income"), _("Total income")),
+        (CategoryKind.EXPENSE, pgettext("financial report", "Expenses"), _("Total expenses")),
+    ):
+        rows = [row for row in report.categories if row.kind is kind and (row.is_used or row.id in shown_ids)]
+        lines = [_build_category_line(report, row) for row in rows]
+        totals = [_add_up(line.cells[index].amount for line in lines) for index in range(len(headers))]
+        cells = _build_cells(report, TransactionFilter(category_kind=kind), totals)
+        tables.append(ReportTable(title, headers, (*lines, ReportLine(total_label, cells, is_total=True))))
+    results = [
+        _add_up((income.amount, expense.amount and -expense.amount))
+        for income, expense in zip(*(table.lines[-1].cells for table in tables), strict=True)
+    ]
+    label = _("Result (surplus)") if report.result > 0 else _("Result (deficit)") if report.result else _("Result")
+    cells = _build_cells(report, TransactionFilter(figure=BookFigure.RESULT), results)
+    return [*tables, ReportTable("", headers, (ReportLine(label, cells, is_total=True),))]
+
+
+def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
+    """Build the table of the accounts at both ends of the year, and that of what is unsettled at its end."""
+    first_on, last_on = report.period
+    headers = tuple(_("On {day}", day=format_short_date(day)) for day in report.period)
+    lines = []
+    for account in report.accounts:
+        chosen = TransactionFilter(first_on=first_on, last_on=last_on, account_id=account.id, figure=BookFigure.BALANCE)
+        lines.append(
+            ReportLine(account.name, (ReportCell(account.opening, chosen), ReportCell(account.closing, chosen)))
+        )
+    totals = tuple(ReportCell(_add_up(line.cells[index].amount for line in lines) or ZERO) for index in (0, 1))
+    unsettled = tuple(
+        ReportLine(label, (ReportCell(amount, TransactionFilter(last_on=last_on, basis=report.basis, figure=figure)),))
+        for figure, label, amount in (
+            (BookFigure.OWED, _("Still owed to the association"), report.owed),
+            (BookFigure.TO_PAY, _("Bills and expense claims to pay"), report.to_pay),
+            (BookFigure.CREDITS, _("Credits and advances received"), report.credits),
+            (BookFigure.VAT, _("VAT to pay to the State"), report.vat),
+            (BookFigure.DEFERRED, _("Income for a later period"), report.deferred),
+        )
+        if amount or figure is BookFigure.OWED
+    )
+    return [
+        ReportTable(_("Account balances"), headers, (*lines, ReportLine(_("Total"), totals, is_total=True))),
+        ReportTable(_("To receive and to pay"), headers[1:], unsettled),
+    ]
+
+
+def build_printed_tables(report: FinancialReport) -> list[ReportTable]:
+    """Build all the tables without the columns that are empty, such as a budget that nobody typed."""
+    tables = build_result_tables(report)
+    lines = [line for table in tables for line in table.lines]
+    kept = [index for index in range(len(tables[0].headers)) if not index or any(ln.cells[index].amount for ln in lines)]
+    narrowed = (
+        ReportTable(
+            table.title,
+            tuple(table.headers[index] for index in kept),
+            tuple(line._replace(cells=tuple(line.cells[index] for index in kept)) for line in table.lines),
+        )
+        for table in tables
+    )
+    return [*narrowed, *build_balance_tables(report)]
+
+
+def _build_category_line(report: FinancialReport, row: CategoryFigures) -> ReportLine:
+    actual = _build_cells(report, TransactionFilter(category_id=row.id), (row.amount, row.previous or None))
+    budgets = (
+        ReportCell(row.budget, budget_key=(row.id, report.year)),
+        ReportCell(row.next_budget, budget_key=(row.id, report.year + 1)),
+    )
+    return ReportLine(row.name, (*actual, *budgets))
+
+
+def _build_cells(
+    report: FinancialReport, chosen: TransactionFilter, amounts: Sequence[Decimal | None]
+) -> tuple[ReportCell, ...]:
+    """Build the cells of this year and last year, which open ``chosen``, then plain cells for any further amounts."""
+    current, previous = (
+        replace(chosen, first_on=period.first_on, last_on=period.last_on, basis=report.basis)
+        for period in (report.period, report.previous_period)
+    )
+    return ReportCell(amounts[0] or ZERO, current), ReportCell(amounts[1], previous), *map(ReportCell, amounts[2:])
+
+
+def _add_up(amounts: Iterable[Decimal | None]) -> Decimal | None:
+    known = [amount for amount in amounts if amount is not None]
+    return sum(known, ZERO) if known else None
