@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "dues", "events", "finance", "members"),
+    depends_on=("accounting", "association", "dues", "events", "finance", "meetings", "members", "reports"),
     is_optional=True,
     is_on_by_default=True,
     title=N_("Accounts"),

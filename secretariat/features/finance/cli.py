@@ -5,10 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from secretariat.cli.command_context import CommandContext, add_command, add_command_group
+from secretariat.cli.command_context import (
+    CommandContext,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_year_argument,
+)
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
@@ -18,11 +23,15 @@ from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import name_key
 from secretariat.features.finance.commands import SaveAccount, SaveFinanceCategory, SaveTransaction
 from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.report_tables import (
+    build_printed_tables,
+    describe_basis,
+    format_report_dates,
+    format_report_title,
+)
 from secretariat.features.finance.rows import AccountRow, FinanceCategoryRow
-from secretariat.features.finance.rules import AccountKind, CategoryKind
-from secretariat.features.finance.report_tables import build_printed_tables, describe_basis, format_report_dates, format_report_title
 from secretariat.features.finance.rows.financial_report import FinancialReport
-from secretariat.features.finance.rules import AccountingBasis
+from secretariat.features.finance.rules import AccountingBasis, AccountKind, CategoryKind
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -61,19 +70,24 @@ def add_commands(commands: Any) -> None:
     for parser in (account, income, expense, transfer):
         parser.add_argument("--on", metavar=_("DATE"), default="")
     report = add_command(finance, "report", print_report, _("show the financial report of a year"), has_json=True)
-    report.add_argument("--year", type=int, help=_("the calendar year in which the association’s year starts"))
+    report.add_argument(
+        "--year",
+        type=parse_year_argument,
+        metavar="Y",
+        help=_("the calendar year in which the association’s year starts"),
+    )
     report.add_argument("--basis", choices=[basis.value for basis in AccountingBasis])
-    report.add_argument("--pdf", type=Path, metavar=_("FILE"))
-    report.add_argument("--xlsx", type=Path, metavar=_("FILE"))
+    report.add_argument("--pdf", metavar=_("FILE"))
+    report.add_argument("--xlsx", metavar=_("FILE"))
 
 
 def print_report(context: CommandContext, arguments: Any) -> None:
     finance = context.app.finance
     report = finance.report(arguments.year, AccountingBasis(arguments.basis) if arguments.basis else None)
     if arguments.pdf:
-        finance.write_report_pdf(report, arguments.pdf)
+        finance.write_report_pdf(report, check_document_path(arguments.pdf, ending=".pdf"))
     if arguments.xlsx:
-        finance.write_report_workbook(report, arguments.xlsx)
+        finance.write_report_workbook(report, check_document_path(arguments.xlsx, ending=".xlsx"))
     if arguments.json:
         echo_json(_build_report_json(report))
         return
@@ -83,7 +97,10 @@ def print_report(context: CommandContext, arguments: Any) -> None:
         echo("")
         echo_table(
             (table.title, *table.headers),
-            [(line.label, *(format_money(cell.amount, report.currency) for cell in line.cells)) for line in table.lines],
+            [
+                (line.label, *(format_money(cell.amount, report.currency) for cell in line.cells))
+                for line in table.lines
+            ],
         )
 
 

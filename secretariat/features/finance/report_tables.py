@@ -109,7 +109,9 @@ def build_printed_tables(report: FinancialReport) -> list[ReportTable]:
     """Build all the tables without the columns that are empty, such as a budget that nobody typed."""
     tables = build_result_tables(report)
     lines = [line for table in tables for line in table.lines]
-    kept = [index for index in range(len(tables[0].headers)) if not index or any(ln.cells[index].amount for ln in lines)]
+    kept = [
+        index for index in range(len(tables[0].headers)) if not index or any(ln.cells[index].amount for ln in lines)
+    ]
     narrowed = (
         ReportTable(
             table.title,

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
+from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError, ValidationError
@@ -20,7 +21,15 @@ from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.association.queries import (
+    load_association,
+    load_association_detail,
+    load_currency,
+    load_first_unlocked_date,
+    load_logo,
+    load_today,
+    load_year_starting_in,
+)
 from secretariat.features.finance.commands import (
     ReceiptFile,
     SaveAccount,
@@ -50,12 +59,15 @@ from secretariat.features.finance.mutations import (
     take_payment_number,
 )
 from secretariat.features.finance.queries.accounts import load_account_id_for, load_account_rows, load_category_rows
+from secretariat.features.finance.queries.financial_report import load_book_years, load_financial_report
 from secretariat.features.finance.queries.invoices import load_invoice_rows
 from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.finance.queries.receivables import load_receivable_rows
 from secretariat.features.finance.queries.transactions import count_unbalanced_transactions, load_transaction_rows
+from secretariat.features.finance.rows.financial_report import FinancialReport
 from secretariat.features.finance.rules import (
     ZERO,
+    AccountingBasis,
     AccountKind,
     AdjustmentKind,
     CategoryKind,
@@ -63,11 +75,6 @@ from secretariat.features.finance.rules import (
     ReceivableKind,
     TransactionKind,
 )
-from sqlalchemy.orm import Session
-from secretariat.features.association.queries import load_association, load_association_detail, load_logo, load_year_starting_in
-from secretariat.features.finance.queries.financial_report import load_book_years, load_financial_report
-from secretariat.features.finance.rows.financial_report import FinancialReport
-from secretariat.features.finance.rules import AccountingBasis
 
 if TYPE_CHECKING:
     from secretariat.pdf.atomic_file_output import Target

@@ -11,6 +11,8 @@ from secretariat.core.i18n import N_, TextChoices
 
 LONGEST_SENTENCE = 600
 PRESIDENT_CHAPTER, FIGURES_CHAPTER, OWN_CHAPTER_PREFIX = "president", "figures", "own:"
+FINANCIAL_TOTALS = frozenset({"income", "expenses", "result"})
+"""Keys of the figures quoted from the financial report, which versions frozen before it existed do not have."""
 FULL_TIME_HOURS = 1607
 ATTENDANCE_BRACKETS = (0, 1, 6, 51)
 """Lower bounds, in participations, of the brackets of « Qui vient ? »."""

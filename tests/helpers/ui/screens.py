@@ -23,6 +23,7 @@ from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bank.service import BankService
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute, LateDuesRoute, NewDepositSlipRoute
+from secretariat.features.finance.routes import FinancialReportRoute
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.meetings.routes import (
@@ -150,6 +151,7 @@ SCREENS: dict[str, ScreenOpener] = {
     "tasks by objective": lambda window: window.go_to(AllTasksRoute()),
     "club": lambda window: window.go_to(CommitteeRoute()),
     "record": _open_member_record,
+    "financial report": lambda window: window.go_to(FinancialReportRoute()),
     "report": _open_report,
     "report text": _open_report_text,
     **{name: lambda window, name=name: window.show_settings(name) for name in SECTIONS},

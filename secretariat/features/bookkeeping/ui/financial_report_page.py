@@ -67,7 +67,7 @@ class BudgetEdit(MoneyEdit):
         self.setAlignment(Qt.AlignmentFlag.AlignRight)
         self.setFixedWidth(theme.current().px(_AMOUNT_WIDTH))
         self.editingFinished.connect(self.commit)
-        self.returnPressed.connect(self.focusNextChild)
+        self.returnPressed.connect(self._go_down)
 
     def show_saved(self, amount: Decimal | None, currency: str) -> None:
         """Show the stored amount, unless the user has typed another."""
@@ -82,7 +82,7 @@ class BudgetEdit(MoneyEdit):
         except UserError as error:
             self._show_refusal(error)
             return
-        set_prop(self, invalid=False)
+        set_prop(self, state="")
         if amount != self._saved:
             former, self._saved = self._saved, amount
 
@@ -92,8 +92,12 @@ class BudgetEdit(MoneyEdit):
 
             act(self._context, lambda _progress: self._save(amount), on_refused=on_refused, owner=self)
 
+    def _go_down(self) -> None:
+        if self.value() is not None or not self.text().strip():
+            self.focusNextChild()
+
     def _show_refusal(self, error: UserError) -> None:
-        set_prop(self, invalid=True)
+        set_prop(self, state="error")
         self._context.notify(str(error), kind="refused")
 
 

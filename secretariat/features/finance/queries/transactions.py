@@ -14,25 +14,25 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import Currency
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import Account, FinanceCategory, Receivable, Split, Transaction
+from secretariat.features.finance.queries.accounts import load_account_balances
 from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.finance.queries.entries import load_entries
+from secretariat.features.finance.queries.receivables import load_unsettled_rows
 from secretariat.features.finance.rows import SplitRow, TransactionFilter, TransactionRow
 from secretariat.features.finance.rules import (
     LATEST,
     ZERO,
+    BookFigure,
     PaymentMethod,
     PaymentReversal,
     ReceivableKind,
     TransactionKind,
 )
-from secretariat.core.money import Currency
-from secretariat.features.finance.queries.accounts import load_account_balances
-from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.queries.receivables import load_unsettled_rows
-from secretariat.features.finance.rules import BookFigure
 from secretariat.features.finance.rules.entries import FIGURE_TARGETS, EntryCause, TargetKind
 from secretariat.features.finance.rules.periods import DAY
 from secretariat.features.members.models import Party

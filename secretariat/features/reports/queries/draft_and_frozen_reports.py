@@ -38,7 +38,7 @@ from secretariat.features.reports.queries.attendance_and_membership_sql import l
 from secretariat.features.reports.queries.figure_builders import ReportContext
 from secretariat.features.reports.queries.figures import compute_report_figures
 from secretariat.features.reports.rows import AnnualReport, CardSentence, IndicatorFigure, ReportAssembly, ReportDetail
-from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FigureSourceLine, ReportCard
+from secretariat.features.reports.rules import CARDS_WITH_SENTENCE, FINANCIAL_TOTALS, FigureSourceLine, ReportCard
 from secretariat.features.reports.text import format_report_version_name, format_report_year, suggest_card_sentence
 
 REPORT_MEETING_KINDS = (MeetingKind.ORDINARY, MeetingKind.MIXED)
@@ -186,6 +186,7 @@ def load_report_detail(
             key
             for key in displayed_values | current_values
             if get_indicator_key(key) in counted_keys
+            and (key in displayed_values or key not in FINANCIAL_TOTALS)
             and displayed_values.get(key, (0, 0)) != current_values.get(key, (0, 0))
         ),
         years=_list_selectable_years(session, year, today),
