@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
+from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.errors import UserError
 from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import Territory
@@ -37,7 +38,7 @@ def club(app: Application) -> Application:
 
 @pytest.fixture
 def cluster(app: Application) -> Application:
-    app.association.create(CreateAssociation(name="Pôle Mer"))
+    InitialSetup(CreateAssociation(name="Pôle Mer")).perform(app)
     return app
 
 
@@ -150,7 +151,7 @@ def test_an_unpaid_bill_is_to_pay_and_is_an_expense_on_the_accrual_basis_only(cl
 
 
 def test_francs_have_no_decimals_in_the_vat_held_or_in_a_budget(app: Application) -> None:
-    app.association.create(CreateAssociation(name="Grappe", territory=Territory.CALEDONIE, currency="XPF"))
+    InitialSetup(CreateAssociation(name="Grappe", territory=Territory.CALEDONIE, currency="XPF")).perform(app)
     sale = add_debt(app, "10000", CategoryKey.SERVICES, date(2027, 1, 4))
     add_vat(app, sale, "1100", date(2027, 1, 4))
     settle_debt(app, sale, "5000", date(2027, 2, 1))
@@ -199,5 +200,5 @@ def test_the_command_prints_the_report_and_writes_its_workbook(run, tmp_path: Pa
     assert [printed[key] for key in ("income", "expenses", "result", "owed")] == ["0.00", "12.50", "-12.50", "0.00"]
     assert printed["categories"] == [{"name": "Assurance", "kind": "expense", "amount": "12.50"}]
     assert printed["accounts"] == [{"name": "Banque", "opening": "100.00", "closing": "87.50"}]
-    assert "Assurance" in str(read_table(workbook).rows)
+    assert ("Banque", "100", "87,5") in [row.cells for row in read_table(workbook).rows]
     assert "Résultat (déficit)" in run(*finance, "report", "--year", day.year).out
