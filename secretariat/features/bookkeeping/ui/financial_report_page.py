@@ -153,7 +153,7 @@ class ReportTablesCard(CardPanel):
                 if line.is_total:
                     grid.addWidget(divider_line(), grid.rowCount(), 0, 1, width + 1)
                 name = self._labels[table_index, line_index] = ElidedLabel("", "strong" if line.is_total else "")
-                grid.addWidget(name, top := grid.rowCount(), 0)
+                grid.addWidget(name, top := grid.rowCount(), 0, 1, first_column)
                 for index, cell in enumerate(line.cells):
                     position = (table_index, line_index, index)
                     self.cells[position] = self._build_cell(position, cell, is_total=line.is_total)
@@ -223,7 +223,7 @@ class FinancialReportPage(Page):
         pdf = button("PDF", icon="file", on=self.print_rows)
         title = label(_("Financial report"), "title")
         head.add(row(title, self.years, (self.dates, 1), pdf, excel, self.attach_button, spacing=10))
-        self._cards = row((self.results, 2), (self.balances, 1), spacing=16)
+        self._cards = row((self.results, 3), (self.balances, 2), spacing=16)
         scroller = ScrollColumn(wrap_layout(column(self._cards, None, margins=(20, 16))))
         self.setLayout(column(head, divider_line(), (scroller, 1), spacing=0))
         self.attach_button.hide()
