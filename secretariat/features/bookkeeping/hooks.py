@@ -2,21 +2,108 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable, Iterator
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bookkeeping import FEATURE
-from secretariat.features.finance.routes import FinancialReportRoute
+from secretariat.features.bookkeeping.transaction_routes import (
+    AccountListRoute,
+    ConversionNotesRoute,
+    FinanceCategoriesRoute,
+    NewReceivableRoute,
+    ReceivablesRoute,
+)
+from secretariat.features.finance.routes import FinancialReportRoute, NewTransactionRoute, TransactionsRoute
+from secretariat.features.finance.rules import CategoryKind
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
-from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem, TodoOwner, Urgency
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 from secretariat.hookspecs.window import PAGES, PageSpec, Tab
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from sqlalchemy.orm import Session
 
+    from secretariat.application import Application
+    from secretariat.core.routes import Route
+    from secretariat.features.bookkeeping.ui.financial_report_page import FinancialReportPage
+    from secretariat.features.bookkeeping.ui.transactions_page import TransactionsPage
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
+
+
+def _load_transactions_page() -> type[TransactionsPage]:
+    from secretariat.features.bookkeeping.ui.transactions_page import TransactionsPage
+
+    return TransactionsPage
+
+
+PAGES.add(
+    FEATURE,
+    PageSpec(
+        key="transactions",
+        tab=Tab.ACCOUNTS,
+        label=N_("Transactions"),
+        routes=(TransactionsRoute, ReceivablesRoute, AccountListRoute, FinanceCategoriesRoute, ConversionNotesRoute),
+        load=_load_transactions_page,
+    ),
+    order=10,
+)
+
+
+@PALETTE_COMMANDS.implement(FEATURE, order=30)
+def _list_transaction_commands() -> list[PaletteCommand]:
+    commands: tuple[tuple[str, str, Route], ...] = (
+        (N_("New expense"), N_("purchase spend rent receipt till"), NewTransactionRoute()),
+        (N_("New income"), N_("takings money received interest"), NewTransactionRoute(kind=CategoryKind.INCOME)),
+        (N_("Transfer between your accounts"), N_("cash deposit withdrawal savings"), NewTransactionRoute(kind=None)),
+        (N_("Balances of the accounts"), N_("bank cash box savings opening treasury"), AccountListRoute()),
+        (N_("Expense claim or bill to pay"), N_("refund volunteer supplier"), NewReceivableRoute()),
+        (N_("Amount to receive"), N_("sale sponsor promise"), NewReceivableRoute(kind=CategoryKind.INCOME)),
+        (N_("To receive and to pay"), N_("debts owed suppliers VAT"), ReceivablesRoute()),
+        (N_("Transactions"), N_("accounts bookkeeping income expenses tick"), TransactionsRoute()),
+        (N_("Categories of income and expenses"), N_("chart of accounts headings"), FinanceCategoriesRoute()),
+    )
+    return [
+        PaletteCommand(title=title, keywords=keywords, icon="bank", route=route) for title, keywords, route in commands
+    ]
+
+
+@PALETTE_DETAILS.implement(FEATURE)
+def _load_balances_detail(app: Application) -> dict[Route, str]:
+    from secretariat.core.locale_formatting import format_money, join_details
+
+    currency = app.association.detail().currency
+    balances = (f"{row.name} {format_money(row.balance, currency)}" for row in app.finance.accounts() if row.balance)
+    return {AccountListRoute(): join_details(*balances)}
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=66)
+def _iter_transaction_entries(session: Session, now: datetime, today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.bookkeeping.transaction_list import iter_transaction_entries
+
+    return iter_transaction_entries(session, now, today)
+
+
+@TODO_ITEMS.implement(FEATURE, order=24)
+def _iter_conversion_todos(app: Application, _now: datetime) -> Iterator[TodoItem]:
+    from secretariat.features.bookkeeping.transaction_rows import format_conversion_notice
+
+    if notes := app.finance.conversion_notes():
+        yield TodoItem(
+            key="conversion_notes",
+            urgency=Urgency.TODAY,
+            owner=TodoOwner.TREASURER,
+            icon="bank",
+            tone="warn",
+            title=_("Check the conversion of your accounts"),
+            detail=format_conversion_notice(len(notes)),
+            verb=_("Read"),
+            route=ConversionNotesRoute(),
+        )
 
 
 def _load_accountant_page() -> Callable[[UiContext], Page]:

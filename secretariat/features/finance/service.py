@@ -102,24 +102,13 @@ class FinanceService(BaseService):
     def save_account(self, command: SaveAccount) -> int:
         """Add or update an account and return its id. Raises ``ValidationError``."""
         with self._store.write(N_("Account saved: {name}"), name=command.name) as unit:
-            accounts = unit.session.scalars(select(Account).order_by(Account.id)).all()
-            if command.id is not None:
-                account = unit.load(Account, command.id, command.version)
-            else:
-                unnamed = (other for other in accounts if other.kind is command.kind and not other.name)
-                account = next(unnamed, None) or add_account(unit, command.kind)
-            _check_name_is_free(command.name, (other for other in accounts if other is not account and other.name))
-            if account.kind is not command.kind:
-                _check_kind_remains(account, accounts, "kind")
-            opening = (_check_amount(unit, "opening_balance", command.opening_balance), command.opened_on)
-            if opening != (account.opening_balance, account.opened_on):
-                open_on = load_first_unlocked_date(unit.session)
-                if account.opened_on is None and open_on > date.min:
-                    account.opening_counts_from = open_on
-                account.opening_balance, account.opened_on = opening
-            account.name, account.kind, account.is_closed = command.name, command.kind, command.is_closed
-            account.ledger_number = command.ledger_number or account.ledger_number
-            return account.id
+            return _save_account(unit, command)
+
+    def save_accounts(self, commands: Iterable[SaveAccount]) -> None:
+        """Save the opening balances of several accounts as one action. Raises ``ValidationError``."""
+        with self._store.write(N_("Opening balances saved")) as unit:
+            for command in commands:
+                _save_account(unit, command)
 
     def delete_account(self, account_id: int) -> None:
         """Delete an account that was never used. Raises ``UserError``."""
@@ -356,6 +345,27 @@ def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
         reverse_payment(unit, transaction, _("Entered by mistake"), load_today(unit))
     else:
         delete_transaction(unit, transaction)
+
+
+def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
+    accounts = unit.session.scalars(select(Account).order_by(Account.id)).all()
+    if command.id is not None:
+        account = unit.load(Account, command.id, command.version)
+    else:
+        unnamed = (other for other in accounts if other.kind is command.kind and not other.name)
+        account = next(unnamed, None) or add_account(unit, command.kind)
+    _check_name_is_free(command.name, (other for other in accounts if other is not account and other.name))
+    if account.kind is not command.kind:
+        _check_kind_remains(account, accounts, "kind")
+    opening = (_check_amount(unit, "opening_balance", command.opening_balance), command.opened_on)
+    if opening != (account.opening_balance, account.opened_on):
+        open_on = load_first_unlocked_date(unit.session)
+        if account.opened_on is None and open_on > date.min:
+            account.opening_counts_from = open_on
+        account.opening_balance, account.opened_on = opening
+    account.name, account.kind, account.is_closed = command.name, command.kind, command.is_closed
+    account.ledger_number = command.ledger_number or account.ledger_number
+    return account.id
 
 
 def _needs_number(command: SaveTransaction) -> bool:

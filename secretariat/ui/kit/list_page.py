@@ -54,6 +54,7 @@ class ListPage(Page, Generic[R]):
     empty_icon: ClassVar[str] = "list"
     empty_title: ClassVar[str] = N_("Nothing here")
     empty_hint: ClassVar[str] = ""
+    has_ticks: ClassVar[bool] = False  # the table is then a ``CheckableTableView`` that calls ``is_ticked``
 
     loaded = Signal()
 
@@ -70,6 +71,7 @@ class ListPage(Page, Generic[R]):
             hint=_(self.search_hint),
             name=_(self.title),
             nothing=_("Nothing here"),
+            is_ticked=self.is_ticked if self.has_ticks else None,
         )
         self.list.get_name = next((entry for entry in columns if entry.kind == "strong"), columns[0]).text
         self.inspector = RecordInspector()
@@ -123,6 +125,9 @@ class ListPage(Page, Generic[R]):
     def list_actions(self, row: R) -> list[MenuItem]:
         """List what can be done with a row, the most useful first."""
         return [self.get_edit_action(row), self.get_delete_action(row)]
+
+    def is_ticked(self, row: R) -> bool:
+        return False
 
     def build_empty_actions(self) -> list[QPushButton]:
         """Build the buttons shown instead of an empty list."""

@@ -1,0 +1,256 @@
+"""Load what the page « Opérations » shows, and save what its forms add to the commands of the book."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from datetime import date, datetime
+from decimal import Decimal
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date, join_details
+from secretariat.core.text_normalization import search_key
+from secretariat.db.attachments import read_attachment_file
+from secretariat.db.column_types import Cents
+from secretariat.features.association.base_service import BaseService, query_method
+from secretariat.features.association.queries import load_currency, load_today
+from secretariat.features.bookkeeping.transaction_rows import (
+    VAT_ROW_ID,
+    BookChoices,
+    BookLine,
+    BookListing,
+    BookOverview,
+)
+from secretariat.features.dues.queries import load_payer_rows
+from secretariat.features.events.models import Event
+from secretariat.features.finance.commands import ReceiptFile, SaveTransaction
+from secretariat.features.finance.conversion_notes import load_conversion_notes
+from secretariat.features.finance.models import (
+    Account,
+    Invoice,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+    VatLiability,
+)
+from secretariat.features.finance.mutations import add_receivable
+from secretariat.features.finance.queries.accounts import load_account_balances, load_account_rows, load_category_rows
+from secretariat.features.finance.queries.allocations import is_booked, select_splits
+from secretariat.features.finance.queries.entries import load_accounting_basis, load_entries
+from secretariat.features.finance.queries.receivables import load_receivable_rows
+from secretariat.features.finance.queries.transactions import load_transaction_rows
+from secretariat.features.finance.routes import TransactionsRoute
+from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
+from secretariat.features.finance.rules import (
+    LATEST,
+    ZERO,
+    AccountingBasis,
+    AdjustmentKind,
+    CategoryKind,
+    ReceivableKind,
+    TransactionKind,
+)
+from secretariat.features.finance.rules.entries import TargetKind
+from secretariat.features.finance.service import FinanceService, record_transaction
+from secretariat.features.members.models import Party
+from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
+
+_Sides = Mapping[int | None, CategoryKind]
+
+
+def load_book_listing(session: Session, chosen: TransactionFilter) -> BookListing:
+    """Load the lines that match a filter, latest first."""
+    rows = load_transaction_rows(session, chosen)
+    if chosen.account_id is not None:
+        lines = (_build_line(row, max(row.share, ZERO), max(-row.share, ZERO)) for row in rows)
+        return BookListing(lines=tuple(lines), cleared_balance=_load_cleared_balance(session, chosen.account_id))
+    sides: _Sides = {category.id: category.kind for category in load_category_rows(session)}
+    is_figure = chosen.category_id or chosen.category_kind or chosen.basis is AccountingBasis.ACCRUAL
+    if is_figure and (chosen.party_id, chosen.receivable_id, chosen.ids) == (None, None, None):
+        figure_lines = sorted(_iter_figure_lines(session, chosen, rows, sides), key=lambda line: line.on, reverse=True)
+        return BookListing(lines=tuple(figure_lines), cleared_balance=None)
+    return BookListing(lines=tuple(_build_split_line(row, chosen, sides) for row in rows), cleared_balance=None)
+
+
+def _build_line(row: TransactionRow, income: Decimal, expense: Decimal) -> BookLine:
+    return BookLine(
+        id=row.id,
+        on=row.booked_on,
+        description=row.description,
+        name=row.name,
+        income=income,
+        expense=expense,
+        search_key=row.search_key,
+        transaction=row,
+    )
+
+
+def _is_chosen(chosen: TransactionFilter, sides: _Sides, category_id: int | None, **ids: int | None) -> bool:
+    """Return whether an amount belongs to a filter; ``ids`` are named after the filter's fields."""
+    return (
+        chosen.category_id in (None, category_id)
+        and chosen.category_kind in (None, sides.get(category_id))
+        and all(getattr(chosen, name) in (None, value) for name, value in ids.items())
+    )
+
+
+def _build_split_line(row: TransactionRow, chosen: TransactionFilter, sides: _Sides) -> BookLine:
+    income = expense = ZERO
+    for split in row.splits:
+        ids = {"event_id": split.event_id, "grant_id": split.grant_id, "receivable_id": split.receivable_id}
+        if split.account_id is not None or not _is_chosen(chosen, sides, split.category_id, **ids):
+            continue
+        if sides.get(split.category_id) is CategoryKind.EXPENSE or split.receivable_kind is ReceivableKind.VAT:
+            expense -= split.amount
+        else:
+            income += split.amount
+    return _build_line(row, income, expense)
+
+
+def _iter_figure_lines(
+    session: Session, chosen: TransactionFilter, rows: tuple[TransactionRow, ...], sides: _Sides
+) -> Iterator[BookLine]:
+    """Yield what makes a figure of the financial report, from the entries that the report adds up."""
+    sums: defaultdict[int, dict[CategoryKind, Decimal]] = defaultdict(lambda: dict.fromkeys(CategoryKind, ZERO))
+    dates: dict[int, date] = {}
+    for entry in load_entries(session, chosen.basis, chosen.last_on or LATEST):
+        for posting in entry.postings if entry.on >= (chosen.first_on or date.min) else ():
+            category_id, ids = posting.target.id, {"event_id": posting.event_id, "grant_id": posting.grant_id}
+            if posting.target.kind is TargetKind.CATEGORY and _is_chosen(chosen, sides, category_id, **ids):
+                line_id = entry.transaction_id or -(entry.receivable_id or 0)
+                sums[line_id][sides[category_id]] += posting.amount
+                dates.setdefault(line_id, entry.on)
+    for row in rows:
+        if row.id in sums:
+            yield _build_line(row, ZERO - sums[row.id][CategoryKind.INCOME], sums[row.id][CategoryKind.EXPENSE])
+        elif row.kind is TransactionKind.MEMO:
+            yield _build_split_line(row, chosen, sides)
+    has_receivables = any(line_id < 0 for line_id in sums)
+    for receivable in load_receivable_rows(session, ReceivableFilter(is_open=False)) if has_receivables else ():
+        if (amounts := sums.get(-receivable.id)) and any(amounts.values()):
+            yield BookLine(
+                id=-receivable.id,
+                on=dates[-receivable.id],
+                description=receivable.description or receivable.reference,
+                name=receivable.name,
+                income=ZERO - amounts[CategoryKind.INCOME],
+                expense=amounts[CategoryKind.EXPENSE],
+                search_key=search_key(receivable.description, receivable.name, receivable.reference),
+                receivable=receivable,
+            )
+
+
+def _load_cleared_balance(session: Session, account_id: int) -> Decimal:
+    """Load an account's balance without the lines that are not ticked; its opening balance counts as ticked."""
+    opened_on = session.scalar(select(Account.opened_on).where(Account.id == account_id))
+    counts = (is_booked(), Transaction.booked_on >= (opened_on or date.min))
+    own = select(func.sum(Transaction.amount, type_=Cents)).where(Transaction.account_id == account_id)
+    other = select_splits(func.sum(Split.amount, type_=Cents)).where(Split.account_id == account_id)
+    return (
+        load_account_balances(session).get(account_id, ZERO)
+        - (session.scalar(own.where(*counts, ~Transaction.is_cleared)) or ZERO)
+        + (session.scalar(other.where(*counts, ~Split.is_cleared)) or ZERO)
+    )
+
+
+def _iter_vat_rows(session: Session, today: date) -> Iterator[ReceivableRow]:
+    """Yield one row for the VAT collected and not yet paid to the State, if there is any."""
+    sources = (
+        select(Invoice.id).where(Invoice.tax != 0),
+        select(ReceivableAdjustment.id).where(ReceivableAdjustment.kind == AdjustmentKind.VAT),
+    )
+    if not any(session.scalar(source.limit(1)) for source in sources):
+        return
+    entries = load_entries(session, load_accounting_basis(session), today)
+    if (balance := sum((entry.sum_postings(TargetKind.VAT) for entry in entries), ZERO)) < 0:
+        yield ReceivableRow(
+            id=VAT_ROW_ID,
+            version=0,
+            kind=ReceivableKind.VAT,
+            reference="",
+            description=_("VAT collected"),
+            party_id=None,
+            name=_("Tax office"),
+            category_id=None,
+            category="",
+            event_id=None,
+            grant_id=None,
+            called_on=today,
+            due_on=today,
+            is_cancelled=False,
+            amount=balance,
+            paid=ZERO,
+        )
+
+
+def read_receipt_file(path: Path) -> ReceiptFile:
+    """Read a file to keep with a transaction. Raises ``UserError`` if it is empty or too large."""
+    return ReceiptFile(name=path.name, content=read_attachment_file(path))
+
+
+class TransactionListService(BaseService):
+    listing = query_method(load_book_listing)
+
+    def overview(self) -> BookOverview:
+        with self._store.read() as unit:
+            session = unit.session
+            return BookOverview(
+                currency=load_currency(session),
+                accounts=load_account_rows(session),
+                categories=load_category_rows(session),
+                owed=(*load_receivable_rows(session, ReceivableFilter()), *_iter_vat_rows(session, self._today(unit))),
+                first_on=session.scalar(select(func.min(Transaction.booked_on))),
+                conversion_notes=tuple(load_conversion_notes(session)),
+            )
+
+    def choices(self) -> BookChoices:
+        with self._store.read() as unit:
+            today, query = self._today(unit), select(Event.id, Event.title, Event.starts_at, Event.time_zone)
+            events = [
+                (event_id, title, starts_at.astimezone(ZoneInfo(zone)).date())
+                for event_id, title, starts_at, zone in unit.session.execute(query)
+            ]
+            events.sort(key=lambda event: abs(event[2] - today))
+            return BookChoices(
+                payers=tuple(load_payer_rows(unit.session)),
+                events=tuple((id_, join_details(title, format_short_date(day))) for id_, title, day in events),
+            )
+
+    def save(self, command: SaveTransaction, receipt: Path | None = None) -> int:
+        """Save a transaction with a receipt and return its id; a split on ``VAT_ROW_ID`` pays the VAT held."""
+        if receipt is not None:
+            command = replace(command, receipt=read_receipt_file(receipt))
+        if all(split.receivable_id != VAT_ROW_ID for split in command.splits):
+            return FinanceService(self._store).save_transaction(command)
+        with self._store.write(N_("Payment of VAT recorded")) as unit:
+            vat_id = unit.session.scalar(select(VatLiability.id).limit(1))
+            vat_id = vat_id or add_receivable(unit, VatLiability(amount=ZERO, called_on=load_today(unit)), "TVA").id
+            splits = tuple(
+                split._replace(receivable_id=vat_id) if split.receivable_id == VAT_ROW_ID else split
+                for split in command.splits
+            )
+            return record_transaction(unit, replace(command, splits=splits)).id
+
+
+def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
+    """Yield a search entry for each transaction that has a label."""
+    query = select(Transaction, Party.name).outerjoin(Party, Party.id == Transaction.party_id)
+    currency = load_currency(session)
+    for transaction, party_name in session.execute(query.where(is_booked(), Transaction.description != "")):
+        label, name = transaction.description, party_name or transaction.payer
+        detail = join_details(format_money(abs(transaction.amount), currency), name)
+        yield SearchEntry(
+            SearchGroup.PAYMENTS,
+            TransactionsRoute(TransactionFilter(ids=(transaction.id,)), label),
+            SearchEntrySource(label, detail),
+            label,
+            detail=detail,
+            day=transaction.booked_on,
+            about=name,
+        )
