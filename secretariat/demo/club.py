@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from datetime import date, time, timedelta
 from decimal import Decimal
+from functools import partial
 from itertools import cycle
 from random import Random
 from typing import TYPE_CHECKING, Any
@@ -24,6 +25,7 @@ from secretariat.features.dues.commands import CallDues, RecordPayment, SaveScal
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.events.commands import BulkEvent, EventFields
 from secretariat.features.events.rules import EventKind
+from secretariat.features.finance.demo import create_demo_book
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.meetings.commands import SaveMeeting
 from secretariat.features.meetings.demo.simulation import SECRETARY, LiveMeetingSimulator
@@ -127,6 +129,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
     steps = (
         club.add_members,
         club.add_dues,
+        partial(create_demo_book, app, is_club=True),
         club.add_events,
         club.add_assemblies,
         club.add_bureau_meetings,

@@ -129,6 +129,7 @@ def _today(app: Application) -> date:
 UNTOUCHED = {
     "features",  # test_navigation.py
     "meeting notes",  # a blank page until something is typed: test_short_minutes_page.py
+    "finance categories",  # test_transactions_page.py
     "projects",
     "press releases",
     "press contacts",

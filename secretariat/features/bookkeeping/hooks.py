@@ -29,7 +29,6 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.core.routes import Route
-    from secretariat.features.bookkeeping.ui.financial_report_page import FinancialReportPage
     from secretariat.features.bookkeeping.ui.transactions_page import TransactionsPage
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -57,7 +56,7 @@ PAGES.add(
 @PALETTE_COMMANDS.implement(FEATURE, order=30)
 def _list_transaction_commands() -> list[PaletteCommand]:
     commands: tuple[tuple[str, str, Route], ...] = (
-        (N_("New expense"), N_("purchase spend rent receipt till"), NewTransactionRoute()),
+        (N_("New expense"), N_("purchase spend receipt till"), NewTransactionRoute()),
         (N_("New income"), N_("takings money received interest"), NewTransactionRoute(kind=CategoryKind.INCOME)),
         (N_("Transfer between your accounts"), N_("cash deposit withdrawal savings"), NewTransactionRoute(kind=None)),
         (N_("Balances of the accounts"), N_("bank cash box savings opening treasury"), AccountListRoute()),

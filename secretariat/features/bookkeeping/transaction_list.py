@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date, datetime
@@ -15,7 +14,6 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
-from secretariat.core.text_normalization import search_key
 from secretariat.db.attachments import read_attachment_file
 from secretariat.db.column_types import Cents
 from secretariat.features.association.base_service import BaseService, query_method
@@ -34,6 +32,7 @@ from secretariat.features.finance.conversion_notes import load_conversion_notes
 from secretariat.features.finance.models import (
     Account,
     Invoice,
+    Receivable,
     ReceivableAdjustment,
     Split,
     Transaction,
@@ -46,15 +45,19 @@ from secretariat.features.finance.queries.entries import load_accounting_basis, 
 from secretariat.features.finance.queries.receivables import load_receivable_rows
 from secretariat.features.finance.queries.transactions import load_transaction_rows
 from secretariat.features.finance.routes import TransactionsRoute
-from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
+from secretariat.features.finance.rows import (
+    ReceivableFilter,
+    ReceivableRow,
+    SplitRow,
+    TransactionFilter,
+    TransactionRow,
+)
 from secretariat.features.finance.rules import (
-    LATEST,
     ZERO,
-    AccountingBasis,
     AdjustmentKind,
+    BookFigure,
     CategoryKind,
     ReceivableKind,
-    TransactionKind,
 )
 from secretariat.features.finance.rules.entries import TargetKind
 from secretariat.features.finance.service import FinanceService, record_transaction
@@ -66,84 +69,40 @@ _Sides = Mapping[int | None, CategoryKind]
 
 def load_book_listing(session: Session, chosen: TransactionFilter) -> BookListing:
     """Load the lines that match a filter, latest first."""
-    rows = load_transaction_rows(session, chosen)
-    if chosen.account_id is not None:
-        lines = (_build_line(row, max(row.share, ZERO), max(-row.share, ZERO)) for row in rows)
-        return BookListing(lines=tuple(lines), cleared_balance=_load_cleared_balance(session, chosen.account_id))
     sides: _Sides = {category.id: category.kind for category in load_category_rows(session)}
-    is_figure = chosen.category_id or chosen.category_kind or chosen.basis is AccountingBasis.ACCRUAL
-    if is_figure and (chosen.party_id, chosen.receivable_id, chosen.ids) == (None, None, None):
-        figure_lines = sorted(_iter_figure_lines(session, chosen, rows, sides), key=lambda line: line.on, reverse=True)
-        return BookListing(lines=tuple(figure_lines), cleared_balance=None)
-    return BookListing(lines=tuple(_build_split_line(row, chosen, sides) for row in rows), cleared_balance=None)
-
-
-def _build_line(row: TransactionRow, income: Decimal, expense: Decimal) -> BookLine:
-    return BookLine(
-        id=row.id,
-        on=row.booked_on,
-        description=row.description,
-        name=row.name,
-        income=income,
-        expense=expense,
-        search_key=row.search_key,
-        transaction=row,
+    lines = tuple(
+        BookLine(row.id, row.search_key, row, *_divide_share(row, chosen, sides))
+        for row in load_transaction_rows(session, chosen)
     )
+    cleared_balance = None if chosen.account_id is None else _load_cleared_balance(session, chosen.account_id)
+    return BookListing(lines=lines, cleared_balance=cleared_balance)
 
 
-def _is_chosen(chosen: TransactionFilter, sides: _Sides, category_id: int | None, **ids: int | None) -> bool:
-    """Return whether an amount belongs to a filter; ``ids`` are named after the filter's fields."""
-    return (
-        chosen.category_id in (None, category_id)
-        and chosen.category_kind in (None, sides.get(category_id))
-        and all(getattr(chosen, name) in (None, value) for name, value in ids.items())
+def _divide_share(row: TransactionRow, chosen: TransactionFilter, sides: _Sides) -> tuple[Decimal, Decimal]:
+    """Return a row's share as (income, expense): by direction on one account, otherwise by the side of its category."""
+    splits = [split for split in row.splits if _is_chosen(split, chosen, sides)]
+    expenses = [
+        split
+        for split in splits
+        if sides.get(split.category_id) is CategoryKind.EXPENSE or split.receivable_kind is ReceivableKind.VAT
+    ]
+    if chosen.account_id is not None or chosen.figure not in (None, BookFigure.RESULT):
+        return max(row.share, ZERO), max(ZERO - row.share, ZERO)
+    if expenses and len(expenses) == len(splits):
+        return ZERO, ZERO - row.share
+    expense = ZERO - sum((split.amount for split in expenses), ZERO)
+    return row.share + expense, expense
+
+
+def _is_chosen(split: SplitRow, chosen: TransactionFilter, sides: _Sides) -> bool:
+    pairs = (
+        (chosen.category_id, split.category_id),
+        (chosen.category_kind, sides.get(split.category_id)),
+        (chosen.event_id, split.event_id),
+        (chosen.grant_id, split.grant_id),
+        (chosen.receivable_id, split.receivable_id),
     )
-
-
-def _build_split_line(row: TransactionRow, chosen: TransactionFilter, sides: _Sides) -> BookLine:
-    income = expense = ZERO
-    for split in row.splits:
-        ids = {"event_id": split.event_id, "grant_id": split.grant_id, "receivable_id": split.receivable_id}
-        if split.account_id is not None or not _is_chosen(chosen, sides, split.category_id, **ids):
-            continue
-        if sides.get(split.category_id) is CategoryKind.EXPENSE or split.receivable_kind is ReceivableKind.VAT:
-            expense -= split.amount
-        else:
-            income += split.amount
-    return _build_line(row, income, expense)
-
-
-def _iter_figure_lines(
-    session: Session, chosen: TransactionFilter, rows: tuple[TransactionRow, ...], sides: _Sides
-) -> Iterator[BookLine]:
-    """Yield what makes a figure of the financial report, from the entries that the report adds up."""
-    sums: defaultdict[int, dict[CategoryKind, Decimal]] = defaultdict(lambda: dict.fromkeys(CategoryKind, ZERO))
-    dates: dict[int, date] = {}
-    for entry in load_entries(session, chosen.basis, chosen.last_on or LATEST):
-        for posting in entry.postings if entry.on >= (chosen.first_on or date.min) else ():
-            category_id, ids = posting.target.id, {"event_id": posting.event_id, "grant_id": posting.grant_id}
-            if posting.target.kind is TargetKind.CATEGORY and _is_chosen(chosen, sides, category_id, **ids):
-                line_id = entry.transaction_id or -(entry.receivable_id or 0)
-                sums[line_id][sides[category_id]] += posting.amount
-                dates.setdefault(line_id, entry.on)
-    for row in rows:
-        if row.id in sums:
-            yield _build_line(row, ZERO - sums[row.id][CategoryKind.INCOME], sums[row.id][CategoryKind.EXPENSE])
-        elif row.kind is TransactionKind.MEMO:
-            yield _build_split_line(row, chosen, sides)
-    has_receivables = any(line_id < 0 for line_id in sums)
-    for receivable in load_receivable_rows(session, ReceivableFilter(is_open=False)) if has_receivables else ():
-        if (amounts := sums.get(-receivable.id)) and any(amounts.values()):
-            yield BookLine(
-                id=-receivable.id,
-                on=dates[-receivable.id],
-                description=receivable.description or receivable.reference,
-                name=receivable.name,
-                income=ZERO - amounts[CategoryKind.INCOME],
-                expense=amounts[CategoryKind.EXPENSE],
-                search_key=search_key(receivable.description, receivable.name, receivable.reference),
-                receivable=receivable,
-            )
+    return split.account_id is None and all(wanted in (None, value) for wanted, value in pairs)
 
 
 def _load_cleared_balance(session: Session, account_id: int) -> Decimal:
@@ -239,10 +198,12 @@ class TransactionListService(BaseService):
 
 
 def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
-    """Yield a search entry for each transaction that has a label."""
+    """Yield a search entry for each transaction that has a label, the many payments of places apart."""
+    of_tickets = select(Split.transaction_id).join(Receivable).where(Receivable.kind == ReceivableKind.TICKET)
     query = select(Transaction, Party.name).outerjoin(Party, Party.id == Transaction.party_id)
+    query = query.where(is_booked(), Transaction.description != "", Transaction.id.not_in(of_tickets))
     currency = load_currency(session)
-    for transaction, party_name in session.execute(query.where(is_booked(), Transaction.description != "")):
+    for transaction, party_name in session.execute(query):
         label, name = transaction.description, party_name or transaction.payer
         detail = join_details(format_money(abs(transaction.amount), currency), name)
         yield SearchEntry(

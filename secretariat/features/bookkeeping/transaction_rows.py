@@ -16,22 +16,18 @@ VAT_ROW_ID = -1
 """Id of the row for the VAT held, whose receivable is only created by the first payment."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True)
 class BookLine:
-    """Hold a line of the list: a transaction, or else what a receivable adds to a figure of the report.
+    """Hold a row of the list with its share divided between the two columns of amounts.
 
     Money that goes back, such as a bounced cheque, is a negative income, so that the totals are those of the report.
     """
 
     id: int
-    on: date
-    description: str
-    name: str
+    search_key: str
+    transaction: TransactionRow
     income: Decimal
     expense: Decimal
-    search_key: str
-    transaction: TransactionRow | None = None
-    receivable: ReceivableRow | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

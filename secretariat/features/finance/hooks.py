@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.features.finance import FEATURE
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
 
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from secretariat.db.personal_data import PersonalDataSpec
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
 
 
 @MODELS.implement(FEATURE)
@@ -72,3 +74,10 @@ def _add_commands(commands: Any) -> None:
 
 
 CLI_COMMANDS.add(FEATURE, CliCommands(("finance",), _add_commands))
+
+
+@DEMO_STEPS.implement(FEATURE, order=35)
+def _create_demo_book(demo: DemoContext) -> None:
+    from secretariat.features.finance.demo import create_demo_book
+
+    create_demo_book(demo.app, is_club=False)

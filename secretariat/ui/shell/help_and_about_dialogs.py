@@ -29,6 +29,7 @@ PAGES = (
     ("members", N_("Members"), "people"),
     ("import", N_("Importing your list"), "upload"),
     ("dues", N_("Dues"), "euro"),
+    ("accounts", N_("Accounts"), "bank"),
     ("financial_report", N_("Financial report"), "table"),
     ("events", N_("Events"), "calendar"),
     ("meetings", N_("Meetings"), "meeting"),

@@ -311,7 +311,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     # Menus
 
     def _fill_menus(self) -> None:
-        from secretariat.hookspecs.window import Menu, Tab
+        from secretariat.hookspecs.window import Menu
         from secretariat.ui.shell.main_window_menus import MenuAction, MenuChoice
         from secretariat.ui.shell.tabs import get_tab_label, list_tabs
 
@@ -378,8 +378,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                     partial(self.show_tab, tab),
                     (f"Ctrl+{number}",),
                 )
-                for number, tab in enumerate(Tab, start=1)
-                if tab in tabs
+                for number, tab in enumerate(tabs, start=1)
             ),
             MenuAction("next_part", _("&Next part of the tab"), self.next_part, ("Ctrl+Tab", "Ctrl+PgDown")),
             MenuAction(

@@ -99,7 +99,7 @@ class WindowHeader(QFrame):
             self._group.addButton(button)
             self._tabs[tab] = button
             layout.addWidget(button)
-        self._name_tabs(MemberKind.BOTH)
+        self._name_tabs(list(Tab), MemberKind.BOTH)
         layout.addStretch(1)
         self.search = SearchField(_("Search everywhere"), key="Ctrl+K", quiet=True, widths=(150, 232))
         self.search.setFocusPolicy(Qt.FocusPolicy.TabFocus)
@@ -148,13 +148,13 @@ class WindowHeader(QFrame):
 
     def set_tabs(self, tabs: Collection[Tab], member_kind: MemberKind) -> None:
         """Show these tabs, named for the kind of members, and hide the others."""
-        self._name_tabs(member_kind)
+        self._name_tabs(tabs, member_kind)
         for tab in Tab:
             self._tabs[tab].setHidden(tab not in tabs)
         self._fit()
 
-    def _name_tabs(self, member_kind: MemberKind) -> None:
-        for index, tab in enumerate(Tab, start=1):
+    def _name_tabs(self, tabs: Collection[Tab], member_kind: MemberKind) -> None:
+        for index, tab in enumerate(tabs, start=1):
             title = get_tab_label(tab, member_kind)
             self._tabs[tab].setText(title.replace("&", "&&"))
             self._tabs[tab].setAccessibleName(title)

@@ -21,9 +21,14 @@ from secretariat.core.routes import (
 )
 from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bank.service import BankService
+from secretariat.features.bookkeeping.transaction_routes import (
+    AccountListRoute,
+    FinanceCategoriesRoute,
+    ReceivablesRoute,
+)
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute, LateDuesRoute, NewDepositSlipRoute
-from secretariat.features.finance.routes import FinancialReportRoute
+from secretariat.features.finance.routes import FinancialReportRoute, TransactionsRoute
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.meetings.routes import (
@@ -118,6 +123,10 @@ SCREENS: dict[str, ScreenOpener] = {
     "subsidy": lambda window: window.go_to(GrantsRoute(1)),
     "subsidies": lambda window: window.go_to(GrantsRoute()),  # reopens the last grant shown
     "accountant": lambda window: window.go_to(AccountingRoute()),
+    "transactions": lambda window: window.go_to(TransactionsRoute()),
+    "receivables": lambda window: window.go_to(ReceivablesRoute()),
+    "accounts": lambda window: window.go_to(AccountListRoute()),
+    "finance categories": lambda window: window.go_to(FinanceCategoriesRoute()),
     "headcounts": lambda window: window.go_to(HeadcountsRoute()),
     "bank": _open_bank,
     "scales": lambda window: window.go_to(DuesScalesRoute()),

@@ -109,7 +109,10 @@ class AccountsList(BookList[AccountRow]):
             message = _("This account still holds {amount}. Record a transfer to empty it first.")
             self.context.notify(message.format(amount=self.format_amount(row.balance)), kind="refused")
             return
-        command, finance = replace(_build_account_command(row), is_closed=not row.is_closed), self.context.opened.finance
+        command, finance = (
+            replace(_build_account_command(row), is_closed=not row.is_closed),
+            self.context.opened.finance,
+        )
         act(self.context, lambda _progress: finance.save_account(command), owner=self)
 
     def new_record(self) -> None:

@@ -259,7 +259,9 @@ class TransactionForm(BookForm):
         edited, defaults = self._edited, self.setting.defaults
         self._person_source = source = edited or settled
         description = source.description if source and source.description != source.name else ""
-        self.add_date("paid_on", _("Date"), edited.booked_on if edited else self.setting.on, tense=DateTense.PAST, span=6)
+        self.add_date(
+            "paid_on", _("Date"), edited.booked_on if edited else self.setting.on, tense=DateTense.PAST, span=6
+        )
         self.set_required("paid_on", True)
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else settled and abs(settled.balance), 6)
         if kind is CategoryKind.INCOME:
@@ -270,7 +272,9 @@ class TransactionForm(BookForm):
         self.add_text("description", pgettext("book", "Label"), description, suggestions=self.setting.labels)
         of_kind = {category.id for category in self.book.categories if category.kind is kind}
         category_id = defaults.category_id if defaults.category_id in of_kind else None
-        self.add_category("category_id", _("Category"), kind, self._parts[0].category_id if self._parts else category_id)
+        self.add_category(
+            "category_id", _("Category"), kind, self._parts[0].category_id if self._parts else category_id
+        )
         picker = self.add_account("account_id", _("Account"), edited.account_id if edited else defaults.account_id)
         cheques = self.book.find_account(AccountKind.CHEQUES)
         if kind is CategoryKind.INCOME and cheques is not None and picker.findData(cheques.id) < 0:
@@ -296,7 +300,9 @@ class TransactionForm(BookForm):
         self._event_id = self._parts[0].event_id if self._parts else self.setting.defaults.event_id
         self.add_event(self._event_id)
         self.add_text("note", _("Note"), edited.note if edited else "")
-        self.add("receipt", _("Supporting document"), ReceiptButton(self.setting.page, edited.receipt_name if edited else ""))
+        self.add(
+            "receipt", _("Supporting document"), ReceiptButton(self.setting.page, edited.receipt_name if edited else "")
+        )
         self.more = button(_("More options"), "link", on=self._expand)
         self.split_button = button(_("Split between several categories"), "link", on=self._add_split)
         self.add_widget(wrap_layout(row(self.more, self.split_button, None)))
@@ -327,7 +333,8 @@ class TransactionForm(BookForm):
 
     def _list_offers(self, owed: Sequence[ReceivableRow]) -> list[tuple[int | None, str]]:
         def describe(debt: ReceivableRow) -> str:
-            return join_details(format_money(abs(debt.balance), self.book.currency), debt.description, debt.name)
+            amount = format_money(abs(debt.balance), self.book.currency)
+            return join_details(amount, debt.description or debt.category, debt.name, debt.reference)
 
         return [(None, _("Something else")), *((debt.id, describe(debt)) for debt in owed)]
 

@@ -16,9 +16,10 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, format_year_containing, join_details
 from secretariat.core.progress import Progress
+from secretariat.core.routes import PaymentsRoute
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.bookkeeping.transaction_list import read_receipt_file
-from secretariat.features.bookkeeping.transaction_routes import ReceivablesRoute
+from secretariat.features.bookkeeping.transaction_routes import AccountListRoute, ReceivablesRoute
 from secretariat.features.bookkeeping.transaction_rows import BookLine, BookListing
 from secretariat.features.bookkeeping.ui.book_list import BookHost, BookList
 from secretariat.features.bookkeeping.ui.transaction_forms import FormSetting, TransactionForm, TransferForm
@@ -29,13 +30,13 @@ from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, T
 from secretariat.features.finance.rules import (
     ZERO,
     AccountingBasis,
+    BookFigure,
     CategoryKind,
     PaymentMethod,
     ReceivableKind,
     TransactionKind,
 )
 from secretariat.features.finance.rules.periods import AccountingPeriod, list_years_since
-from secretariat.core.routes import PaymentsRoute
 from secretariat.ui.actions import act
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
@@ -87,7 +88,9 @@ class TransactionsList(BookList[BookLine]):
     def show_route(self, route: TransactionsRoute) -> None:
         """Show the filter of a route, or the current year if it has none."""
         self.list.clear_filters()
-        self.set_filter(self._build_usual_filter() if route.filter == TransactionFilter() else route.filter, route.title)
+        self.set_filter(
+            self._build_usual_filter() if route.filter == TransactionFilter() else route.filter, route.title
+        )
 
     def show_book(self) -> None:
         if not self._is_started:
@@ -102,9 +105,10 @@ class TransactionsList(BookList[BookLine]):
         self.live.set_query(lambda _app: self.service.listing(chosen), self._show_listing)
 
     def narrow(self, **fields: object) -> None:
-        """Change some fields of the filter."""
-        chosen = replace(self.filter, **fields)  # type: ignore[arg-type]
-        self.set_filter(replace(chosen, basis=AccountingBasis.CASH) if chosen.account_id else chosen, self._filter_title)
+        """Change some fields of the filter, which then no longer stands for a special figure of the report."""
+        chosen = replace(self.filter, figure=None, **fields)  # type: ignore[arg-type]
+        basis = chosen.basis if chosen.is_report_figure else AccountingBasis.CASH
+        self.set_filter(replace(chosen, basis=basis), self._filter_title)
 
     def _remove_filter(self, key: str) -> None:
         if key in _CLEARED_BY_CHIP:
@@ -145,9 +149,14 @@ class TransactionsList(BookList[BookLine]):
         sides = {CategoryKind.INCOME: pgettext("book", "Income"), CategoryKind.EXPENSE: _("Expenses"), None: ""}
         category = next((row.name for row in book.categories if row.id == chosen.category_id), "")
         other = ""
-        if chosen.ids is not None or chosen.event_id or chosen.grant_id or chosen.party_id or chosen.receivable_id:
+        if chosen.figure is BookFigure.BALANCE:
+            other = _("Opening balance included")
+        elif (
+            chosen.ids or chosen.event_id or chosen.grant_id or chosen.party_id or chosen.receivable_id or chosen.figure
+        ):
             other = self._filter_title or _("Selection")
-        if chosen.basis is AccountingBasis.ACCRUAL:
+        is_of_categories = chosen.is_report_figure and chosen.figure in (None, BookFigure.RESULT)
+        if chosen.basis is AccountingBasis.ACCRUAL and is_of_categories:
             other = join_details(other, _("Amounts owed included"))
         return period, account, category or sides[chosen.category_kind], other
 
@@ -155,7 +164,7 @@ class TransactionsList(BookList[BookLine]):
         self._listing = listing
         for line in listing.lines:
             tick, row = self._ticks.get(line.id), line.transaction
-            if tick and row and (tick[0] != row.version or tick[1] == row.is_cleared):
+            if tick and (tick[0] != row.version or tick[1] == row.is_cleared):
                 del self._ticks[line.id]
         for key, text in zip((*_CLEARED_BY_CHIP, "other"), self._describe_filter(), strict=True):
             self.list.chips.chip(key).set_value(text if len(text) <= 48 else f"{text[:47]}…")
@@ -163,7 +172,13 @@ class TransactionsList(BookList[BookLine]):
         self.show_rows(listing.lines)
 
     def list_filters(self) -> list[tuple[str, str, Callable[[BookLine], bool]]]:
-        return [("unticked", _("Not ticked"), lambda line: bool(line.transaction and not line.transaction.is_cleared))]
+        return [
+            (
+                "unticked",
+                _("Not ticked"),
+                lambda line: line.transaction.is_transaction and not line.transaction.is_cleared,
+            )
+        ]
 
     def get_all_label(self) -> str:
         return pgettext("transactions", "All")
@@ -171,10 +186,10 @@ class TransactionsList(BookList[BookLine]):
     # Content
 
     def add_columns(self, columns: Columns[BookLine]) -> None:
-        columns.add_date("date", _("Date"), lambda line: line.on, width=112)
-        columns.add_name("label", pgettext("book", "Label"), _format_label, width=200, min_width=120)
-        columns.add_text("category", _("Category"), self._format_category, width=180, min_width=90, stretch=2)
-        columns.add_text("account", _("Account"), _format_accounts, width=150, min_width=80, stretch=2)
+        columns.add_date("date", _("Date"), lambda line: line.transaction.booked_on, width=112)
+        columns.add_name("label", pgettext("book", "Label"), _format_label, width=240, min_width=120)
+        columns.add_text("category", _("Category"), self._format_category, width=170, min_width=90, stretch=1)
+        columns.add_text("account", _("Account"), _format_accounts, width=140, min_width=80, stretch=1)
         for key, title in (("income", pgettext("transaction", "Income")), ("expense", pgettext("book", "Expense"))):
             columns.add_number(
                 key,
@@ -190,9 +205,7 @@ class TransactionsList(BookList[BookLine]):
         return self.format_amount(amount) if (amount := _get_amount(key, line)) else ""
 
     def _format_category(self, line: BookLine) -> str:
-        if (row := line.transaction) is None:
-            return line.receivable.category if line.receivable else ""
-        if row.is_transfer:
+        if (row := line.transaction).is_transfer:
             return _("Transfer of {amount}", amount=self.format_amount(abs(row.amount)))
         return row.destinations
 
@@ -200,6 +213,8 @@ class TransactionsList(BookList[BookLine]):
         income, expenses = sum((line.income for line in rows), ZERO), sum((line.expense for line in rows), ZERO)
         amounts = {"income": self.format_amount(income), "expenses": self.format_amount(expenses)}
         count = ngettext("{count} line", "{count} lines", len(rows))
+        if self.filter.figure is BookFigure.BALANCE:
+            return join_details(count, _("Balance at the end: {amount}", amount=self.format_amount(income - expenses)))
         if (cleared := self._listing.cleared_balance) is not None:
             ticked = _("Ticked balance: {amount}", amount=self.format_amount(cleared))
             return join_details(ticked, _("In: {income} · Out: {expenses}", **amounts), count)
@@ -209,14 +224,16 @@ class TransactionsList(BookList[BookLine]):
         return join_details(count, _("Total: {amount}", amount=self.format_amount(income or expenses)))
 
     def summarize(self, row: BookLine) -> RecordSummary:
-        subtitles = [format_short_date(row.on), self.format_amount(row.income or row.expense)]
-        if (transaction := row.transaction) is None:
-            text = _("This amount counts from the day it was owed, whether or not it is paid.")
-            return RecordSummary(_format_label(row), subtitles, {self._format_category(row): text})
-        subtitles[1:] = [self.format_amount(abs(transaction.amount)), transaction.number]
+        transaction = row.transaction
+        amount = self.format_amount(abs(transaction.amount))
+        subtitles = [format_short_date(transaction.booked_on), amount, transaction.number]
+        if not transaction.is_transaction:
+            return RecordSummary(transaction.description, subtitles, {_("Category"): transaction.destinations})
         sign = -1 if transaction.amount < 0 else 1
         parts = (
-            join_details(split.destination, split.reference if split.category_id else "", self.format_amount(split.amount * sign))
+            join_details(
+                split.destination, split.reference if split.category_id else "", self.format_amount(split.amount * sign)
+            )
             for split in transaction.splits
         )
         sections = {
@@ -227,14 +244,20 @@ class TransactionsList(BookList[BookLine]):
             _("Supporting document"): transaction.receipt_name,
             _("Note"): transaction.note,
         }
-        return RecordSummary(row.description or self._format_category(row), subtitles, sections)
+        return RecordSummary(transaction.description or self._format_category(row), subtitles, sections)
 
     # Actions
 
     def list_actions(self, row: BookLine) -> list[MenuItem]:
         go_to, can_write = self.context.go_to, self.can_write
-        if (transaction := row.transaction) is None:
-            return [(_("See the amount owed"), partial(self.edit, row), True)]
+        if not (transaction := row.transaction).is_transaction:
+            return [
+                (
+                    _("See the amount owed") if transaction.splits else _("See the accounts"),
+                    partial(self.edit, row),
+                    True,
+                )
+            ]
         is_here = _is_edited_here(transaction)
         actions = [self.get_edit_action(row) if is_here else (_("See the payment"), partial(self.edit, row), True)]
         if transaction.receipt_name:
@@ -267,9 +290,12 @@ class TransactionsList(BookList[BookLine]):
     def edit(self, row: BookLine | None) -> None:
         if row is None:
             return
-        if row.receivable is not None:
-            self._show_receivable(row.receivable.id, row.receivable.reference)
-        elif (edited := row.transaction) is None or edited.kind is TransactionKind.DEPOSIT:
+        if not (edited := row.transaction).is_transaction:
+            if edited.splits and (receivable_id := edited.splits[0].receivable_id) is not None:
+                self._show_receivable(receivable_id, edited.number)
+            else:
+                self.context.go_to(AccountListRoute())
+        elif edited.kind is TransactionKind.DEPOSIT:
             self.context.go_to(PaymentsRoute())
         elif not _is_edited_here(edited):
             self.context.go_to(PaymentRoute(edited.payment_id or edited.id))
@@ -313,18 +339,20 @@ class TransactionsList(BookList[BookLine]):
             self.live.call_when_loaded(lambda: self.list.table.select_id(transaction_id))
 
     def delete(self, app: Application, row: BookLine) -> None:
-        if row.transaction is None:
-            raise UserError(N_("This line is an amount owed: open it to change it."))
+        if not row.transaction.is_transaction:
+            raise UserError(N_("This line is not a transaction. Open it to change it."))
         app.finance.delete_transactions([row.id])
 
     def is_ticked(self, row: BookLine) -> bool:
         if row.id in self._ticks:
             return self._ticks[row.id][1]
-        return row.transaction is not None and row.transaction.is_cleared
+        return row.transaction.is_cleared
 
     def _tick(self, lines: Sequence[BookLine], is_ticked: bool) -> None:
         """Save ticks, and show them at once so that the user can go down a statement without waiting."""
-        rows = [line.transaction for line in lines if line.transaction and self.is_ticked(line) != is_ticked]
+        rows = [
+            line.transaction for line in lines if line.transaction.is_transaction and self.is_ticked(line) != is_ticked
+        ]
         if not rows or not self.can_write:
             return
         if len(rows) > 1:
@@ -378,13 +406,12 @@ def _is_edited_here(row: TransactionRow) -> bool:
 
 
 def _format_label(line: BookLine) -> str:
-    text = line.description if line.name in line.description else join_details(line.description, line.name)
-    return text or (_("Transfer between your accounts") if line.transaction and line.transaction.is_transfer else "")
+    row = line.transaction
+    text = row.description if row.name in row.description else join_details(row.description, row.name)
+    return text or (_("Transfer between your accounts") if row.is_transfer else row.destinations)
 
 
 def _format_accounts(line: BookLine) -> str:
-    if (row := line.transaction) is None:
-        return ""
-    if not row.is_transfer:
+    if not (row := line.transaction).is_transfer:
         return row.account
     return " → ".join((row.destinations, row.account) if row.amount > 0 else (row.account, row.destinations))

@@ -86,7 +86,9 @@ class TransactionsPage(Page):
         self._choices_query = LiveQuery(self, context, lambda _app: service.choices(), self._keep_choices)
         self._choices_query.set_low_priority()
 
-    def _build_button(self, text: str, on: Callable[[], object], kind: str = "secondary", icon: str = "plus") -> QPushButton:
+    def _build_button(
+        self, text: str, on: Callable[[], object], kind: str = "secondary", icon: str = "plus"
+    ) -> QPushButton:
         new_button = button(text, kind, icon=icon, on=on)
         new_button.setEnabled(self._can_write)
         return new_button
@@ -122,7 +124,7 @@ class TransactionsPage(Page):
         self.notes_strip.add_action(button(_("Read"), compact=True, on=self.show_conversion_notes))
         self.opening_button = button(_("Enter the opening balances"), compact=True, on=self.ask_opening_balances)
         self.opening_strip.add_action(self.opening_button)
-        switch = Panel("window", margins=(16, 8, 16, 0))
+        switch = Panel("window", margins=(16, 8, 16, 4))
         buttons = (new_button for group in self._list_buttons.values() for new_button in group)
         switch.add(self.notes_strip, self.opening_strip, row(self.choice, None, *buttons))
         for strip in (self.notes_strip, self.opening_strip):
@@ -173,7 +175,7 @@ class TransactionsPage(Page):
         name = button(account.name, "link", on=show, tip=_("See the transactions"))
         amount = label(format_money(account.balance, self.book.currency), "sub")
         set_prop(amount, tone="bad" if account.balance < 0 else "")
-        figures = row(amount, None)
+        figures = row(amount, None, margins=(4, 0, 0, 0))  # in line with the text of the link
         if account.kind is AccountKind.CHEQUES and account.balance > 0 and self._can_write:
             slip = button(_("Make the deposit slip"), "link", on=partial(self.context.go_to, NewDepositSlipRoute()))
             figures.insertWidget(1, slip)
@@ -193,7 +195,7 @@ class TransactionsPage(Page):
         """Call ``open_form`` once what the forms offer is loaded."""
 
         def build_setting() -> None:
-            rows = (line.transaction for line in reversed(self.transactions.rows) if line.transaction)
+            rows = (line.transaction for line in reversed(self.transactions.rows))
             labels = {
                 row.description: split.category_id
                 for row in rows
@@ -289,4 +291,9 @@ class ConversionNotesDialog(ModalDialog):
 
     def _mark_read(self) -> None:
         finance = self._context.opened.finance
-        act(self._context, lambda _progress: finance.mark_conversion_notes_read(), on_done=lambda _none: self.accept(), owner=self)
+        act(
+            self._context,
+            lambda _progress: finance.mark_conversion_notes_read(),
+            on_done=lambda _none: self.accept(),
+            owner=self,
+        )
