@@ -22,8 +22,8 @@ _SENTENCES = {
     ),
     "opening_balance": N_("{subject}: the balance of {amount} on {date} was taken from your first statement."),
     "unexplained_line": N_(
-        "The bank line “{subject}” of {date} ({amount}) had no explanation when its period was locked. It stays there as "
-        "money to be identified, and its explanation counts after the lock."
+        "The bank line “{subject}” of {date} ({amount}) had no explanation when its period was locked. It stays there "
+        "as money to be identified, and its explanation counts after the lock."
     ),
     "cash_deposit": N_("“{subject}” of {date} ({amount}) is now a transfer with the cash box."),
     "unknown_transfers": N_(

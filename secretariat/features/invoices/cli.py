@@ -40,17 +40,18 @@ def add_commands(commands: Any) -> None:
     )
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
     issue_parser = add_command(
-        invoices, "issue", issue_invoices, _("give dues their invoices, dated today"), has_json=True
+        invoices, "issue", issue_invoices, _("invoice dues, places or sales, dated today"), has_json=True
     )
     issue_parser.add_argument("references", nargs="+", metavar="COT-…")
     issue_parser.add_argument(
         "--tax", choices=[taxation.value for taxation in Taxation], help=_("that of the last one by default")
     )
-    issue_parser.add_argument("--order", default="", metavar="TEXT", help=_("Member’s order number"))
+    issue_parser.add_argument("--order", default="", metavar="TEXT", help=_("Order number"))
     credit_parser = add_command(
         invoices, "credit", credit_invoice, _("cancel an invoice by a credit note"), has_json=True
     )
     credit_parser.add_argument("--reason", required=True, metavar="TEXT")
+    credit_parser.add_argument("--cancel-debt", action="store_true", help=_("the amount is no longer owed"))
     print_parser = add_command(invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"))
     penalty_parser = add_command(
         invoices, "penalty", show_late_penalty, _("work out what being late costs today; nothing is recorded")
@@ -81,24 +82,29 @@ def list_invoices(context: CommandContext, arguments: Any) -> None:
 
 
 def issue_invoices(context: CommandContext, arguments: Any) -> None:
-    """Issue invoices for the given dues. A due that is already invoiced keeps its invoice."""
+    """Issue invoices for the given receivables. One that is already invoiced keeps its invoice."""
     from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 
     app = context.app
-    dues = [find_due_by_reference(app, reference) for reference in arguments.references]
-    due_ids = tuple(due.id for due in dues)
-    taxation = arguments.tax or next((row.taxation for row in reversed(_get_service(app).invoices().rows)), None)
+    service = _get_service(app)
+    due_ids = tuple((service.find_debt(text) or find_due_by_reference(app, text)).id for text in arguments.references)
+    debts = service.debts(due_ids)
+    taxation = arguments.tax or service.invoices().find_last_taxation(is_for_dues=debts[0].is_due)
     if taxation is None:
-        raise UserError(N_("Say with --tax how dues are taxed: your accountant knows."))
+        raise UserError(N_("Say with --tax which tax applies: your accountant knows."))
     command = IssueInvoices(due_ids=due_ids, taxation=Taxation(taxation), order_reference=arguments.order)
     _echo_invoices(app, _get_service(app).issue_invoices(command), arguments)
-    if warning := format_undeliverable_invoice_warning(dues, _get_service(app).invoices(), command.taxation):
+    if warning := format_undeliverable_invoice_warning(debts, _get_service(app).invoices(), command.taxation):
         echo_error(warning)
 
 
 def credit_invoice(context: CommandContext, arguments: Any) -> None:
     """Cancel an invoice with a credit note."""
-    command = CreditInvoice(id=_find_invoice(context.app, arguments.number).id, reason=arguments.reason)
+    command = CreditInvoice(
+        id=_find_invoice(context.app, arguments.number).id,
+        reason=arguments.reason,
+        is_still_owed=not arguments.cancel_debt,
+    )
     _echo_invoices(context.app, (_get_service(context.app).credit_invoice(command),), arguments)
 
 
@@ -115,15 +121,15 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
     app, invoice = context.app, _find_invoice(context.app, arguments.number)
     if not _RATE.fullmatch(arguments.rate):
         raise UserError(N_("Type the rate as a number, for example 12.15."))
-    (due,) = (row for row in app.dues.member_dues(invoice.party_id) if row.id == invoice.receivable_id)
-    if not (invoice.is_active and due.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
+    (debt,) = _get_service(app).debts((invoice.receivable_id,))
+    if not (invoice.is_active and debt.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
         raise UserError(N_("Nothing is late of {number}."), number=invoice.number)
     currency_unit = get_currency(_get_service(app).invoices().currency)
-    amount = compute_late_penalty(due.balance, Decimal(arguments.rate.replace(",", ".")), days, currency_unit)
+    amount = compute_late_penalty(debt.balance, Decimal(arguments.rate.replace(",", ".")), days, currency_unit)
     if arguments.json:
         echo_json(
             {
-                "owed": due.balance,
+                "owed": debt.balance,
                 "days": days,
                 "penalty": amount,
                 "fee": RECOVERY_FEE if currency_unit is EUR else None,
@@ -133,7 +139,7 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
     echo(
         _(
             "Penalty on {owed} since {day}: {amount}",
-            owed=format_money(due.balance, currency_unit),
+            owed=format_money(debt.balance, currency_unit),
             day=format_short_date(invoice.due_on),
             amount=format_money(amount, currency_unit),
         )

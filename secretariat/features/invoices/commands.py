@@ -11,7 +11,7 @@ from secretariat.features.finance.rules.invoice_tax import Taxation
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IssueInvoices:
-    """Issue one invoice per due; ``order_reference`` is the member's own reference to print on it."""
+    """Issue one invoice per receivable of ``due_ids``; ``order_reference`` is the debtor's own reference to print on it."""
 
     due_ids: tuple[int, ...]
     taxation: Taxation
@@ -26,10 +26,11 @@ class IssueInvoices:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CreditInvoice:
-    """Cancel an invoice by a credit note, with its reason."""
+    """Cancel an invoice by a credit note, with its reason; the debt ends too unless it ``is_still_owed``."""
 
     id: int
     reason: str
+    is_still_owed: bool = True
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

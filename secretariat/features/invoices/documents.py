@@ -11,9 +11,9 @@ from typing import Any
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.features.dues.documents import build_payment_instructions
-from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.text.letter_template_types import PAYMENT_INSTRUCTIONS
 from secretariat.features.finance.rows.invoices import InvoiceRow
+from secretariat.features.invoices.rows import InvoicedDebt
 from secretariat.features.invoices.templates import INVOICE_LINES, PARTIES
 from secretariat.features.mail.correspondence import LETTER, LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
@@ -24,21 +24,24 @@ from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart,
 
 @dataclass(frozen=True, kw_only=True)
 class InvoiceLetters(LetterCorrespondence):
-    """Render one invoice or credit note per party id; the amount to pay follows the current state of the due."""
+    """Render one invoice or credit note per party id; the amount to pay follows the current state of the debt."""
 
     invoices: Mapping[int, InvoiceRow]
-    dues: Mapping[int, DueRow]
+    debts: Mapping[int, InvoicedDebt]
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
         """Build the template values for the invoice's number, amounts, deadline and credit note details."""
         invoice = self.invoices[addressee.party_id]
-        day, paid = invoice.cancelled_issue_on, self.dues[addressee.party_id].paid
+        debt = self.debts[addressee.party_id]
+        day, paid = invoice.cancelled_issue_on, debt.paid
         return {
             "invoice": invoice.number,
             "invoice_total": self._format_money(invoice.total),
             "received": self._format_money(paid) if paid else "",
             "owed": self._format_money(invoice.total - paid) if invoice.total > paid else "",
             "pay_by": format_date(invoice.due_on) if invoice.due_on > invoice.issued_on else "",
+            "for_dues": debt.is_due,
+            "still_owed": self._format_money(debt.balance) if debt.balance > 0 else "",
             "in_euros": self.stationery.association.currency == "EUR",
             "cancelled_invoice": _("{number} of {date}", number=invoice.cancels, date=format_date(day)) if day else "",
             "credit_reason": invoice.reason.rstrip(". "),
@@ -72,7 +75,7 @@ class InvoiceLetters(LetterCorrespondence):
 
         The amount received reflects current payments, as on the printed page.
         """
-        invoice, due = self.invoices[addressee.party_id], self.dues[addressee.party_id]
+        invoice, debt = self.invoices[addressee.party_id], self.debts[addressee.party_id]
         if not (invoice.taxation.is_vat and invoice.traders) or invoice.cancelled_by:
             return b""
         (seller, buyer), day = (FacturXParty(**values) for values in invoice.traders), invoice.cancelled_issue_on
@@ -82,7 +85,7 @@ class InvoiceLetters(LetterCorrespondence):
             due_on=invoice.due_on,
             seller=seller,
             buyer=buyer,
-            period=(due.starts_on, due.ends_on),
+            period=(debt.starts_on, debt.ends_on),
             lines=invoice.lines,
             rate=invoice.taxation.rate,
             tax=invoice.tax,
@@ -91,7 +94,7 @@ class InvoiceLetters(LetterCorrespondence):
         if day is not None:
             return build_facturx_xml(replace(bill, cancels=(invoice.cancels, day)))
         return build_facturx_xml(
-            replace(bill, paid=due.paid, paid_on=due.last_paid_on, iban=self.stationery.association.iban)
+            replace(bill, paid=debt.paid, paid_on=debt.last_paid_on, iban=self.stationery.association.iban)
         )
 
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
@@ -108,10 +111,10 @@ class InvoiceLetters(LetterCorrespondence):
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the parties block, the amounts table or, if money is owed, the payment instructions."""
         invoice = self.invoices[addressee.party_id]
-        due = self.dues[addressee.party_id]
-        if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > due.paid:
+        debt = self.debts[addressee.party_id]
+        if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > debt.paid:
             return build_payment_instructions(
-                self.stationery.association, invoice.total - due.paid, f"{invoice.number} {due.reference}"
+                self.stationery.association, invoice.total - debt.paid, f"{invoice.number} {debt.reference}"
             )
         return (
             self._build_parties_block(invoice)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_
 from secretariat.features.dues.ui.shared.hookspecs import DUE_MENUS, DueActionsBuilder
+from secretariat.features.finance.routes import InvoiceReceivablesRoute
 from secretariat.features.invoices import FEATURE
 from secretariat.features.invoices.routes import InvoicesRoute, SendInvoicesRoute
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
@@ -45,8 +46,14 @@ def _load_page() -> Callable[[UiContext], Page]:
 
 PAGES.add(
     FEATURE,
-    PageSpec(key="invoices", tab=Tab.DUES, label=N_("Invoices"), routes=(InvoicesRoute,), load=_load_page),
-    order=70,
+    PageSpec(
+        key="invoices",
+        tab=Tab.ACCOUNTS,
+        label=N_("Invoices"),
+        routes=(InvoicesRoute, InvoiceReceivablesRoute),
+        load=_load_page,
+    ),
+    order=40,
 )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.core.routes import DuesRoute
+from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute
 
 
@@ -19,5 +19,6 @@ class SendInvoicesRoute(ComposerRoute):
         return self.invoice_ids
 
 
-class InvoicesRoute(DuesRoute):
+@dataclass(frozen=True)
+class InvoicesRoute(Route):
     """List the invoices and credit notes."""

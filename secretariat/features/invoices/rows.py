@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 
 from secretariat.features.association.rules import Territory
-from secretariat.features.dues.rows import DueRow
 from secretariat.features.finance.rows.invoices import InvoiceRow
+from secretariat.features.finance.rules.invoice_tax import Taxation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,15 +23,44 @@ class InvoiceBook:
     territory: Territory
     currency: str
     unaddressed: frozenset[int] = frozenset()
+    due_ids: frozenset[int] = frozenset()  # the invoiced receivables that are dues
+
+    def find_last_taxation(self, *, is_for_dues: bool) -> Taxation | None:
+        """Return the tax of the last invoice for dues, or for anything else: the two are often taxed differently."""
+        alike = (row for row in reversed(self.rows) if (row.receivable_id in self.due_ids) == is_for_dues)
+        return next((row.taxation for row in alike), None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InvoicedDebt:
+    """Hold the present state of a receivable that has an invoice, or is to get one.
+
+    ``party_id`` is the debtor's record, which may have been found by name; None if there is none.
+    """
+
+    id: int
+    is_due: bool
+    reference: str
+    description: str
+    party_id: int | None
+    name: str
+    starts_on: date
+    ends_on: date
+    due_on: date
+    amount: Decimal
+    paid: Decimal
+    balance: Decimal
+    last_paid_on: date | None
+    is_invoiceable: bool  # something is asked, and it is not a grant
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ListedInvoice:
-    """Hold an invoice or a credit note with the present state of its due."""
+    """Hold an invoice or a credit note with the present state of its debt."""
 
     id: int
     invoice: InvoiceRow
-    due: DueRow
+    debt: InvoicedDebt
     currency: str
 
     @property

@@ -1,4 +1,4 @@
-"""Split dues into net amounts and tax (TV-COT-03), compute late penalties, and warn about undeliverable invoices."""
+"""Split debts into net amounts and tax (TV-COT-03), compute late penalties, and warn about undeliverable invoices."""
 
 from __future__ import annotations
 
@@ -8,11 +8,10 @@ from decimal import Decimal
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import Currency, round_half_up
-from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rules import compute_vat
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.finance.rules.invoice_tax import Taxation
-from secretariat.features.invoices.rows import InvoiceBook
+from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt
 
 RECOVERY_FEE = Decimal(40)
 """Flat fee in euros that a business owes per invoice paid late (C. com. D.441-5)."""
@@ -47,12 +46,12 @@ def compute_net_amounts(
 _MAX_NAMES = 3
 
 
-def format_undeliverable_invoice_warning(dues: Iterable[DueRow], book: InvoiceBook, taxation: Taxation) -> str:
+def format_undeliverable_invoice_warning(debts: Iterable[InvoicedDebt], book: InvoiceBook, taxation: Taxation) -> str:
     """Format a warning naming the members who lack the SIRET or e-mail for an electronic invoice.
 
     Empty if there are none or if no VAT is charged.
     """
-    names = [due.name for due in dues if due.party_id in book.unaddressed]
+    names = list(dict.fromkeys(debt.name for debt in debts if debt.party_id in book.unaddressed))
     if not (taxation.is_vat and names):
         return ""
     return _(

@@ -1,14 +1,15 @@
-"""Issue invoices for dues: numbered without gaps, immutable, cancelled only by a credit note (COT-6, COT-7)."""
+"""Issue invoices for debts: numbered without gaps, immutable, cancelled only by a credit note (COT-6, COT-7)."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from dataclasses import asdict, replace
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
@@ -16,10 +17,11 @@ from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import format_money
+from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.money import get_currency
 from secretariat.core.postal_addresses import PostalAddress, get_address_country
 from secretariat.core.progress import Progress
+from secretariat.db.column_types import Cents
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import format_registered_address
@@ -27,6 +29,7 @@ from secretariat.features.association.queries import (
     load_association_detail,
     load_currency,
     load_territory,
+    load_today,
 )
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues import queries
@@ -39,14 +42,17 @@ from secretariat.features.finance.invoicing import (
     issue_credit_note,
     take_invoice_number,
 )
-from secretariat.features.finance.models import Invoice
+from secretariat.features.finance.models import Invoice, Receivable, ReceivableAdjustment, Split, TicketReceivable
+from secretariat.features.finance.mutations import reallocate
+from secretariat.features.finance.queries.allocations import load_allocations
 from secretariat.features.finance.queries.invoices import load_invoice_rows
-from secretariat.features.finance.rules import ZERO, AdjustmentKind
+from secretariat.features.finance.queries.receivable_balances import BalanceSql, load_amount_and_paid
+from secretariat.features.finance.rules import LATEST, ZERO, AdjustmentKind, ReceivableKind
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.documents import InvoiceLetters
 from secretariat.features.invoices.routes import SendInvoicesRoute
-from secretariat.features.invoices.rows import InvoiceBook, ListedInvoice
+from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.rules import TaxMismatchError, compute_net_amounts
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
 from secretariat.features.mail.queries import load_messages_by_document, load_personal_document
@@ -77,9 +83,40 @@ def load_invoice_book(session: Session) -> InvoiceBook:
     return InvoiceBook(
         unaddressed=frozenset(unaddressed),
         rows=load_invoice_rows(session),
+        due_ids=frozenset(session.scalars(select(Due.id).join(Invoice, Invoice.receivable_id == Due.id))),
         territory=load_territory(session),
         currency=load_currency(session).code,
     )
+
+
+def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[InvoicedDebt]:
+    """Load the matching receivables in order of reference."""
+    balances = BalanceSql(Receivable, LATEST, *conditions)
+    query = balances.select(
+        Receivable, Party.name, balances.amount, balances.paid, balances.balance, balances.last_paid_on
+    )
+    query = query.outerjoin(Party, Party.id == Receivable.party_id).order_by(Receivable.reference)
+    return [
+        copy_fields(
+            InvoicedDebt,
+            row,
+            is_due=row.kind is ReceivableKind.DUE,
+            party_id=row.party_id or _find_party_id(session, row.counterparty),
+            name=name or row.counterparty,
+            amount=amount,
+            paid=paid,
+            balance=balance,
+            last_paid_on=last_paid_on,
+            is_invoiceable=amount > 0 and row.cancelled_on is None and row.kind is not ReceivableKind.GRANT,
+        )
+        for row, name, amount, paid, balance, last_paid_on in session.execute(query).all()
+    ]
+
+
+def _find_party_id(session: Session, name: str) -> int | None:
+    """Find the only record with a debtor's name, which may have been created after the debt."""
+    ids = session.scalars(select(Party.id).where(Party.folded_name == name, ~Party.is_archived).limit(2)).all()
+    return ids[0] if name and len(ids) == 1 else None
 
 
 class InvoicesService(LetterServiceBase):
@@ -88,38 +125,52 @@ class InvoicesService(LetterServiceBase):
     invoices = query_method(load_invoice_book)
 
     def listed_invoices(self) -> tuple[ListedInvoice, ...]:
-        """Return the invoices and credit notes with the present state of their dues, latest first."""
+        """Return the invoices and credit notes with the present state of their debts, latest first."""
         with self._store.read() as unit:
             session, code = unit.session, load_currency(unit.session).code
-            is_invoiced = Due.id.in_(select(Invoice.receivable_id).correlate(None))
-            dues = {due.id: due for due in queries.load_due_rows(session, self._today(unit), is_invoiced)}
+            is_invoiced = Receivable.id.in_(select(Invoice.receivable_id).correlate(None))
+            debts = {debt.id: debt for debt in load_debts(session, is_invoiced)}
             return tuple(
-                ListedInvoice(id=row.id, invoice=row, due=dues[row.receivable_id], currency=code)
+                ListedInvoice(id=row.id, invoice=row, debt=debts[row.receivable_id], currency=code)
                 for row in reversed(load_invoice_rows(session))
             )
 
-    def issue_invoices(self, command: IssueInvoices) -> tuple[int, ...]:
-        """Issue an invoice dated today for each due, all or none, and return the invoice ids.
+    def debts(self, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
+        """Return the present state of receivables, in order of reference."""
+        with self._store.read() as unit:
+            return load_debts(unit.session, Receivable.id.in_(receivable_ids))
 
-        A due that has an invoice keeps it. Raises ``CannotInvoiceError``, or ``ValidationError`` if the tax does not
-        fit the territory or a due.
+    def find_debt(self, reference: str) -> InvoicedDebt | None:
+        """Return the receivable with a reference, such as « BIL-2027-0012 »."""
+        with self._store.read() as unit:
+            return next(iter(load_debts(unit.session, Receivable.reference == reference.strip().upper())), None)
+
+    def issue_invoices(self, command: IssueInvoices) -> tuple[int, ...]:
+        """Issue an invoice dated today for each receivable, all or none, and return the invoice ids.
+
+        One that has an invoice keeps it. Raises ``CannotInvoiceError``, or ``ValidationError`` if the tax does not
+        fit the territory or a debt.
         """
         with self._store.write(N_("Invoices issued")) as unit:
             session, today = unit.session, self._today(unit)
             association = load_association_detail(session)
             _check_seller(association, command.taxation)
-            session.execute(select(Due.id).where(Due.id.in_(command.due_ids)).with_for_update())
+            session.execute(select(Receivable.id).where(Receivable.id.in_(command.due_ids)).with_for_update())
             existing = {
                 row.receivable_id: row.id
                 for row in load_invoice_rows(session, receivable_ids=command.due_ids)
                 if row.is_active
             }
-            uninvoiced = Due.id.in_(set(command.due_ids) - existing.keys())
-            dues = queries.load_due_rows(session, today, uninvoiced, order_by=(Due.reference,))
-            people = load_addressees(session, today, DUES_RECIPIENT_ROLES, {due.party_id for due in dues})
-            invoices = [_issue_invoice(unit, command, association, due, people[due.party_id], today) for due in dues]
+            uninvoiced = Receivable.id.in_(set(command.due_ids) - existing.keys())
+            debts = load_debts(session, uninvoiced)
+            dues = {due.id: due for due in queries.load_due_rows(session, today, uninvoiced)}
+            people = load_addressees(session, today, DUES_RECIPIENT_ROLES, {debt.party_id or 0 for debt in debts})
+            invoices = [
+                _issue_invoice(unit, command, association, debt, dues.get(debt.id), people.get(debt.party_id or 0))
+                for debt in debts
+            ]
             if len(invoices) == 1:
-                unit.label(N_("Invoice {number} issued to {name}"), number=invoices[0].number, name=dues[0].name)
+                unit.label(N_("Invoice {number} issued to {name}"), number=invoices[0].number, name=debts[0].name)
             elif invoices:
                 unit.label(N_("Invoices {first} to {last} issued"), first=invoices[0].number, last=invoices[-1].number)
             if invoices:
@@ -129,8 +180,8 @@ class InvoicesService(LetterServiceBase):
     def credit_invoice(self, command: CreditInvoice) -> int:
         """Cancel an invoice by a full credit note and return the note's id.
 
-        The due remains and can be changed again. Raises ``InvoiceImmutableError`` for a cancelled invoice or a credit
-        note.
+        A debt that is still owed can then be changed and invoiced again; any other ends. Raises
+        ``InvoiceImmutableError`` for a cancelled invoice or a credit note.
         """
         with self._store.write(N_("Credit note issued")) as unit:
             invoice = unit.load(Invoice, command.id)
@@ -139,6 +190,8 @@ class InvoicesService(LetterServiceBase):
                     N_("{number} is cancelled already, or is itself a credit note."), number=invoice.number
                 )
             note = issue_credit_note(unit, invoice, command.reason, self._today(unit))
+            if not command.is_still_owed:
+                _end_debt(unit, unit.get(Receivable, invoice.receivable_id), command.reason, note.issued_on)
             unit.label(N_("{number} cancelled by the credit note {note}"), number=invoice.number, note=note.number)
             unit.is_undoable = False  # the credit note is numbered: issue a new invoice instead
             return note.id
@@ -162,7 +215,9 @@ class InvoicesService(LetterServiceBase):
             currency, on = load_currency(session), self._today(unit)
             sent = load_messages_by_document(session, [row.number for row in by_party.values()], on)
             previous: dict[int | str, MessageRow] = {row.party_id: row for row in sent.values()}
-            dues = queries.load_due_rows(session, on, Due.id.in_([row.receivable_id for row in by_party.values()]))
+            is_listed = Receivable.id.in_([row.receivable_id for row in by_party.values()])
+            debts = {debt.id: debt for debt in load_debts(session, is_listed)}
+            campaign_id = session.scalar(select(Due.campaign_id).where(Due.id == last.receivable_id))
 
             def to_addressee(reader: MemberAddressee) -> Addressee:
                 row = by_party[reader.party_id]
@@ -174,11 +229,11 @@ class InvoicesService(LetterServiceBase):
             return InvoiceLetters(
                 **self._load_letter_fields(unit, kind, people, with_bank=not last.cancels),
                 title=f"{_(kind.label)} {last.number}" if len(by_party) == 1 else _("Invoices"),
-                about_table=Campaign.__tablename__,
-                about_id=unit.get(Due, last.receivable_id).campaign_id,
+                about_table=Campaign.__tablename__ if campaign_id else "",
+                about_id=campaign_id,
                 detail_title=_("Total"),
                 invoices=by_party,
-                dues={due.party_id: due for due in dues},
+                debts={party_id: debts[row.receivable_id] for party_id, row in by_party.items()},
                 addressees=tuple(map(to_addressee, people)),
             )
 
@@ -201,11 +256,27 @@ class InvoicesService(LetterServiceBase):
                     file.write_bytes(sent.content)
                 return
             if invoice.received is not None:
-                due_at_issue = replace(
-                    letters.dues[party_id], paid=invoice.received[0], last_paid_on=invoice.received[1]
+                debt_at_issue = replace(
+                    letters.debts[party_id], paid=invoice.received[0], last_paid_on=invoice.received[1]
                 )
-                letters = replace(letters, dues={party_id: due_at_issue})
+                letters = replace(letters, debts={party_id: debt_at_issue})
         letters.write_pages(target, letters.addressees, (), progress)
+
+
+def _end_debt(unit: WriteUnit, receivable: Receivable, reason: str, today: date) -> None:
+    """End a debt with its VAT. What was paid becomes a credit for dues, and is to be refunded otherwise."""
+    if isinstance(receivable, TicketReceivable):  # a place is never cancelled, as it may come to be owed again
+        amount = -load_amount_and_paid(unit.session, receivable.id)[0]
+        kind = AdjustmentKind.REDUCTION
+        unit.add(
+            ReceivableAdjustment(receivable_id=receivable.id, kind=kind, amount=amount, reason=reason, noted_on=today)
+        )
+        unit.touch(receivable)
+        return
+    if isinstance(receivable, Due):
+        for allocation in load_allocations(unit.session, Split.receivable_id == receivable.id):
+            reallocate(unit, allocation, {}, today)
+    receivable.cancelled_on, receivable.reason = receivable.cancelled_on or today, reason
 
 
 def _check_seller(association: AssociationDetail, taxation: Taxation) -> None:
@@ -221,51 +292,64 @@ def _issue_invoice(
     unit: WriteUnit,
     command: IssueInvoices,
     association: AssociationDetail,
-    due: DueRow,
-    reader: MemberAddressee,
-    today: date,
+    debt: InvoicedDebt,
+    due: DueRow | None,
+    reader: MemberAddressee | None,
 ) -> Invoice:
-    if due.is_cancelled or not due.called:
-        raise CannotInvoiceError(N_("Nothing is asked of {name}: leave this due out."), name=due.name)
+    if not debt.is_invoiceable:
+        raise CannotInvoiceError(N_("Nothing is asked of {name}: there is nothing to invoice."), name=debt.name)
+    if reader is None:
+        message = N_("An invoice names the address of {name}: first create a record with this name.")
+        raise CannotInvoiceError(message, name=debt.name)
     if not reader.address_lines:
         raise CannotInvoiceError(
-            N_("An invoice names the address of {name}: complete the record first."), name=due.name
+            N_("An invoice names the address of {name}: complete the record first."), name=debt.name
         )
+    today, (texts, amounts) = load_today(unit), _list_lines(unit.session, debt, due)
+    try:
+        nets = compute_net_amounts(
+            amounts, debt.amount - sum(amounts), command.taxation, get_currency(association.currency)
+        )
+    except TaxMismatchError as error:
+        raise ValidationError({"taxation": error}) from error
+    party = unit.get(Party, reader.party_id)
+    particulars = {
+        "name": party.name,
+        "parties": _build_party_lines(association, command.taxation, party),
+        "traders": _build_traders(association, party) if command.taxation.is_vat else [],
+        "lines": [[text, str(net)] for text, net in zip(texts, nets, strict=True)],
+        "received": [str(debt.paid), debt.last_paid_on.isoformat() if debt.last_paid_on else None],
+    }
+    unit.touch(unit.get(Receivable, debt.id))  # prevents undoing earlier changes to the debt
+    return unit.add(
+        Invoice(
+            number=take_invoice_number(unit, "FAC", today),
+            receivable_id=debt.id,
+            party_id=party.id,
+            issued_on=today,
+            due_on=max(today, debt.due_on, *(part.due_on for part in (due.instalments if due else ()))),
+            taxation=command.taxation,
+            net=sum(nets, ZERO),
+            tax=debt.amount - sum(nets),
+            order_reference=command.order_reference,
+            particulars=particulars,
+        )
+    )
+
+
+def _list_lines(session: Session, debt: InvoicedDebt, due: DueRow | None) -> tuple[list[str], list[Decimal]]:
+    """List the texts and the amounts of an invoice's lines, without any tax that was added to the debt."""
+    if due is None:
+        added_tax = select(func.sum(ReceivableAdjustment.amount, type_=Cents))
+        added_tax = added_tax.filter_by(receivable_id=debt.id, kind=AdjustmentKind.VAT)
+        text = f"{debt.description}, {format_date(debt.starts_on)} ({debt.reference})"
+        return [text], [debt.amount - (session.scalar(added_tax) or ZERO)]
     changes = [line for line in due.lines if line.kind is not AdjustmentKind.VAT]
     texts = [
         _("Dues {year}, {period} ({reference})", year=due.label, period=format_due_period(due), reference=due.reference)
     ]
     texts += [" – ".join(filter(None, (_(_LINE_LABELS[line.kind]), line.reason))) for line in changes]
-    amounts = [due.called - sum(line.amount for line in due.lines), *(line.amount for line in changes)]
-    try:
-        nets = compute_net_amounts(
-            amounts, due.called - sum(amounts), command.taxation, get_currency(association.currency)
-        )
-    except TaxMismatchError as error:
-        raise ValidationError({"taxation": error}) from error
-    party = unit.get(Party, due.party_id)
-    particulars = {
-        "name": due.name,
-        "parties": _build_party_lines(association, command.taxation, party),
-        "traders": _build_traders(association, party) if command.taxation.is_vat else [],
-        "lines": [[text, str(net)] for text, net in zip(texts, nets, strict=True)],
-        "received": [str(due.paid), due.last_paid_on.isoformat() if due.last_paid_on else None],
-    }
-    unit.touch(unit.get(Due, due.id))  # prevents undoing earlier changes to the due
-    return unit.add(
-        Invoice(
-            number=take_invoice_number(unit, "FAC", today),
-            receivable_id=due.id,
-            party_id=due.party_id,
-            issued_on=today,
-            due_on=max(today, due.due_on, *(part.due_on for part in due.instalments)),
-            taxation=command.taxation,
-            net=sum(nets, ZERO),
-            tax=due.called - sum(nets),
-            order_reference=command.order_reference,
-            particulars=particulars,
-        )
-    )
+    return texts, [due.called - sum(line.amount for line in due.lines), *(line.amount for line in changes)]
 
 
 def _build_party_lines(association: AssociationDetail, taxation: Taxation, party: Party) -> list[list[str]]:

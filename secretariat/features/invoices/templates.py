@@ -30,6 +30,7 @@ DUES_INVOICE = TemplateType(
                 if_so=N_("there is time to pay"),
                 if_not=N_("it is to be paid at once"),
             ),
+            "for_dues": MergeField(if_so=N_("the invoice is for dues"), if_not=N_("the invoice is for something else")),
             "in_euros": MergeField(if_so=N_("the dues are in euros"), if_not=N_("the dues are not in euros")),
         },
         MergeFieldOrigin.DUES,
@@ -43,6 +44,7 @@ DUES_CREDIT_NOTE = TemplateType(
         _INVOICE_FIELDS
         | {
             "cancelled_invoice": MergeField(label=N_("Invoice that is cancelled"), is_personal=True),
+            "still_owed": MergeField(label=N_("Amount that is still owed"), is_personal=True),
             "credit_reason": MergeField(label=N_("Reason of the credit note"), is_personal=True),
         },
         MergeFieldOrigin.DUES,

@@ -8,21 +8,23 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.routes import DuesRoute, MemberRoute
+from secretariat.core.routes import DuesRoute, MemberRoute, Route
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
+from secretariat.features.finance.routes import InvoiceReceivablesRoute
 from secretariat.features.finance.rows.invoices import InvoiceRow
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.routes import SendInvoicesRoute
-from secretariat.features.invoices.rows import InvoiceBook, ListedInvoice
+from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 from secretariat.features.invoices.service import InvoicesService
-from secretariat.ui.actions import submit_form_command
+from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
@@ -45,13 +47,13 @@ C = TypeVar("C")
 
 
 class InvoicesPage(ListPage[ListedInvoice]):
-    """List the invoices and credit notes. They are issued from the dues, and never edited or deleted."""
+    """List the invoices and credit notes. They are issued from what is owed, and never edited or deleted."""
 
     title = N_("Invoices")
-    search_hint = N_("Member or reference")
+    search_hint = N_("Name or reference")
     empty_icon = "file"
     empty_title = N_("No invoice")
-    empty_hint = N_("To issue an invoice, right-click a due in “Dues”.")
+    empty_hint = N_("To issue an invoice, right-click a due, a participant in an event or an amount to receive.")
 
     def build_empty_actions(self) -> list[QPushButton]:
         return [button(_("See the dues"), "primary", on=lambda: self.context.go_to(DuesRoute()))]
@@ -62,14 +64,14 @@ class InvoicesPage(ListPage[ListedInvoice]):
     def add_columns(self, columns: Columns[ListedInvoice]) -> None:
         columns.add_text("number", _("N°"), lambda row: row.invoice.number, width=136, is_brief=True)
         columns.add_date("issued_on", _("Date"), lambda row: row.invoice.issued_on)
-        columns.add_name("name", _("Member"), lambda row: row.invoice.name)
-        columns.add_text("reference", _("Reference"), lambda row: row.due.reference, width=136, kind="muted")
+        columns.add_name("name", _("Name"), lambda row: row.invoice.name)
+        columns.add_text("reference", _("Reference"), lambda row: row.debt.reference, width=136, kind="muted")
         columns.add_number("total", _("Total"), lambda row: row.signed_total, _format_total, width=120)
         columns.add_status("state", pgettext("dues", "State"), _get_status, width=130)
 
     def list_filters(self) -> list[tuple[str, str, Callable[[ListedInvoice], bool]]]:
         return [
-            ("open", pgettext("dues", "To collect"), lambda row: row.invoice.is_active and row.due.balance > 0),
+            ("open", pgettext("dues", "To collect"), lambda row: row.invoice.is_active and row.debt.balance > 0),
             ("credit_notes", _("Credit notes"), lambda row: bool(row.invoice.cancels)),
         ]
 
@@ -86,7 +88,7 @@ class InvoicesPage(ListPage[ListedInvoice]):
             {
                 _("What is invoiced"): "\n".join(text for text, _amount in invoice.lines),
                 _("Total"): f"{_format_total(row)} · {_(invoice.taxation.label)}",
-                _("Member’s order number"): invoice.order_reference,
+                _("Order number"): invoice.order_reference,
                 _("Invoice that is cancelled"): invoice.cancels,
                 _("Reason of the credit note"): invoice.reason,
                 _("Credit note"): invoice.cancelled_by,
@@ -101,12 +103,41 @@ class InvoicesPage(ListPage[ListedInvoice]):
             (_("Send"), partial(_send_invoices, context, (row.id,)), self.can_write),
             (_("Print…"), print_copy, True),
         ]
-        if invoice.is_active and row.due.paid:
+        if invoice.is_active and row.debt.paid:
             title = _("Print {number} with what was paid…", number=invoice.number)
             actions.append((title, partial(print_copy, is_updated=True), True))
         if invoice.is_active:
             actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.can_write))
-        return [*actions, (_("Open the member"), partial(context.go_to, MemberRoute(row.due.party_id)), True)]
+        return [*actions, (_("Open the record"), partial(context.go_to, MemberRoute(invoice.party_id)), True)]
+
+    def go_to(self, route: Route) -> None:
+        """Open the form for the receivables of a route that have no invoice; if all have one, select it."""
+        if isinstance(route, InvoiceReceivablesRoute):
+            service = self.context.opened.service(InvoicesService)
+            act(
+                self.context,
+                lambda _progress: (service.debts(route.receivable_ids), service.invoices()),
+                on_done=lambda loaded: self._offer_invoices(*loaded),
+                owner=self,
+            )
+
+    def _offer_invoices(self, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
+        active = {row.receivable_id: row.id for row in book.rows if row.is_active}
+        uninvoiced = [debt for debt in debts if debt.id not in active]
+        offered = [debt for debt in uninvoiced if debt.is_invoiceable] or uninvoiced  # the service says why not
+        if not (offered and self.can_write):
+            for debt in debts[:1]:
+                self.select_row(active.get(debt.id, 0))
+            return
+
+        def on_issued(invoice_ids: tuple[int, ...]) -> None:
+            self.select_row(invoice_ids[-1])
+            # A mailing has one letter per recipient, so the others are sent from the list.
+            if len({debt.party_id for debt in offered if debt.party_id}) == len(invoice_ids):
+                _send_invoices(self.context, invoice_ids)
+
+        form = build_invoice_form(offered, book, self.context.drafts)
+        self.pane.show_form(form, self.context.opened.service(InvoicesService).issue_invoices, on_issued)
 
     def _cancel(self, row: ListedInvoice) -> None:
         self.pane.show_form(
@@ -125,7 +156,7 @@ def _get_status(row: ListedInvoice) -> PillSpec:
         return PillSpec(text=_("Credit note"), tone="plum")
     if row.invoice.cancelled_by:
         return PillSpec(text=pgettext("invoice", "Cancelled"))
-    if row.due.balance > 0:
+    if row.debt.balance > 0:
         return PillSpec(text=pgettext("dues", "To collect"), tone="info", sign="wait")
     return PillSpec(text=pgettext("invoice", "Paid"), tone="ok", sign="done")
 
@@ -166,7 +197,11 @@ class InvoiceMenu:
         return [*actions, *((title, partial(self._cancel, row, book.currency)) for row in active)]
 
     def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
-        self._open(build_invoice_form(dues, book, self._context.drafts), self._service.issue_invoices)
+        debts = [
+            copy_fields(InvoicedDebt, due, is_due=True, description="", amount=due.called, is_invoiceable=True)
+            for due in dues
+        ]
+        self._open(build_invoice_form(debts, book, self._context.drafts), self._service.issue_invoices)
 
     def _cancel(self, invoice: InvoiceRow, currency_code: str) -> None:
         form = build_credit_note_form(invoice, currency_code, self._context.drafts)
@@ -208,11 +243,12 @@ def _print_invoice(owner: QWidget, context: UiContext, invoice: InvoiceRow, *, i
     )
 
 
-def build_invoice_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: FormDrafts) -> SideForm:
-    """Build the form that issues invoices for dues, preselecting the tax of the last invoice."""
-    form = FormWidget()
+def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, drafts: FormDrafts) -> SideForm:
+    """Build the form that issues invoices, preselecting the tax of the last one alike. Debtors need a record."""
+    form, debts = FormWidget(), [debt for debt in offered if debt.party_id] or offered
     taxes = ComboField([(regime, _(regime.label)) for regime in Taxation if regime.territory is book.territory])
-    taxes.setCurrentIndex(taxes.findData(book.rows[-1].taxation) if book.rows else -1)
+    last_taxation = book.find_last_taxation(is_for_dues=debts[0].is_due)
+    taxes.setCurrentIndex(taxes.findData(last_taxation) if last_taxation else -1)
     form.add(
         "taxation",
         _("VAT") if book.territory is Territory.METROPOLE else _("TGC"),
@@ -220,39 +256,42 @@ def build_invoice_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: FormDr
         required=True,
         help=_("Your accountant knows which. The amount that is owed stays the same: it holds the tax."),
     )
-    if len(dues) == 1:
-        form.add("order_reference", _("Member’s order number"), QLineEdit(), help=_("If the member gave you one."))
+    if len(debts) == 1:
+        form.add("order_reference", _("Order number"), QLineEdit(), help=_("Optional"))
+    if names := ", ".join(dict.fromkeys(debt.name for debt in offered if not debt.party_id)):
+        missing = _("To be invoiced, these need a record with an address: {names}.", names=names)
+        form.add_widget(label(missing, "small", tone="warn", wrap=True))
     form.add_widget(reform := label("", "small", wrap=True))
     form.add_widget(warning := label("", "small", tone="warn", wrap=True))
 
     def update_notices() -> None:
         taxation = Taxation(taxes.currentData()) if taxes.currentIndex() >= 0 else None
         reform.setText(_(taxation.e_invoicing_notice) if taxation else "")
-        warning.setText(format_undeliverable_invoice_warning(dues, book, taxation) if taxation else "")
+        warning.setText(format_undeliverable_invoice_warning(debts, book, taxation) if taxation else "")
 
     taxes.currentIndexChanged.connect(lambda _index: update_notices())
     update_notices()
-    total = format_money(sum((due.called for due in dues), ZERO), book.currency)
+    total = format_money(sum((debt.amount for debt in debts), ZERO), book.currency)
     sentence = ngettext(
         "{name}, {total}. The invoice gets its number now, and is never changed: only a credit note cancels it.",
-        "{count} dues, {total}. The invoices get their numbers now, and never change: only credit notes cancel them.",
-        len(dues),
-        name=dues[0].name,
+        "{count} invoices, {total}. They get their numbers now, and never change: only credit notes cancel them.",
+        len(debts),
+        name=debts[0].name,
         total=total,
     )
 
     def build_command(values: Mapping[str, Any]) -> IssueInvoices:
-        return IssueInvoices(due_ids=tuple(due.id for due in dues), **values)
+        return IssueInvoices(due_ids=tuple(debt.id for debt in debts), **values)
 
-    verb = ngettext("Issue the invoice", "Issue the invoices", len(dues))
+    verb = ngettext("Issue the invoice", "Issue the invoices", len(debts))
     return SideForm(
-        _("Invoice") if len(dues) == 1 else _("Invoices"),
+        _("Invoice") if len(debts) == 1 else _("Invoices"),
         sentence,
         form,
         build_command,
         verb=verb,
         drafts=drafts,
-        draft_name=f"due-invoiced:{dues[0].id}:{len(dues)}",
+        draft_name=f"due-invoiced:{debts[0].id}:{len(debts)}",
     )
 
 
@@ -260,17 +299,24 @@ def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: Form
     """Build the form that cancels an invoice by a credit note."""
     form = FormWidget()
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Printed on the credit note."))
+    answers = [
+        (None, _("To choose")),
+        ("no", _("No, it is no longer owed")),
+        ("yes", _("Yes, I will invoice it again")),
+    ]
+    form.add(
+        "is_still_owed", _("Is the amount still owed?"), ComboField(answers), missing=_("Say if it is still owed.")
+    )
     total = format_money(invoice.total, currency_code)
     sentence = _(
-        "{number}, {total} to {name}: the credit note cancels all of it. The due stays owed, and can be "
-        "changed or invoiced again.",
+        "{number}, {total} to {name}: the credit note cancels all of it.",
         number=invoice.number,
         total=total,
         name=invoice.name,
     )
 
     def build_command(values: Mapping[str, Any]) -> CreditInvoice:
-        return CreditInvoice(id=invoice.id, reason=values["reason"])
+        return CreditInvoice(id=invoice.id, reason=values["reason"], is_still_owed=values["is_still_owed"] == "yes")
 
     return SideForm(
         _("Credit note"),

@@ -11,10 +11,14 @@ from secretariat.application import Application
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.commands import CreateEvent, PostponeEvent, RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration
+from secretariat.features.events.rows import EventMoney
 from secretariat.features.events.rules import EventKind
+from secretariat.features.finance.models import Transaction
+from secretariat.features.finance.mutations import SplitDraft, add_transaction
+from secretariat.features.finance.queries.accounts import load_default_account_id
 from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow
-from secretariat.features.finance.rules import AccountingBasis, AccountKind, ReceivableKind
+from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, TransactionFilter
+from secretariat.features.finance.rules import AccountingBasis, AccountKind, CategoryKey, ReceivableKind
 from tests.helpers.services.event_tickets import TODAY, again, listed, pay
 from tests.helpers.services.tickets_sample import HELLOASSO, TWELVE_TICKETS, build_list_import, prepare_workshop
 from tests.helpers.tables import assert_undoable
@@ -145,3 +149,16 @@ def test_online_tickets_of_a_locked_period_enter_on_the_first_open_day_with_a_no
     assert_undoable(app, lambda: app.tickets.import_participants(command))
     assert load_balances(app) == {AccountKind.ONLINE: 90}
     assert "01/06/2027" in " ".join(seen[0].notices)
+
+
+def test_an_event_totals_what_its_filter_on_the_book_lists(app: Application) -> None:
+    event_id = listed(app, "Luc Roy\nZoé Lenoir")[0]
+    pay(app, app.events.registrations(event_id)[0], 90)
+    categories = {category.key: category.id for category in app.finance.categories()}
+    for key, amount in ((CategoryKey.SALES, 55), (CategoryKey.RECEPTIONS, -420)):
+        split = SplitDraft(Decimal(amount), category_id=categories[key], event_id=event_id)
+        with app.store.write("Entered") as unit:
+            account_id = load_default_account_id(unit.session)
+            add_transaction(unit, Transaction(account_id=account_id, paid_on=TODAY, amount=split.amount), [split])
+    assert app.events.detail(event_id).money == EventMoney(Decimal(145), Decimal(90), Decimal(420))
+    assert sum(row.share for row in app.finance.transactions(TransactionFilter(event_id=event_id))) == 145 - 420

@@ -27,7 +27,12 @@ from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_enabled_features, load_member_kind, load_year_starting_in
 from secretariat.features.events.models import CustomEventKind, Event, Registration
-from secretariat.features.events.queries.tickets import load_amounts_left, load_event_prices, load_registration_payments
+from secretariat.features.events.queries.tickets import (
+    load_amounts_left,
+    load_event_money,
+    load_event_prices,
+    load_registration_payments,
+)
 from secretariat.features.events.rows import (
     AttendeeCount,
     EventDetail,
@@ -117,6 +122,7 @@ def load_event_detail(session: Session, event_id: int, *, now: datetime) -> Even
         currency=load_zone_and_currency(session)[1],
         registrations=load_registration_rows(session, event_id),
         ticket_types=load_event_prices(session, event).ticket_types,
+        money=load_event_money(session, event_id),
     )
 
 

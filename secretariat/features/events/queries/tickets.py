@@ -16,7 +16,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_currency
 from secretariat.features.events.models import Event, EventOption, Registration
-from secretariat.features.events.rows import RegistrationBalanceRow
+from secretariat.features.events.rows import EventMoney, RegistrationBalanceRow
 from secretariat.features.events.rules import EventState, RegistrationState
 from secretariat.features.events.rules.tickets import (
     ZERO,
@@ -25,10 +25,17 @@ from secretariat.features.events.rules.tickets import (
     TicketPaymentEntry,
     TicketType,
 )
-from secretariat.features.finance.models import Account, Split, TicketReceivable, Transaction
+from secretariat.features.finance.models import (
+    Account,
+    FinanceCategory,
+    Receivable,
+    Split,
+    TicketReceivable,
+    Transaction,
+)
 from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.finance.queries.receivable_balances import BalanceSql
-from secretariat.features.finance.rules import LATEST, AccountKind
+from secretariat.features.finance.rules import LATEST, AccountKind, CategoryKind
 from secretariat.features.members.models import Membership
 from secretariat.features.members.rules import State
 
@@ -127,6 +134,22 @@ def load_amounts_left(session: Session, *conditions: ColumnElement[bool]) -> dic
         .where((Registration.state != RegistrationState.WAITING) | (Event.state == EventState.CANCELLED))
     )
     return dict(session.execute(query).all())
+
+
+def load_event_money(session: Session, event_id: int) -> EventMoney:
+    """Total the book's transactions and receivables that name an event."""
+    category_id = func.coalesce(Split.category_id, Receivable.finance_category_id)
+    receivable_ids = select(Receivable.id).where(Receivable.event_id == event_id).correlate(None)
+    query = (
+        select_splits(FinanceCategory.kind, func.sum(Split.amount, type_=Cents))
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .join(FinanceCategory, FinanceCategory.id == category_id)
+        .where(is_booked(), (Split.event_id == event_id) | Split.receivable_id.in_(receivable_ids))
+    )
+    totals = dict(session.execute(query.group_by(FinanceCategory.kind)).all())
+    balances = BalanceSql(Receivable, LATEST, Receivable.event_id == event_id)
+    owed = session.scalar(balances.select(func.sum(balances.balance, type_=Cents)).where(balances.balance > ZERO))
+    return EventMoney(totals.get(CategoryKind.INCOME, ZERO), owed or ZERO, -totals.get(CategoryKind.EXPENSE, ZERO))
 
 
 def load_registration_balances(session: Session, *conditions: ColumnElement[bool]) -> list[RegistrationBalanceRow]:

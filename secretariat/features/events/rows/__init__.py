@@ -135,6 +135,15 @@ class RegistrationRow:
     left: Decimal = ZERO
 
 
+@dataclass(frozen=True, slots=True)
+class EventMoney:
+    """Hold what an event has received, is still owed and has spent, places and everything else together."""
+
+    received: Decimal = ZERO
+    owed: Decimal = ZERO
+    spent: Decimal = ZERO
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventDetail:
     """Hold an event with its texts, prices in ``currency`` and registrations."""
@@ -152,6 +161,7 @@ class EventDetail:
     description: str
     registrations: tuple[RegistrationRow, ...]
     ticket_types: tuple[TicketType, ...] = ()
+    money: EventMoney = EventMoney()
 
     @property
     def prices(self) -> EventPrices:

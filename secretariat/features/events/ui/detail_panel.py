@@ -6,15 +6,16 @@ from datetime import date
 
 from PySide6.QtCore import QPoint, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QLabel, QWidget
+from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import EventDetail, EventRow
 from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.features.events.ui.checkin_panel import EventCheckInPanel
-from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES
+from secretariat.features.events.ui.participant_actions import PARTICIPANT_FILE_SUFFIXES, open_event_transactions
 from secretariat.features.events.ui.shared import event_text
+from secretariat.features.finance.rules import CategoryKind
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
@@ -103,6 +104,10 @@ class EventPanel(SidePanel):
         self._where_row = wrap_layout(row(ThemedIcon("pin", "text2", 16), 2, self._where, spacing=6))
         self._price = label("", wrap=True)
         self._price_row = wrap_layout(row(ThemedIcon("euro", "text2", 16), 2, self._price, spacing=6))
+        self.transactions = self._build_book_link(_("Transactions"))
+        self.add_income = self._build_book_link(_("+ Income"), CategoryKind.INCOME)
+        self.add_expense = self._build_book_link(_("+ Expense"), CategoryKind.EXPENSE)
+        self._book_row = wrap_layout(row(18, self.transactions, self.add_income, self.add_expense, None, spacing=6))
         self._is_unfolded = False
         self._summary = label("", "small", wrap=True)
         self.details = button("", "link", compact=True, on=self._toggle_details, tip=_("Place, prices and figures"))
@@ -129,6 +134,11 @@ class EventPanel(SidePanel):
         self.half_days = button(_("Half-days"), icon="grid", on=lambda: open_half_days(self, self.detail), compact=True)
         self.set_foot(self.attendance, self.badges, self.half_days, self.write, None)
 
+    def _build_book_link(self, text: str, new: CategoryKind | None = None) -> QPushButton:
+        link = button(text, "link", compact=True, on=lambda: open_event_transactions(self._context, self.detail, new))
+        link.setEnabled(new is None or not self._context.opened.store.is_read_only)
+        return link
+
     def _build_body(self) -> None:
         identity = Panel("surface", margins=(16, 0, 16, 8), spacing=2)
         for fact_label in (self._when, self._where, self._price):
@@ -136,7 +146,7 @@ class EventPanel(SidePanel):
                 fact_label.sizePolicy().horizontalPolicy(), fact_label.sizePolicy().Policy.Preferred
             )
         when = row(ThemedIcon("clock", "text2", 16), 2, (self._when, 1), spacing=6)
-        facts = wrap_layout(column(self._where_row, self._price_row, spacing=2))
+        facts = wrap_layout(column(self._where_row, self._price_row, self._book_row, spacing=2))
         identity.add(row((self._title, 1), self.details), when, self._summary, facts)
         figures = self._figures_row = row(spacing=0)
         self._figures: dict[str, tuple[QLabel, QLabel]] = {}
@@ -196,6 +206,7 @@ class EventPanel(SidePanel):
         price = event_text.format_prices(detail)
         self._price.setText(price)
         self._price_row.setVisible(bool(price))
+        self._book_row.setVisible(bool(price) and "bookkeeping" in self._context.features)
         self._show_counts(event)
         people = [row for row in detail.registrations if row.state is not RegistrationState.CANCELLED]
         self.write.setEnabled(bool(people))

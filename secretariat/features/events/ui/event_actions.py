@@ -93,6 +93,9 @@ class EventActions(QObject):
             for entry in tool.list_menu_entries():
                 add_action(*entry)
         menu.addSeparator()
+        for entry in self.participant_actions.iter_money_actions(detail):
+            add_action(*entry)
+        menu.addSeparator()
         if event.state is not EventState.CANCELLED:
             add_action(_("Cancel the event"), "x", lambda: self.cancel([event.id]))
         if not detail.registrations:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
 from secretariat.features.events.rows import EventDetail, RegistrationRow
 from secretariat.features.events.rules import CHARGED_STATES, OCCUPYING_STATES, EventState, EventStatus
 from secretariat.features.events.rules.tickets import (
@@ -22,6 +23,9 @@ from secretariat.features.events.rules.tickets import (
 )
 from secretariat.features.events.ui.event_and_participant_columns import sort_participants
 from secretariat.features.events.ui.shared import event_text
+from secretariat.features.finance.routes import InvoiceReceivablesRoute, NewTransactionRoute, TransactionsRoute
+from secretariat.features.finance.rows import TransactionFilter
+from secretariat.features.finance.rules import CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList
@@ -102,6 +106,13 @@ ParticipantMenuEntry = tuple[str, str, Callable[[], object]]
 """A menu entry: (text, icon name, callback)."""
 
 
+def open_event_transactions(context: UiContext, detail: EventDetail | None, new: CategoryKind | None = None) -> None:
+    """Open the book at an event's transactions, with the form of a ``new`` income or expense if given."""
+    if detail is not None:
+        chosen, title = TransactionFilter(event_id=detail.row.id), detail.row.title
+        context.go_to(NewTransactionRoute(chosen, title, new) if new else TransactionsRoute(chosen, title))
+
+
 class ParticipantActions(QObject):
     """Open the dialogs about an event's participants, importing each on first use."""
 
@@ -138,6 +149,33 @@ class ParticipantActions(QObject):
         if emails := [row.email for row in detail.registrations if row.email and row.state in OCCUPYING_STATES]:
             yield _("Copy the addresses"), "mail", partial(self._copy, list(dict.fromkeys(emails)))
 
+    def iter_money_actions(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
+        """Yield the entries of an event's menu that concern its income and expenses."""
+        if "bookkeeping" in self._context.features:
+            open_book = partial(open_event_transactions, self._context, detail)
+            yield _("See the income and expenses"), "list", open_book
+            if self.may_record:
+                yield _("Add an income…"), "plus", partial(open_book, CategoryKind.INCOME)
+                yield _("Add an expense…"), "plus", partial(open_book, CategoryKind.EXPENSE)
+        if self.may_record:
+            yield from self._iter_letter_actions(detail, detail.registrations)
+
+    def _iter_letter_actions(
+        self, detail: EventDetail, rows: Sequence[RegistrationRow]
+    ) -> Iterator[ParticipantMenuEntry]:
+        """Yield the entries for the invoices, receipts and reminders of some registrations."""
+        go_to, booked = self._context.go_to, {row.receivable_id: row for row in rows if row.receivable_id}
+        charged = tuple(id_ for id_, row in booked.items() if row.price and row.state in CHARGED_STATES)
+        if charged and "invoices" in self._context.features and detail.row.state is not EventState.CANCELLED:
+            text = ngettext("Invoice the place…", "Invoice the places…", len(charged))
+            yield text, "file", partial(go_to, InvoiceReceivablesRoute(charged))
+        if paid := tuple(id_ for id_, row in booked.items() if any(payment.number for payment in row.payments)):
+            text = ngettext("Send the receipt…", "Send the receipts…", len(paid))
+            yield text, "mail", partial(go_to, SendReceivableReceiptsRoute(paid))
+        if unpaid := tuple(id_ for id_, row in booked.items() if row.left > 0):
+            text = ngettext("Send a reminder to pay…", "Send reminders to pay…", len(unpaid))
+            yield text, "mail", partial(go_to, SendReceivableRemindersRoute(unpaid))
+
     def iter_registration_actions(self, detail: EventDetail, row: RegistrationRow) -> Iterator[ParticipantMenuEntry]:
         """Yield the menu entries that edit one registration or its payments; none if read-only."""
         if not self.may_record:
@@ -154,6 +192,7 @@ class ParticipantActions(QObject):
                 amount=locale_formatting.format_money(-row.left, detail.currency),
             )
             yield keep_text, "check", partial(self._run, tickets.keep_overpaid, row.id)
+        yield from self._iter_letter_actions(detail, (row,))
         for payment in row.payments:
             if payment.is_editable:
                 text = _(

@@ -1,4 +1,4 @@
-"""Load the invoices and credit notes of dues, as they were issued."""
+"""Load the invoices and credit notes, as they were issued."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def is_credited() -> ColumnElement[bool]:
 def load_invoice_rows(
     session: Session, ids: Collection[int] | None = None, *, receivable_ids: Collection[int] | None = None
 ) -> tuple[InvoiceRow, ...]:
-    """Load invoices and credit notes in order of issue, optionally filtered by id or by due."""
+    """Load invoices and credit notes in order of issue, optionally filtered by id or by receivable."""
     earlier, later = alias(Invoice, "earlier"), alias(Invoice, "later")
     filters = ((Invoice.id, ids), (Invoice.receivable_id, receivable_ids))
     query = (

@@ -10,11 +10,12 @@ from secretariat.features.finance.rules import ZERO
 
 
 class Taxation(TextChoices):
-    """Tax regime of dues, chosen by the association and its accountant; the label is printed on the invoice."""
+    """Tax regime of an invoice, chosen by the association and its accountant; the label is printed on the invoice."""
 
     OUTSIDE = "outside", N_("Outside the scope of VAT")
     EXEMPT_SERVICES = "261-7", N_("Exempt from VAT, art. 261-7-1° of the CGI")
     EXEMPT_DEFENCE = "261-4", N_("Exempt from VAT, art. 261-4-9° of the CGI")
+    EXEMPT_TRAINING = "261-4-4", N_("Exempt from VAT, art. 261-4-4° a of the CGI")
     FRANCHISE = "293b", N_("VAT not applicable, art. 293 B of the CGI")
     VAT = "vat-20", N_("VAT at 20 %")
     VAT_OVERSEAS = "vat-8.5", N_("VAT at 8.5 %")
@@ -43,7 +44,7 @@ class Taxation(TextChoices):
                 "receive invoices from 1 September 2026, and send its own from 1 September 2027, which this "
                 "program does not do."
             )
-        return N_("Electronic invoicing does not concern dues that are outside VAT or exempt: this invoice is enough.")
+        return N_("Electronic invoicing does not concern what is outside VAT or exempt: this invoice is enough.")
 
     @property
     def territory(self) -> Territory:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime, timedelta
 from decimal import Decimal
+from functools import partial
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
@@ -143,22 +144,26 @@ def format_venue(detail: EventDetail) -> str:
 
 
 def format_prices(detail: EventDetail) -> str:
-    """Format an event's prices, then the amounts received, to pay and to refund; empty for a free event."""
-    member, guest = (
-        locale_formatting.format_money(price, detail.currency) for price in (detail.member_price, detail.guest_price)
-    )
+    """Format an event's prices, its income, then its expenses and result, on a line each; empty if it has no money."""
+    money, format_amount = detail.money, partial(locale_formatting.format_money, currency=detail.currency)
+    member, guest = format_amount(detail.member_price), format_amount(detail.guest_price)
     prices = _("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member
     sums = (
-        (_("{amount} received"), sum(row.paid for row in detail.registrations)),
-        (_("{amount} to pay"), sum(row.left for row in detail.registrations if row.left > 0)),
-        (_("{amount} to give back"), -sum(row.left for row in detail.registrations if row.left < 0)),
+        (_("{amount} received"), money.received),
+        (_("{amount} to pay"), money.owed),
+        (_("{amount} to give back"), -sum((row.left for row in detail.registrations if row.left < 0), Decimal(0))),
     )
-    totals = " · ".join(
-        template.format(amount=locale_formatting.format_money(Decimal(total), detail.currency))
-        for template, total in sums
-        if total
+    spending = _(
+        "spent {spent} · result {result}",
+        spent=format_amount(money.spent),
+        result=format_amount(money.received - money.spent),
     )
-    return f"{prices if detail.member_price or detail.guest_price else ''}\n{totals}".strip()
+    lines = (
+        prices if detail.member_price or detail.guest_price else "",
+        " · ".join(template.format(amount=format_amount(total)) for template, total in sums if total),
+        spending if money.spent else "",
+    )
+    return "\n".join(filter(None, lines))
 
 
 def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> str:
