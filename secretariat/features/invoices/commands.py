@@ -11,7 +11,7 @@ from secretariat.features.finance.rules.invoice_tax import Taxation
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IssueInvoices:
-    """Issue one invoice per receivable of ``due_ids``; ``order_reference`` is the debtor's own reference to print on it."""
+    """Issue one invoice per receivable of ``due_ids``; ``order_reference`` is the debtor's own reference."""
 
     due_ids: tuple[int, ...]
     taxation: Taxation

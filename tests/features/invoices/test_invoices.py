@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
+from datetime import time, timedelta
 from decimal import Decimal
 from pathlib import Path
 
@@ -19,10 +19,17 @@ from secretariat.db.change_feed import Changes
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue
+from secretariat.features.events.commands import CreateEvent, RegisterParticipant
+from secretariat.features.events.commands.tickets import EditRegistration
+from secretariat.features.events.rows import RegistrationRow
+from secretariat.features.events.rules import EventKind
+from secretariat.features.finance.commands import SaveReceivable
 from secretariat.features.finance.invoicing import InvoiceImmutableError
-from secretariat.features.finance.rules import AdjustmentKind
+from secretariat.features.finance.queries.entries import load_entries
+from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, CategoryKey
+from secretariat.features.finance.rules.entries import TargetKind
 from secretariat.features.finance.rules.invoice_tax import Taxation
-from secretariat.features.invoices.commands import CreditInvoice
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.rules import compute_late_penalty, compute_net_amounts
 from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
 from secretariat.features.mail.correspondence import Correspondence
@@ -175,7 +182,6 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
     lower = AdjustDue(id=due.id, version=due.version, amount=Decimal(300), reason="effectif")
     for change in (
         lambda: app.dues.adjust_due(lower),
-        lambda: app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="erreur")),
         lambda: app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20))),
     ):
         with pytest.raises(InvoiceImmutableError, match="FAC-2027-0001"):
@@ -361,4 +367,95 @@ def test_an_invoiced_due_stays_protected_while_invoices_are_off(app: Application
     app.association.set_feature_enabled("invoices", is_enabled=False)
     due = due_of(app, members["Écume"])
     with pytest.raises(InvoiceImmutableError, match=r"FAC-2027-0001.*Réglages › Fonctionnalités"):
-        app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Erreur"))
+        app.dues.adjust_due(AdjustDue(id=due.id, version=due.version, amount=Decimal(300), reason="Erreur"))
+
+
+def test_cancelling_an_invoiced_due_issues_its_credit_note(app: Application, members: dict[str, int]) -> None:
+    issue(app, members["Écume"])
+    due, seen = due_of(app, members["Écume"]), list[Changes]()
+    app.store.changes.subscribe(seen.append)
+    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Démission"))
+    assert numbers(app) == ["FAC-2027-0001", "AV-2027-0001"]
+    assert ("AV-2027-0001" in " ".join(seen[0].notices), seen[0].is_undoable) == (True, False)
+
+
+@pytest.mark.parametrize(("is_still_owed", "owed", "vat"), [(True, 520, 120), (False, 0, 0)])
+def test_a_credit_note_ends_the_debt_and_its_vat_unless_it_is_still_owed(
+    app: Application, members: dict[str, int], is_still_owed: bool, owed: int, vat: int
+) -> None:
+    """TRE-13."""
+    settle(app, siret=SIRET)
+    service, due = app.service(InvoicesService), due_of(app, members["Écume"])
+    app.dues.add_due_lines(AddDueLines(id=due.id, version=due.version, vat_rate=Decimal(20)))
+    pay(app, members["Écume"], "200")
+    (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
+    note = service.credit_invoice(CreditInvoice(id=invoice, reason="Erreur", is_still_owed=is_still_owed))
+    with app.store.read() as unit:
+        collected = -sum(
+            entry.sum_postings(TargetKind.VAT) for entry in load_entries(unit.session, AccountingBasis.ACCRUAL)
+        )
+    assert (service.debts([due.id])[0].balance, collected) == (owed, vat)
+    for text in read_letter_texts(service.prepare_invoices([note]), members["Écume"]):
+        assert ("520,00 € reste due" in text) is is_still_owed
+
+
+def register_for_training(app: Application, **person: object) -> RegistrationRow:
+    day = app.today + timedelta(days=9)
+    hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(17)}
+    prices = {"member_price": Decimal(300), "guest_price": Decimal(450)}
+    event_id = app.events.create_event(CreateEvent(title="Formation IA", kind=EventKind.TRAINING, **hours, **prices))
+    app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy", **person))
+    return app.events.registrations(event_id)[0]
+
+
+def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
+    app: Application, members: dict[str, int]
+) -> None:
+    """EVT-01."""
+    settle(app, siret=SIRET)
+    service, place = app.service(InvoicesService), register_for_training(app, organisation_id=members["Écume"])
+    letters = service.prepare_invoices(
+        service.issue_invoices(IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.VAT))
+    )
+    for text in read_letter_texts(letters, members["Écume"]):
+        assert "Formation IA – Luc Roy, 10 juin 2027" in text
+        assert ("250,00 €" in text, "cotisation" in text.lower()) == (True, False)
+    assert b"20270610" in letters.build_factur_x(letters.addressees[0])
+    cheaper = EditRegistration(
+        registration_id=place.id, version=place.version, name=place.name, organisation_name="Écume", price=Decimal(5)
+    )
+    with pytest.raises(InvoiceImmutableError):
+        app.tickets.edit_registration(cheaper)
+    app.events.cancel_registration(place.id)
+    assert (numbers(app), service.debts([place.receivable_id])[0].balance) == (["FAC-2027-0001", "AV-2027-0001"], 0)
+
+
+def test_a_credited_place_stays_free_when_it_is_then_withdrawn(app: Application, members: dict[str, int]) -> None:
+    service, place = app.service(InvoicesService), register_for_training(app, organisation_id=members["Écume"])
+    (invoice,) = service.issue_invoices(
+        IssueInvoices(due_ids=(place.receivable_id,), taxation=Taxation.EXEMPT_TRAINING)
+    )
+    service.credit_invoice(CreditInvoice(id=invoice, reason="Offert", is_still_owed=False))
+    assert app.events.registrations(place.event_id)[0].left == 0
+    app.events.cancel_registration(place.id)
+    assert app.events.registrations(place.event_id)[0].left == 0
+
+
+@pytest.mark.usefixtures("members")
+def test_a_debtor_without_a_record_cannot_be_invoiced(app: Application) -> None:
+    command = IssueInvoices(due_ids=(register_for_training(app).receivable_id,), taxation=Taxation.OUTSIDE)
+    with pytest.raises(CannotInvoiceError, match="Luc Roy"):
+        app.service(InvoicesService).issue_invoices(command)
+
+
+def test_a_sale_is_invoiced_to_the_record_that_has_the_name_of_its_debtor(
+    app: Application, members: dict[str, int]
+) -> None:
+    category = next(row for row in app.finance.categories() if row.key is CategoryKey.SPONSORING)
+    sale = SaveReceivable(
+        called_on=app.today, amount=Decimal(800), category_id=category.id, description="Bannière", counterparty="ecume"
+    )
+    service = app.service(InvoicesService)
+    ids = service.issue_invoices(IssueInvoices(due_ids=(app.finance.save_receivable(sale),), taxation=Taxation.OUTSIDE))
+    for text in read_letter_texts(service.prepare_invoices(ids), members["Écume"]):
+        assert ("Bannière" in text, "800,00 €" in text) == (True, True)

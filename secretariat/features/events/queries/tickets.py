@@ -146,7 +146,7 @@ def load_event_money(session: Session, event_id: int) -> EventMoney:
         .join(FinanceCategory, FinanceCategory.id == category_id)
         .where(is_booked(), (Split.event_id == event_id) | Split.receivable_id.in_(receivable_ids))
     )
-    totals = dict(session.execute(query.group_by(FinanceCategory.kind)).all())
+    totals: dict[CategoryKind, Decimal] = dict(session.execute(query.group_by(FinanceCategory.kind)).all())
     balances = BalanceSql(Receivable, LATEST, Receivable.event_id == event_id)
     owed = session.scalar(balances.select(func.sum(balances.balance, type_=Cents)).where(balances.balance > ZERO))
     return EventMoney(totals.get(CategoryKind.INCOME, ZERO), owed or ZERO, -totals.get(CategoryKind.EXPENSE, ZERO))

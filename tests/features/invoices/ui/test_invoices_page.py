@@ -6,6 +6,9 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import DuesRoute
+from secretariat.features.finance.routes import InvoiceReceivablesRoute
+from secretariat.features.finance.rows import ReceivableFilter
+from secretariat.features.finance.rules import ReceivableKind
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
@@ -29,7 +32,7 @@ def test_an_invoice_is_cancelled_from_its_list(opened: MainWindow) -> None:
     next(call for text, call, _is_possible in page.list_actions(row) if "avoir" in text)()
     panel = page.pane.form()
     assert panel is not None
-    panel.form.set_values({"reason": "Erreur d’adresse"})
+    panel.form.set_values({"reason": "Erreur d’adresse", "is_still_owed": "yes"})
     panel.submit()
     settle(opened)
     assert [listed.signed_total for listed in app.service(InvoicesService).listed_invoices()] == [
@@ -60,3 +63,19 @@ def test_the_empty_list_leads_to_the_dues(opened: MainWindow) -> None:
     buttons = opened.current_page().findChildren(QPushButton)
     next(button for button in buttons if button.isVisible() and button.text() == "Voir les cotisations").click()
     assert opened.page_key == "dues"
+
+
+def test_a_place_is_invoiced_from_the_route_of_its_menu(opened: MainWindow) -> None:
+    app = get_app(opened)
+    debt = next(
+        row for row in app.finance.receivables(ReceivableFilter(kinds=(ReceivableKind.TICKET,))) if row.party_id
+    )
+    opened.go_to(InvoiceReceivablesRoute((debt.id,)))
+    settle(opened)
+    panel = opened.current_page().pane.form()
+    panel.form.set_values({"taxation": Taxation.EXEMPT_TRAINING})
+    panel.submit()
+    settle(opened)
+    assert [(row.receivable_id, row.total) for row in app.service(InvoicesService).invoices().rows] == [
+        (debt.id, debt.amount)
+    ]
