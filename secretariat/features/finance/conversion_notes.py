@@ -18,7 +18,7 @@ _SENTENCES = {
     ),
     "tickets_unpaid": N_(
         "“{subject}” ({date}): no payment was noted for the places, so {amount} now show as owed. Note the payments, "
-        "or set the prices to zero."
+        "or change the price of each registration."
     ),
     "opening_balance": N_("{subject}: the balance of {amount} on {date} was taken from your first statement."),
     "unexplained_line": N_(

@@ -273,8 +273,8 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, draft
     update_notices()
     total = format_money(sum((debt.amount for debt in debts), ZERO), book.currency)
     sentence = ngettext(
-        "{name}, {total}. The invoice gets its number now, and is never changed: only a credit note cancels it.",
-        "{count} invoices, {total}. They get their numbers now, and never change: only credit notes cancel them.",
+        "{name}, {total}. The invoice gets its number now. Only a credit note can cancel it.",
+        "{count} invoices, {total}. They get their numbers now. Only credit notes can cancel them.",
         len(debts),
         name=debts[0].name,
         total=total,
