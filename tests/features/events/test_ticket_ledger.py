@@ -131,6 +131,7 @@ def test_a_place_of_a_locked_period_changes_from_today_on(app: Application) -> N
         with app.store.read() as unit:
             return [entry.postings for entry in load_entries(unit.session, AccountingBasis.ACCRUAL, last_on)]
 
+    prepare_workshop(app)
     last_on, event_id = date(2027, 5, 31), create_event(app, date(2027, 5, 10), guest_price=Decimal(20))
     app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy"))
     before = load_locked_postings()

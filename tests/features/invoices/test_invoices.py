@@ -419,7 +419,8 @@ def test_a_training_is_invoiced_to_the_company_and_credited_when_withdrawn(
     )
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Formation IA – Luc Roy, 10 juin 2027" in text
-        assert ("250,00 €" in text, "cotisation" in text.lower()) == (True, False)
+        assert "250,00 €" in text
+        assert "cotisation" not in text.lower()
     assert b"20270610" in letters.build_factur_x(letters.addressees[0])
     cheaper = EditRegistration(
         registration_id=place.id, version=place.version, name=place.name, organisation_name="Écume", price=Decimal(5)
