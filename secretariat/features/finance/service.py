@@ -6,6 +6,7 @@ import mimetypes
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from decimal import Decimal
+from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -81,7 +82,7 @@ if TYPE_CHECKING:
 
 UNDO_PAYMENT = "finance.cancel_payment"
 _RETENTION_YEARS = 10  # accounts are kept that long, so an earlier date is a typo
-_SUNDRY_NUMBERS = {CategoryKind.INCOME: "758000", CategoryKind.EXPENSE: "658000"}
+_SUNDRY_NUMBERS = {CategoryKind.INCOME: 758000, CategoryKind.EXPENSE: 658000}
 _REQUIRED_KINDS = (AccountKind.BANK, AccountKind.CASH, AccountKind.CHEQUES)
 
 
@@ -130,7 +131,11 @@ class FinanceService(BaseService):
             )
             if category.key is not None and category.kind is not command.kind:
                 raise ValidationError({"kind": UserError(N_("This category cannot change sides: add another one."))})
-            usual_number = category.ledger_number if category.kind is command.kind else _SUNDRY_NUMBERS[command.kind]
+            taken = set(unit.session.scalars(select(FinanceCategory.ledger_number)))
+            free_number = next(
+                number for number in map(str, count(_SUNDRY_NUMBERS[command.kind])) if number not in taken
+            )
+            usual_number = category.ledger_number if category.kind is command.kind else free_number
             category.name = "" if category.key and _(category.key.label) == command.name else command.name
             category.kind, category.is_hidden = command.kind, command.is_hidden
             category.ledger_number = command.ledger_number or usual_number

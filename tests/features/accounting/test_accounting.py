@@ -6,6 +6,7 @@ import errno
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -15,17 +16,28 @@ from secretariat.core.errors import InfrastructureError, OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.journal_entries import EntryCause
+from secretariat.features.accounting.rules.chart_of_accounts import JournalCode, LedgerAccount
 from secretariat.features.accounting.service import EmptyPeriodError
 from secretariat.features.accounting.text import format_gift_declaration_reminder
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind, Territory
+from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AddDueLines, CancelDue, CancelPayment
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.events.commands.tickets import RecordTicketPayment
-from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
+from secretariat.features.finance.commands import (
+    ReceiptFile,
+    SaveAccount,
+    SaveFinanceCategory,
+    SaveTransaction,
+)
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.rules import (
+    AccountingBasis,
+    AccountKind,
+    CategoryKey,
+    CategoryKind,
+    PaymentMethod,
+    PaymentReversal,
+)
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.finance.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
@@ -43,13 +55,11 @@ from tests.helpers.services.accounting_sample import (
     YEAR,
     add_invoicing_details,
     files_in,
-    match_bank_line,
     pay,
     set_clock_date,
-    statement,
 )
+from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
-from tests.helpers.services.events import draft
 from tests.helpers.tables import assert_undoable, dump_tables
 
 pytestmark = pytest.mark.both_databases
@@ -58,20 +68,33 @@ JUNE, JANUARY = date(2027, 6, 1), date(2028, 1, 12)
 on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 
 
-def moves(app: Application, span: AccountingPeriod = YEAR, *causes: EntryCause) -> list[dict[str, Decimal]]:
-    """Return each entry's net amounts by account prefix; by default skip call and opening entries."""
-    entries = app.accounting.accounts(span).entries
+def moves(app: Application, span: AccountingPeriod = YEAR, *books: JournalCode) -> list[dict[str, Decimal]]:
+    """Return each entry's net amounts by account prefix; by default skip the dues and the opening entries."""
     return [
-        {post.account[:4]: entry.net_amount(post.account) for post, _amount in entry.amounts}
-        for entry in entries
-        if (entry.cause in causes if causes else entry.cause not in (EntryCause.CALLED, EntryCause.OPENING))
+        {line.account[:4]: entry.net_amount(line.account[:4]) for line in entry.lines}
+        for entry in app.accounting.accounts(span).entries
+        if (entry.book in books if books else entry.book not in (JournalCode.DUES, JournalCode.OPENING))
     ]
 
 
 def totals(app: Application, span: AccountingPeriod = YEAR) -> list[Decimal]:
-    total_rows = app.accounting.accounts(span).totals
-    assert [total.difference for total in total_rows] == [0] * 5
-    return [total.amount for total in total_rows]
+    return [total.amount for total in app.accounting.accounts(span).totals]
+
+
+def open_account(app: Application, name: str, kind: AccountKind, amount: int) -> int:
+    command = SaveAccount(name=name, kind=kind, opening_balance=Decimal(amount), opened_on=YEAR.first_on)
+    return app.finance.save_account(command)
+
+
+def record(app: Application, amount: int, category: CategoryKey | int, on: date = JUNE, **more: Any) -> int:
+    category_id = next(row.id for row in app.finance.categories() if category in (row.key, row.id))
+    split = SplitDraft(Decimal(amount), category_id=category_id)
+    return app.finance.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **more))
+
+
+def export_fec(app: Application, folder: Path) -> list[dict[str, Any]]:
+    app.accounting.export_archive(folder / "a.zip", YEAR, [AccountingDocumentKind.JOURNAL])
+    return sample.fec_rows(files_in(folder / "a.zip")[FEC])
 
 
 def test_calls_transfers_cheques_their_deposit_slip_and_a_bounce_are_the_usual_entries(
@@ -82,20 +105,19 @@ def test_calls_transfers_cheques_their_deposit_slip_and_a_bounce_are_the_usual_e
     pay(app, members["Nacelle"], 1000)
     first, second = cheque(app, members["Brume"], 600), cheque(app, members["Caillou"], 300)
     set_clock_date(clock, date(2027, 6, 3))
-    slip_id = app.dues.create_deposit_slip((first, second)).id
-    match_bank_line(app, statement(app, (date(2027, 6, 3), "REMISE", 900)), MatchKind.SLIP, slip_id=slip_id)
+    app.dues.create_deposit_slip((first, second))
     set_clock_date(clock, JANUARY)
     version = next(row.version for row in app.dues.payments() if row.id == second)
     app.dues.cancel_payment(CancelPayment(id=second, version=version, reason="Impayé", ending=PaymentReversal.BOUNCED))
-    assert moves(app, YEAR, EntryCause.CALLED) == [{"4110": amount, "7560": -amount} for amount in (600, 300, 1200)]
+    assert moves(app, YEAR, JournalCode.DUES) == [{"4110": amount, "7560": -amount} for amount in (600, 300, 1200)]
     assert moves(app) == [
         {"5120": 1000, "4110": -1000},
         {"5112": 600, "4110": -600},
         {"5112": 300, "4110": -300},
         {"5120": 900, "5112": -900},
     ]
-    assert moves(app, NEXT_YEAR, EntryCause.OPENING, EntryCause.RETURNED) == [
-        {"4110": 200, "8900": -200},
+    assert moves(app, NEXT_YEAR, JournalCode.OPENING, JournalCode.BANK) == [
+        {"4110": 200, "5120": 1900, "1100": -2100},
         {"4110": 300, "5120": -300},
     ]
     assert (totals(app), totals(app, NEXT_YEAR)) == ([0, 2100, 1900, 0, 200], [200, 0, -300, 0, 500])
@@ -112,8 +134,8 @@ def test_dues_called_in_december_are_income_in_january_and_an_advance_waits_for_
     assert totals(app) == [0, 2100, 375, 75, 1800]
     set_clock_date(clock, date(2027, 12, 10))
     app.dues.call_dues(build_dues_call(1, year=2028, called_on=app.today))
-    assert moves(app, YEAR, EntryCause.CALLED)[-1] == {"4110": 1200, "4870": -1200}
-    assert moves(app, YEAR, EntryCause.MOVED) == [{"4191": 50, "4110": -50}]
+    assert moves(app, YEAR, JournalCode.DUES)[-1] == {"4110": 1200, "4870": -1200}
+    assert moves(app, YEAR, JournalCode.OTHER) == [{"4191": 50, "4110": -50}]
     assert moves(app, NEXT_YEAR) == [{"4870": amount, "7560": -amount} for amount in (600, 300, 1200)]
     assert totals(app) == [0, 4200, 375, 25, 3850]
 
@@ -138,103 +160,16 @@ def test_tv_cot_03_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_i
     _same, invoice = app.service(InvoicesService).issue_invoices(
         IssueInvoices(due_ids=(brume.id, caillou.id), taxation=Taxation.VAT)
     )
-    assert moves(app) == [{"4110": 120, "4457": -120}, {"7560": 50, "4457": -50}]
+    assert moves(app, YEAR, JournalCode.DUES)[3:] == [{"4110": 120, "4457": -120}, {"7560": 50, "4457": -50}]
     set_clock_date(clock, JANUARY)
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=invoice, reason="Erreur"))
     app.dues.cancel_due(
         CancelDue(id=caillou.id, version=app.dues.member_dues(members["Caillou"])[0].version, reason="Fin")
     )
-    assert moves(app, NEXT_YEAR) == [{"7560": 250, "4457": 50, "4110": -300}]
+    assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "7560": 250, "4110": -300}]
+    vouchers = [entry.piece for span in (YEAR, NEXT_YEAR) for entry in app.accounting.accounts(span).entries]
+    assert {"FAC-2027-0001", "FAC-2027-0002", "AV-2028-0001"} <= set(vouchers), "TRE-13"
     assert [len(app.accounting.accounts(span).invoices) for span in (YEAR, NEXT_YEAR)] == [2, 1]
-
-
-def test_a_bank_line_is_where_it_was_classed_else_waits_and_is_not_counted_beside_its_payment(app: Application) -> None:
-    payment = pay(app, prepare_with_dues(app)["Caillou"], 300)
-    last = statement(app, (JUNE, "VIR CAILLOU", 300), (JUNE, "REGION", 5000), (JUNE, "FRAIS", "-12.90"), (JUNE, "?", 7))
-    match_bank_line(app, last - 3, MatchKind.PAYMENT, payment_id=payment)
-    match_bank_line(app, last - 2, MatchKind.CLASSED, heading=BankCategory.GRANT)
-    match_bank_line(app, last - 1, MatchKind.CLASSED, heading=BankCategory.FEES)
-    assert moves(app) == [
-        {"5120": 300, "4110": -300},
-        {"5120": 5000, "7410": -5000},
-        {"6270": Decimal("12.90"), "5120": Decimal("-12.90")},
-        {"5120": 7, "4710": -7},
-    ]
-    assert totals(app) == [0, 2100, 300, 0, 1800]
-
-
-@on_a_file
-def test_once_all_lines_are_explained_the_bank_account_moves_as_the_statement_and_nothing_waits(
-    app: Application,
-) -> None:
-    members = prepare_with_dues(app)
-    slipped, alone = cheque(app, members["Brume"], 600), cheque(app, members["Caillou"], 300)
-    pay(app, members["Nacelle"], 200, method=PaymentMethod.CARD)
-    bank_lines = (
-        ("REMISE", 600, MatchKind.SLIP, {"slip_id": app.dues.create_deposit_slip((slipped,)).id}),
-        ("CHEQUE", 300, MatchKind.PAYMENT, {"payment_id": alone}),
-        ("VIR NACELLE", 1100, MatchKind.PAYMENT, {"party_id": members["Nacelle"]}),
-        ("VIR HELLOASSO", 200, MatchKind.CLASSED, {"heading": BankCategory.TRANSFER}),
-        ("CHEQUE IMPAYE", -600, MatchKind.BOUNCE, {"payment_id": slipped}),
-    )
-    last = statement(app, *((JUNE, text, amount) for text, amount, _kind, _more in bank_lines))
-    for line_id, (_text, _amount, kind, more) in enumerate(bank_lines, start=last - 4):
-        match_bank_line(app, line_id, kind, **more)
-    entries = app.accounting.accounts(YEAR).entries
-    balances = {account: sum(entry.net_amount(account) for entry in entries) for account in LedgerAccount}
-    assert {account: amount for account, amount in balances.items() if amount} == {
-        LedgerAccount.BANK: 1600,
-        LedgerAccount.MEMBERS: 600,
-        LedgerAccount.ADVANCES: -100,
-        LedgerAccount.DUES: -2100,
-    }
-
-
-def test_a_payment_that_is_refunded_although_no_line_takes_it_out_is_told(app: Application) -> None:
-    payment_id = pay(app, prepare_with_dues(app)["Brume"], 600)
-    match_bank_line(app, statement(app, (JUNE, "VIR BRUME", 600)), MatchKind.PAYMENT, payment_id=payment_id)
-    assert ClosingIssueKind.GONE_BACK not in lacking(app)
-    version = app.dues.payments()[0].version
-    app.dues.cancel_payment(
-        CancelPayment(id=payment_id, version=version, reason="Doublon", ending=PaymentReversal.REFUNDED)
-    )
-    assert lacking(app)[ClosingIssueKind.GONE_BACK] == (1, 600)
-    match_bank_line(app, statement(app, (JUNE, "VIR EMIS BRUME", -600)), MatchKind.REFUND, payment_id=payment_id)
-    assert ClosingIssueKind.GONE_BACK not in lacking(app)
-
-
-def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: FixedClock) -> None:
-    members = prepare_with_dues(app)
-    assert lacking(app) == {}, "without any money, no statement is missing"
-    app.dues.create_deposit_slip((cheque(app, members["Brume"], 600),))
-    assert lacking(app).keys() == {ClosingIssueKind.NO_STATEMENT}
-    waiting = cheque(app, members["Nacelle"], 1200)
-    pay(app, None, 25, payer="SARL Untel")
-    app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=JUNE))
-    set_clock_date(clock, JANUARY)
-    statement(app, (date(2027, 1, 4), "VIR INCONNU", 45), (date(2027, 12, 23), "CHEQUE IMPAYÉ 123", -600))
-    assert lacking(app) == {
-        ClosingIssueKind.STATEMENT: (1, (date(2027, 12, 24), YEAR.last_on)),
-        ClosingIssueKind.CHEQUES: (1, 1200),
-        ClosingIssueKind.BOUNCES: (1, 600),
-        ClosingIssueKind.LINES: (1, 45),
-        ClosingIssueKind.SLIPS: (1, 600),
-        ClosingIssueKind.CREDITS: (1, 25),
-        ClosingIssueKind.LEFT: (1, 300),
-        ClosingIssueKind.UNSEEN: (1, 25),
-    }
-    app.accounting.lock(YEAR.last_on)
-    before = app.accounting.accounts(YEAR).entries
-    last = statement(app, (date(2027, 12, 28), "FRAIS", -3), (JANUARY, "REMISE", 1200))
-    match_bank_line(app, last, MatchKind.PAYMENT, payment_id=waiting)
-    assert lacking(app).keys() & {
-        ClosingIssueKind.STATEMENT,
-        ClosingIssueKind.CHEQUES,
-        ClosingIssueKind.LATE_LINES,
-    } == {ClosingIssueKind.LATE_LINES}
-    assert app.accounting.accounts(YEAR).entries == before
-    app.accounting.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le relevé de décembre"))
-    assert (lacking(app)[ClosingIssueKind.LINES], ClosingIssueKind.LATE_LINES in lacking(app)) == ((2, 42), False)
 
 
 @on_a_file
@@ -359,21 +294,6 @@ def test_stopped_or_refused_by_the_disk_it_leaves_no_half_file_and_no_trace(
     assert dump_tables(app.store) == before
 
 
-def test_the_accountant_gives_accounts_other_numbers(app: Application, tmp_path: Path) -> None:
-    prepare_with_dues(app)
-    add_invoicing_details(app)
-    with pytest.raises(ValidationError) as refused:
-        SetAccountNumbers(
-            numbers={LedgerAccount.DUES: "COTIS", LedgerAccount.BANK: "", LedgerAccount.MEMBERS: "411ADH"}
-        )
-    assert set(refused.value.errors) == {"756000", "512000"}
-    assert_undoable(
-        app, lambda: app.accounting.set_account_numbers(SetAccountNumbers(numbers={LedgerAccount.DUES: "756 200"}))
-    )
-    app.accounting.export_archive(tmp_path / "a.zip", YEAR, [AccountingDocumentKind.JOURNAL])
-    assert {row["CompteNum"] for row in sample.fec_rows(files_in(tmp_path / "a.zip")[FEC])} == {"411000", "756200"}
-
-
 @on_a_file
 def test_last_year_is_offered_for_six_months_until_it_is_locked(app: Application, clock: FixedClock) -> None:
     prepare_with_dues(app)
@@ -403,22 +323,120 @@ def test_tax_receipts_are_declared_in_three_months_or_early_in_may(closed_on: da
 def test_only_a_year_with_gifts_is_told_to_declare_its_receipts(app: Application) -> None:
     prepare_with_dues(app)
     assert not format_gift_declaration_reminder(app.accounting.accounts(YEAR))
-    match_bank_line(app, statement(app, (JUNE, "DON", 50)), MatchKind.CLASSED, heading=BankCategory.GIFT)
+    record(app, 50, CategoryKey.GIFTS)
     assert flat(format_gift_declaration_reminder(app.accounting.accounts(YEAR))).endswith("au plus tard le 3 mai 2028.")
 
 
-def test_money_for_places_is_told_until_the_bank_brings_it_into_the_accounts(app: Application) -> None:
+def test_each_account_opens_with_its_balance_and_carries_it_with_the_result(app: Application) -> None:
+    """TRE-05 and TRE-06."""
+    members = prepare_with_dues(app)
+    app.finance.set_basis(AccountingBasis.CASH)
+    bank = open_account(app, "Banque", AccountKind.BANK, 8000)
+    open_account(app, "Autre banque", AccountKind.BANK, 500)
+    cash = open_account(app, "Caisse", AccountKind.CASH, 45)
+    pay(app, members["Caillou"], 80, method=PaymentMethod.CASH)
+    deposit = SaveTransaction(paid_on=JUNE, account_id=bank, splits=(SplitDraft(Decimal(80), account_id=cash),))
+    app.finance.save_transaction(deposit)
+    record(app, -9000, CategoryKey.RENT)
+    opening, next_opening = (app.accounting.accounts(span).entries[0].lines for span in (YEAR, NEXT_YEAR))
+    unchanged = {"512001": 500, "530000": 45}
+    assert {line.account: line.amount for line in opening} == {"512000": 8000, "110000": -8545} | unchanged
+    assert {line.account: line.amount for line in next_opening} == {"512000": -920, "119000": 375} | unchanged
+
+
+@on_a_file
+def test_the_fec_has_her_words_and_one_number_for_each_category(app: Application, tmp_path: Path) -> None:
+    """TRE-07."""
     prepare_with_dues(app)
-    event_id = app.events.create_event(draft("Atelier", date(2027, 6, 15), guest_price=Decimal(90)))
-    for name in ("Luc Roy", "Zoé Lenoir"):
-        app.events.register(RegisterParticipant(event_id=event_id, name=name))
-    for row in app.events.registrations(event_id):
-        paid = RecordTicketPayment(
-            registration_id=row.id, amount=Decimal(90), paid_on=app.today, method=PaymentMethod.CASH
-        )
-        app.tickets.record_payment(paid)
-    assert lacking(app)[ClosingIssueKind.PLACES] == (1, 180)
-    match_bank_line(
-        app, statement(app, (app.today, "VERSEMENT ESPECES", 180)), MatchKind.CLASSED, heading=BankCategory.EVENT
-    )
-    assert ClosingIssueKind.PLACES not in lacking(app)
+    add_invoicing_details(app)
+    for name in ("Arbitres", "Coupes"):
+        category_id = app.finance.save_category(SaveFinanceCategory(name=name, kind=CategoryKind.EXPENSE))
+        record(app, -10, category_id, description="Tournoi")
+    record(app, -900, CategoryKey.RENT, payer="SCI du Port")
+    expenses = [row for row in export_fec(app, tmp_path) if row["CompteNum"].startswith("6")]
+    assert [(row["CompteNum"], row["CompteLib"], row["EcritureLib"]) for row in expenses] == [
+        ("658001", "Arbitres", "Tournoi"),
+        ("658002", "Coupes", "Tournoi"),
+        ("613000", "Loyers et salles", "Loyers et salles SCI du Port"),
+    ]
+
+
+@on_a_file
+def test_on_the_cash_basis_a_payment_names_its_invoice(app: Application, tmp_path: Path) -> None:
+    members = prepare_with_dues(app)
+    add_invoicing_details(app)
+    app.finance.set_basis(AccountingBasis.CASH)
+    (due,) = app.dues.member_dues(members["Caillou"])
+    app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.VAT))
+    pay(app, members["Caillou"], 300)
+    rows = export_fec(app, tmp_path)
+    assert {row["CompteNum"]: row["net"] for row in rows} == {"512000": 300, "756000": -250, "445710": -50}
+    assert {row["EcritureLib"] for row in rows} == {"Cotisation 2027 Caillou & Fils FAC-2027-0001"}
+
+
+@on_a_file
+def test_the_file_holds_the_receipts_even_those_attached_after_the_lock(
+    app: Application, clock: FixedClock, tmp_path: Path
+) -> None:
+    prepare_with_dues(app)
+    rent = record(app, -900, CategoryKey.RENT, receipt=ReceiptFile(name="bail.pdf", content=b"bail"))
+    insurance = record(app, -90, CategoryKey.INSURANCE)
+    set_clock_date(clock, JANUARY)
+    app.accounting.lock(YEAR.last_on)
+    app.accounting.export_archive(tmp_path / "a.zip", YEAR, [AccountingDocumentKind.RECEIPTS])
+    app.finance.attach_receipt(insurance, ReceiptFile(name="avis.pdf", content=b"avis"))
+    app.accounting.export_archive(tmp_path / "a.zip", YEAR, [AccountingDocumentKind.RECEIPTS])
+    assert {name: content for name, content in files_in(tmp_path / "a.zip").items() if "/" in name} == {
+        f"Justificatifs/OP-{rent} bail.pdf": b"bail",
+        f"Justificatifs/OP-{insurance} avis.pdf": b"avis",
+    }
+
+
+def test_the_accountant_gives_accounts_other_numbers(app: Application, tmp_path: Path) -> None:
+    prepare_with_dues(app)
+    add_invoicing_details(app)
+    with pytest.raises(ValidationError) as refused:
+        SetAccountNumbers(numbers={LedgerAccount.TAX: "TVA", LedgerAccount.WAITING: "", LedgerAccount.MEMBERS: "411A"})
+    assert set(refused.value.errors) == {"445710", "471000"}
+    command = SetAccountNumbers(numbers={LedgerAccount.MEMBERS: "411 adh"})
+    assert_undoable(app, lambda: app.accounting.set_account_numbers(command))
+    assert {row["CompteNum"] for row in export_fec(app, tmp_path)} == {"411ADH", "756000"}
+
+
+def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: FixedClock) -> None:
+    members = prepare_with_dues(app)
+    assert lacking(app) == {}, "without any money, nothing is missing"
+    record(app, -50, CategoryKey.SUPPLIES, method=PaymentMethod.CASH)
+    assert lacking(app).keys() == {ClosingIssueKind.NO_OPENING}
+    open_account(app, "Caisse", AccountKind.CASH, 20)
+    waiting = cheque(app, members["Nacelle"], 1200)
+    pay(app, None, 25, payer="SARL Untel", method=PaymentMethod.CASH)
+    app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=JUNE))
+    assert lacking(app) == {
+        ClosingIssueKind.NEGATIVE_CASH: (1, -5),
+        ClosingIssueKind.CHEQUES: (1, 1200),
+        ClosingIssueKind.CREDITS: (1, 25),
+        ClosingIssueKind.LEFT: (1, 300),
+    }
+    set_clock_date(clock, JANUARY)
+    app.dues.create_deposit_slip((waiting,))
+    assert ClosingIssueKind.CHEQUES not in lacking(app)
+
+
+def test_the_book_is_compared_with_the_balance_of_the_statement(app: Application) -> None:
+    members = prepare_with_dues(app)
+    bank, service = open_account(app, "Banque", AccountKind.BANK, 8000), app.service(BankService)
+    pay(app, members["Brume"], 600, date(2027, 3, 1))
+    pay(app, members["Caillou"], 300, date(2027, 5, 19))
+    lines = ("02/03/2027;VIR ATELIER BRUME;600,00;8600,00", "20/05/2027;VIR CAILLOU ET FILS;300,00;8900,00")
+    content = "\n".join(("Date;Libellé;Montant;Solde", *lines)).encode()
+    service.import_file(content, file_name="releve.csv", account_id=bank)
+
+    def find_bank_issues() -> dict[ClosingIssueKind, tuple[int, object]]:
+        return {kind: gap for kind, gap in lacking(app).items() if kind is not ClosingIssueKind.STATEMENT}
+
+    assert find_bank_issues() == {ClosingIssueKind.LINES: (2, 900)}
+    accept_first_proposals(app, *service.unmatched_lines())
+    assert find_bank_issues() == {}
+    record(app, -70, CategoryKey.RENT, date(2027, 4, 1))
+    assert find_bank_issues() == {ClosingIssueKind.BANK_DIFFERENCE: (1, -70), ClosingIssueKind.UNSEEN: (1, -70)}

@@ -20,6 +20,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.accounting.commands import UnlockAccounts
+from secretariat.features.accounting.rows import AccountingDocumentKind
 from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.dues import commands
 from secretariat.features.events.commands import RegisterParticipant
@@ -102,7 +103,7 @@ class Notebook:
 
 
 class Treasurer:
-    """Do anything on any date, and note in ``notes`` what was accepted; an ``IndexError`` means nothing to do it to."""
+    """Do anything on any date, and note in ``notes`` what was accepted."""
 
     def __init__(self, app: Application, chance: Random) -> None:
         self.app, self.chance, self.notes = app, chance, Notebook()
@@ -309,7 +310,9 @@ class Treasurer:
         category, day = self.chance.choice(self.categories), self._day()
         amount = self._amount() * (1 if category.kind is CategoryKind.INCOME else -1)
         values = {"party_id": self.chance.choice((*self.members, None)), "counterparty": "Untel", "description": "Dû"}
-        self.app.finance.save_receivable(SaveReceivable(called_on=day, amount=amount, category_id=category.id, **values))
+        self.app.finance.save_receivable(
+            SaveReceivable(called_on=day, amount=amount, category_id=category.id, **values)
+        )
         self.notes.billed.append((day, amount))
 
     def do_give_up(self) -> None:
@@ -320,7 +323,9 @@ class Treasurer:
         """Receive or pay all or half of a sale, a bill or a claim."""
         row, day, method = self._receivable(ReceivableKind.OTHER), self._day(), self.chance.choice((CHEQUE, TRANSFER))
         amount = self.chance.choice((row.balance, round(row.balance / 2, 2)))
-        command = SaveTransaction(paid_on=day, splits=(SplitDraft(amount, row.id),), party_id=row.party_id, method=method)
+        command = SaveTransaction(
+            paid_on=day, splits=(SplitDraft(amount, row.id),), party_id=row.party_id, method=method
+        )
         id_ = self.app.finance.save_transaction(command)
         if amount > 0 and method is CHEQUE:
             self._note_payment(id_, day, method, amount, ZERO)
@@ -357,7 +362,9 @@ class Treasurer:
     def do_win_grant(self) -> None:
         service, day, amount = self.app.service(GrantsService), self._day(), self._amount(5000)
         command = SaveGrant(funder="Région", action=f"Action {amount}", asked=amount, year_from=day.year)
-        service.record_decision(RecordGrantDecision(subsidy_id=service.save_grant(command), done_on=day, granted=amount))
+        service.record_decision(
+            RecordGrantDecision(subsidy_id=service.save_grant(command), done_on=day, granted=amount)
+        )
         self.notes.billed.append((day, amount))
 
     def do_receive_grant(self) -> None:
@@ -376,7 +383,9 @@ class Treasurer:
         amount *= 1 if category.kind is CategoryKind.INCOME else -1
         is_transfer = self.chance.random() < 0.3
         split = SplitDraft(amount, account_id=other) if is_transfer else SplitDraft(amount, category_id=category.id)
-        id_ = self.app.finance.save_transaction(SaveTransaction(paid_on=day, splits=(split,), account_id=own, **corrected))
+        id_ = self.app.finance.save_transaction(
+            SaveTransaction(paid_on=day, splits=(split,), account_id=own, **corrected)
+        )
         self.notes.strike(id_)
         self.notes.plain_ids += [] if corrected else [id_]
         if is_transfer:
@@ -417,7 +426,7 @@ class NothingToChooseError(Exception):
 def read_figures(app: Application, span: AccountingPeriod) -> object:
     accounts = app.accounting.accounts(span)
     owed = [(row.reference, row.balance) for row in accounts.owed]
-    lists = (accounts.payments, accounts.dues, accounts.cheques, accounts.invoices and len(accounts.invoices))
+    lists = (accounts.payments, accounts.dues, accounts.cheques, len(accounts.invoices))
     reports = [app.finance.report(span.first_on.year, basis) for basis in AccountingBasis if accounts.year]
     totals = [(report.accounts, [row.amount for row in report.categories], sum_held(report)) for report in reports]
     return accounts.entries, accounts.basis, accounts.totals, accounts.figures, lists, owed, totals
@@ -463,7 +472,7 @@ def assert_fec_agrees(app: Application, span: AccountingPeriod, archive: Path) -
     sample.add_invoicing_details(app)  # it may have been undone
     accounts = app.accounting.accounts(span)
     report = app.finance.report(span.first_on.year, accounts.basis)
-    app.accounting.export_archive(archive, span, ["journal"])  # type: ignore[list-item]
+    app.accounting.export_archive(archive, span, [AccountingDocumentKind.JOURNAL])
     rows = sample.fec_rows(sample.files_in(archive)[f"751437872FEC{span.last_on:%Y%m%d}.txt"])
     by_entry, by_number = Counter[str](), Counter[str]()
     for row in rows:

@@ -9,15 +9,13 @@ from pathlib import Path
 from secretariat.application import Application
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
-from secretariat.features.accounting.text import format_balance_term, format_closing_issue
+from secretariat.features.accounting.text import format_closing_issue
 from secretariat.features.bank.service import BankService
 from secretariat.features.finance.rules import PaymentMethod
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.services.accounting_sample import YEAR, files_in, pay, statement
 from tests.helpers.services.bank_sample import statement as bank_file
-from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
+from tests.helpers.services.dues_sample import prepare_with_dues
 
 
 def test_a_year_is_not_complete_while_nothing_was_checked_against_the_bank(app: Application) -> None:
@@ -39,8 +37,10 @@ def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> No
     statement(app, (date(2027, 5, 3), "VIR INCONNU", 250), (date(2027, 5, 4), "PRLV LOYER", -900))
     accounts = app.accounting.accounts(YEAR)
     (gap,) = (gap for gap in accounts.gaps if gap.lack is ClosingIssueKind.LINES)
-    assert flat(format_closing_issue(gap, "EUR")[1]) == "250,00 € reçus et 900,00 € dépensés, en compte d’attente"
-    assert gap.amount == -sum(entry.net_amount(LedgerAccount.WAITING) for entry in accounts.entries) == Decimal(-650)
+    assert (
+        flat(format_closing_issue(gap, "EUR")[1]) == "250,00 € reçus et 900,00 € dépensés, pas encore dans les comptes"
+    )
+    assert gap.amount == Decimal(-650)
     assert (
         flat(build_accounting_tables(accounts)[AccountingDocumentKind.LINES].detail)
         == "2 lignes, dont 2 sans explication"
@@ -63,16 +63,3 @@ def test_the_file_holds_the_statements_of_its_period_as_they_came(app: Applicati
     for _step in ("an archive", "the other one", "the import of April"):
         app.undo()
     assert originals(AccountingDocumentKind.LINES) == sent[1:2]
-
-
-def test_what_is_called_for_next_year_is_told_apart(app: Application) -> None:
-    pay(app, prepare_with_dues(app)["Brume"], 600)
-    app.dues.call_dues(build_dues_call(app.dues.scale_detail().scales[0].id, called_on=app.today, year=2028))
-    accounts = app.accounting.accounts(YEAR)
-    assert [
-        flat(format_balance_term(accounts, accounts.total(term))[2])
-        for term in (DuesBalanceTerm.CALLED, DuesBalanceTerm.OWED_AFTER)
-    ] == [
-        "6 cotisations, dont 2 100,00 € pour 2028",
-        "3 adhérents, dont 2 100,00 € pour 2028",
-    ]

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
+from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -21,16 +23,31 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.commit_hooks import LOCKED_TABLES
-from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
 from secretariat.features.accounting.rules import LockedDateError, PeriodLockedError
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.service import InvalidLockDateError
 from secretariat.features.association.models import Association
-from secretariat.features.dues.commands import AdjustDue, CancelPayment, RecordPayment
-from secretariat.features.dues.models import Due, Instalment
-from secretariat.features.finance.models import Account, DepositSlip, Invoice, Payment, ReceivableAdjustment, Refund
-from secretariat.features.finance.rules import AdjustmentKind, PaymentMethod
+from secretariat.features.dues.commands import AdjustDue, CancelPayment, RecordChequeDeposit, RecordPayment
+from secretariat.features.dues.models import Instalment
+from secretariat.features.finance.commands import (
+    ReceiptFile,
+    SaveAccount,
+    SaveFinanceCategory,
+    SaveReceivable,
+    SaveTransaction,
+)
+from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.rules import (
+    AccountingBasis,
+    AdjustmentKind,
+    CategoryKey,
+    CategoryKind,
+    PaymentMethod,
+    PaymentReversal,
+)
 from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.finance.rules.periods import AccountingPeriod
+from tests.helpers.services.accounting_sample import NEXT_YEAR, YEAR
 from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
 from tests.helpers.tables import dump_tables
 
@@ -42,18 +59,18 @@ NO_FIGURES = {
     "scale_line",
     "scale_reduction",
     "bank_statement",
+    "bank_line",
+    "budget",
+    "conversion_note",
     "event",
     "event_option",
     "registration",
     "subsidy",
     "subsidy_step",
-    "expense",
-    "expense_share",
     "project",
     "hour_rate",
 }
-"""Tables with amounts that are in no account: prices, what a file said of its own lines, what is noted of places,
-subsidies and projects, and what an hour is worth: none of them makes an entry."""
+"""Tables with amounts that are in no account: prices, plans, what the bank said, and what an hour is worth."""
 
 
 def pay(app: Application, party_id: int, amount: str, paid_on: date = JUNE, **more: Any) -> int:
@@ -183,56 +200,41 @@ def test_every_table_with_an_amount_is_held_by_the_lock_or_is_in_no_account() ->
     assert with_money - {kind.__tablename__ for kind in LOCKED_TABLES} <= NO_FIGURES
 
 
-def _line(number: int) -> BankLine:
-    return BankLine(account_id=1, statement_id=1, booked_on=JUNE, amount=Decimal(-5), fingerprint=number)
+def find_category(app: Application, key: CategoryKey) -> int:
+    return next(row.id for row in app.finance.categories() if row.key is key)
 
 
-def _add_all_record_types(app: Application) -> None:
-    payment = pay(app, prepare_with_dues(app)["Caillou"], "300", method=PaymentMethod.CHEQUE)
-    with app.store.write("All") as unit:
-        due, one = unit.get(Due, 1), Decimal(1)
-        unit.add(ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=one, noted_on=JUNE))
-        unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
-        unit.add(
-            Invoice(
-                number="FAC",
-                due_id=1,
-                party_id=due.party_id,
-                issued_on=JUNE,
-                due_on=JUNE,
-                net=one,
-                tax=one,
-                taxation=Taxation.VAT,
-                particulars={},
-            )
-        )
-        unit.get(Payment, payment).slip_id = unit.add(
-            DepositSlip(number="R", deposited_on=JUNE, cheque_count=1, total=one)
-        ).id
-        unit.add(Refund(payment_id=payment, refunded_on=JUNE, amount=one, method=PaymentMethod.CASH))
-        unit.add(Account(name="Banque"))
-        unit.add(
-            BankStatement(account_id=1, file_name="", layout="", first_on=JUNE, last_on=JUNE, line_count=1, total=one)
-        )
-        unit.add(_line(1))
-        unit.add(
-            BankMatch(line_id=1, kind=MatchKind.CLASSED, amount=-5 * one, heading=BankCategory.FEES, matched_on=JUNE)
-        )
+def build_expense(app: Application, **changes: Any) -> SaveTransaction:
+    rent = SplitDraft(Decimal(-600), category_id=find_category(app, CategoryKey.RENT))
+    return SaveTransaction(**{"paid_on": JUNE, "splits": (rent,)} | changes)
+
+
+def save_opening(app: Application, amount: int, on: date) -> int:
+    bank = app.finance.accounts()[0]
+    command = SaveAccount(
+        id=bank.id, version=bank.version, name="Banque", opening_balance=Decimal(amount), opened_on=on
+    )
+    return app.finance.save_account(command)
 
 
 FREE = {
     "campaign": {"ends_on", "due_on", "closed_on", "sent_on"},
     "invoice": {"due_on"},
-    "payment": {"cancelled_on"},
-    "due": {"starts_on", "ends_on", "promised_on", "debited_on", "full_amount"},
-    "bank_line": {"value_on"},
-    "bank_match": {"matched_on", "typed_on"},
+    "payment": {"paid_on", "cancelled_on", "deposit_from"},
+    "due": {"ends_on", "promised_on", "debited_on", "full_amount", "former_rules_until"},
 }
 """Days and amounts from which no figure follows."""
 
 
 def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Application, clock: FixedClock) -> None:
-    _add_all_record_types(app)
+    pay(app, prepare_with_dues(app)["Caillou"], "300")
+    save_opening(app, 100, JUNE)
+    with app.store.write("All") as unit:
+        one, dates = Decimal(1), {"issued_on": JUNE, "due_on": JUNE}
+        unit.add(ReceivableAdjustment(receivable_id=1, kind=AdjustmentKind.COMPLEMENT, amount=one, noted_on=JUNE))
+        unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
+        amounts = {"net": one, "tax": one, "taxation": Taxation.VAT}
+        unit.add(Invoice(number="FAC", receivable_id=1, party_id=1, particulars={}, **dates, **amounts))
     lock(app, clock)
     walked = 0
     for kind in LOCKED_TABLES:
@@ -242,19 +244,101 @@ def test_no_amount_and_no_day_of_any_table_moves_and_no_row_goes(app: Applicatio
                 value = Decimal(7) if isinstance(column.type, Cents) else date(2027, 7, 14)
                 with pytest.raises(PeriodLockedError), app.store.write("Changed") as unit:
                     setattr(unit.session.scalar(select(kind).order_by(kind.id)), column.name, value)
-    assert walked > 25
-    for kind in (ReceivableAdjustment, Instalment, Invoice, Refund, BankMatch):
+    assert walked > 20
+    for kind in (ReceivableAdjustment, Instalment, Invoice, Split):
         with pytest.raises(PeriodLockedError), app.store.write("Removed") as unit:
             unit.delete(unit.get(kind, 1))
-    with pytest.raises(PeriodLockedError), app.store.write("Off its slip") as unit:
-        unit.get(Payment, 1).slip_id = None
 
 
-def test_a_line_that_the_bank_tells_too_late_is_kept_but_not_explained(app: Application, clock: FixedClock) -> None:
-    _add_all_record_types(app)
+def test_a_locked_expense_keeps_its_figures_but_takes_a_label_a_tick_and_a_receipt(
+    app: Application, clock: FixedClock
+) -> None:
+    prepare_with_dues(app)
+    id_ = app.finance.save_transaction(build_expense(app))
     lock(app, clock)
-    with app.store.write("Statement") as unit:
-        unit.add(_line(2))
-    with pytest.raises(PeriodLockedError), app.store.write("Explained") as unit:
-        unit.add(BankMatch(line_id=2, kind=MatchKind.IGNORED, amount=Decimal(-5), matched_on=TODAY))
-    app.undo()
+    assert set(refused(app, lambda: app.finance.save_transaction(build_expense(app))).errors) == {"paid_on"}
+    insurance = SplitDraft(Decimal(-600), category_id=find_category(app, CategoryKey.INSURANCE))
+    for changes in ({"splits": (insurance,)}, {"paid_on": TODAY}, {"method": PaymentMethod.CASH}):
+        refused(app, partial(app.finance.save_transaction, build_expense(app, id=id_, **changes)))
+    refused(app, lambda: app.finance.delete_transactions([id_]))
+    app.finance.save_transaction(build_expense(app, id=id_, description="Salle", note="Vu"))
+    app.finance.set_cleared([id_], True)
+    app.finance.attach_receipt(id_, ReceiptFile(name="facture.pdf", content=b"%PDF"))
+
+
+def test_a_category_used_in_a_locked_year_is_renamed_but_keeps_its_side(app: Application, clock: FixedClock) -> None:
+    prepare_with_dues(app)
+    id_ = app.finance.save_category(SaveFinanceCategory(name="Buvette", kind=CategoryKind.EXPENSE))
+    app.finance.save_transaction(build_expense(app, splits=(SplitDraft(Decimal(-5), category_id=id_),)))
+    lock(app, clock)
+    app.finance.save_category(SaveFinanceCategory(id=id_, name="Bar", kind=CategoryKind.EXPENSE))
+    refused(app, lambda: app.finance.save_category(SaveFinanceCategory(id=id_, name="Bar", kind=CategoryKind.INCOME)))
+
+
+def test_a_sale_paid_in_a_locked_year_and_dated_after_it_keeps_its_category(
+    app: Application, clock: FixedClock
+) -> None:
+    prepare_with_dues(app)
+    clock.instant = JANUARY
+    sales, services = find_category(app, CategoryKey.SALES), find_category(app, CategoryKey.SERVICES)
+    sale = SaveReceivable(called_on=TODAY, amount=Decimal(50), category_id=sales, description="Stage", counterparty="X")
+    id_ = app.finance.save_receivable(sale)
+    app.finance.save_transaction(SaveTransaction(paid_on=JUNE, splits=(SplitDraft(Decimal(20), id_),)))
+    lock(app, clock)
+    refused(app, lambda: app.finance.save_receivable(replace(sale, id=id_, category_id=services)))
+    app.finance.save_receivable(replace(sale, id=id_, amount=Decimal(60)))
+
+
+def test_an_opening_balance_dated_after_the_lock_does_not_move_the_locked_year(
+    app: Application, clock: FixedClock
+) -> None:
+    prepare_with_dues(app)
+    clock.instant = JANUARY
+    app.finance.save_transaction(build_expense(app, paid_on=date(2028, 1, 5)))
+    save_opening(app, 1000, date(2028, 1, 15))
+    lock(app, clock)
+    app.finance.save_transaction(build_expense(app, paid_on=date(2028, 1, 6)))
+    assert app.accounting.accounts(YEAR).net_amount("512") == 1600
+    assert "solde de départ" in str(refused(app, lambda: save_opening(app, 900, date(2028, 1, 1))))
+
+
+def test_an_opening_balance_entered_after_the_lock_counts_in_that_year_once_it_is_unlocked(
+    app: Application, clock: FixedClock
+) -> None:
+    prepare_with_dues(app)
+    lock(app, clock)
+    for amount in (900, 1000):
+        save_opening(app, amount, YEAR.first_on)
+    assert [app.accounting.accounts(span).net_amount("512") for span in (YEAR, NEXT_YEAR)] == [0, 1000]
+    app.accounting.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le solde de départ"))
+    assert app.accounting.accounts(YEAR).net_amount("512") == 1000
+
+
+def test_a_locked_year_keeps_its_basis_in_the_file(app: Application, clock: FixedClock) -> None:
+    prepare_with_dues(app)
+    app.finance.set_basis(AccountingBasis.ACCRUAL)
+    lock(app, clock)
+    before = app.accounting.accounts(YEAR).entries
+    app.finance.set_basis(AccountingBasis.CASH)
+    assert app.accounting.accounts(YEAR).entries == before
+    assert app.accounting.accounts(NEXT_YEAR).basis is AccountingBasis.CASH
+
+
+@pytest.mark.parametrize("has_slip", [True, False])
+def test_a_cheque_of_a_locked_year_goes_to_the_bank_and_bounces_in_the_next(
+    app: Application, clock: FixedClock, has_slip: bool
+) -> None:
+    cheque = pay(app, prepare_with_dues(app)["Caillou"], "300", method=PaymentMethod.CHEQUE)
+    lock(app, clock)
+    with pytest.raises(ValidationError) as error:
+        app.dues.mark_cheque_deposited(RecordChequeDeposit(id=cheque, version=1, banked_on=YEAR_END))
+    assert set(error.value.errors) == {"banked_on"}
+
+    def read_balances(span: AccountingPeriod) -> list[Decimal]:
+        return [app.accounting.accounts(span).net_amount(number) for number in ("5112", "512")]
+
+    (app.dues.create_deposit_slip if has_slip else app.dues.mark_cheques_deposited)([cheque])
+    assert (read_balances(YEAR), read_balances(NEXT_YEAR)) == ([300, 0], [0, 300])
+    version = app.dues.payments()[0].version
+    app.dues.cancel_payment(CancelPayment(id=cheque, version=version, reason="Impayé", ending=PaymentReversal.BOUNCED))
+    assert (read_balances(YEAR), read_balances(NEXT_YEAR)) == ([300, 0], [0, 0])

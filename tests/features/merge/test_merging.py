@@ -146,7 +146,6 @@ def test_nothing_moves_in_locked_accounts_whether_they_were_locked_before_or_sin
     merge_id = merge(app, both.old, both.new)
     assert app.accounting.accounts(SPRING).figures == locked.figures
     assert len(app.dues.payments_for(both.old)) == 2
-    assert all(total.amount == total.in_journal for total in app.accounting.accounts().totals)
     set_clock_date(clock, date(2027, 6, 10))
     app.accounting.lock(date(2027, 6, 5))
     half = AccountingPeriod(SPRING.first_on, date(2027, 6, 5))
