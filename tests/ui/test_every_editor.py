@@ -763,8 +763,8 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
     (
         secretariat.features.bookkeeping.ui.accountant_page,
         rare_forms.open_account_numbers,
-        {"512000": "512100"},
-        {"530000": "531000"},
+        {"411000": "411100"},
+        {"471000": "471500"},
     ),
     (secretariat.features.related_members.ui, the_limits, {"days": "33"}, {"sponsored": "9"}),
     (

@@ -123,10 +123,15 @@ def replace_splits(unit: WriteUnit, transaction: Transaction, splits: Iterable[S
         amounts[destination] = amounts.get(destination, ZERO) + draft.amount
     if sum(amounts.values(), ZERO) != transaction.amount:
         raise ValueError("the splits of a transaction must add up to its amount")
+    ticked = select(Split.account_id, Split.amount).where(Split.transaction_id == transaction.id, Split.is_cleared)
+    ticks = set(map(tuple, unit.session.execute(ticked))) if any(draft.account_id for draft in amounts) else set()
     receivable_ids = _delete_splits(unit, transaction)
     for destination, amount in amounts.items():
         if amount:
-            unit.add(Split(transaction_id=transaction.id, **destination._replace(amount=amount)._asdict()))
+            values = destination._replace(amount=amount)._asdict()
+            unit.add(
+                Split(transaction_id=transaction.id, is_cleared=(destination.account_id, amount) in ticks, **values)
+            )
             receivable_ids.add(destination.receivable_id)
     _touch_receivables(unit, receivable_ids)
 

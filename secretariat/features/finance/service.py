@@ -327,13 +327,20 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         raise ValidationError({"method": UserError(message)})
     if transaction.number and command.amount < 0:
         raise ValidationError({"amount": UserError(N_("Type the amount received."))})
-    account_id = command.account_id or load_account_id_for(unit.session, command.method)
+    account_id, booked_on = command.account_id or load_account_id_for(unit.session, command.method), command.paid_on
+    is_same_cheque = is_cheque_received and command.id is not None and transaction.method is PaymentMethod.CHEQUE
+    if is_same_cheque and transaction.number:  # correcting its label must not bring it back from the bank
+        account_id = transaction.account_id or account_id
+        is_redated = transaction.paid_on != command.paid_on
+        is_same_cheque = transaction.deposit_from is None or not is_redated
+        booked_on = booked_on if is_redated else transaction.booked_on or booked_on
     if (transaction.amount, transaction.account_id) != (command.amount, account_id):
         transaction.is_cleared = False
+    is_held = is_same_cheque and transaction.booked_on is None
     for column, value in Transaction.column_values(command).items():
         setattr(transaction, column, value)
-    transaction.account_id, transaction.booked_on = account_id, command.paid_on
-    if isinstance(transaction, Payment):
+    transaction.account_id, transaction.booked_on = account_id, None if is_held else booked_on
+    if isinstance(transaction, Payment) and not is_same_cheque:
         transaction.deposit_from = None
         save_payment(unit, transaction, command.splits)
     else:

@@ -37,6 +37,7 @@ from secretariat.features.finance.commands import (
 )
 from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
 from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.rows import TransactionFilter
 from secretariat.features.finance.rules import (
     AccountingBasis,
     AdjustmentKind,
@@ -342,3 +343,21 @@ def test_a_cheque_of_a_locked_year_goes_to_the_bank_and_bounces_in_the_next(
     version = app.dues.payments()[0].version
     app.dues.cancel_payment(CancelPayment(id=cheque, version=version, reason="Impayé", ending=PaymentReversal.BOUNCED))
     assert (read_balances(YEAR), read_balances(NEXT_YEAR)) == ([300, 0], [0, 0])
+
+
+def test_a_new_label_leaves_a_locked_cheque_at_the_bank_and_a_transfer_ticked(
+    app: Application, clock: FixedClock
+) -> None:
+    prepare_with_dues(app)
+    bank, cash = (row.id for row in app.finance.accounts()[:2])
+    gift = SplitDraft(Decimal(50), category_id=find_category(app, CategoryKey.GIFTS))
+    cheque = SaveTransaction(paid_on=JUNE, splits=(gift,), method=PaymentMethod.CHEQUE, payer="Untel")
+    transfer = SaveTransaction(paid_on=JUNE, splits=(SplitDraft(Decimal(-20), account_id=bank),), account_id=cash)
+    cheque_id, transfer_id = map(app.finance.save_transaction, (cheque, transfer))
+    app.dues.mark_cheques_deposited([cheque_id])
+    app.finance.set_cleared([cheque_id, transfer_id], True, bank)
+    lock(app, clock)
+    for id_, command in ((cheque_id, cheque), (transfer_id, transfer)):
+        app.finance.save_transaction(replace(command, id=id_, description="Vu"))
+    rows = app.finance.transactions(TransactionFilter(account_id=bank))
+    assert [(row.description, row.is_cleared) for row in rows] == [("Vu", True)] * 2

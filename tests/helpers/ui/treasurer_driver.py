@@ -12,6 +12,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu, QWidget
 
 from secretariat.core.clock import FixedClock
+from secretariat.core.locale_formatting import format_money
 from secretariat.features.dashboard.ui.page import HomePage
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.ui.shell.main_window import MainWindow
@@ -212,14 +213,14 @@ class Treasurer:
         if steps := wanted - view.period.currentIndex():
             self.click(view.period)
             self.press(*["Down" if steps > 0 else "Up"] * abs(steps), "Return")
-        assert view.totals.title.whole_text().endswith(str(year))
-        assert not [widget.text() for widget in view.totals.links.values() if "écart" in widget.text()]
+        assert view.accounts.year == str(year)
         terms = (
-            " ".join((sign.text(), view.totals.amounts[term].text(), *re.findall(r"\(\d+", f"({count.whole_text()}")))
-            for term, (sign, _name, count) in view.totals._labels.items()
+            f"{sign} {format_money(abs(total.amount), 'EUR')}" + f" ({total.count})" * bool(total.count)
+            for total, signs in zip(view.accounts.totals, ("  ", "+−", "−+", "+−", "=="), strict=True)
+            for sign in signs[total.amount < 0]
         )
         gaps = labels(view.gaps).split(" · ")[2:]  # after its title and its note
-        summary = simplify_amounts(" ".join(f"{term_text})" if "(" in term_text else term_text for term_text in terms))
+        summary = simplify_amounts(" ".join(terms).strip())
         amounts = ("".join(re.findall(r"^\d+,", why)).rstrip(",") for why in gaps[1::2])
         return [summary, *(f"{what}: {amount}".rstrip(": ") for what, amount in zip(gaps[::2], amounts, strict=True))]
 

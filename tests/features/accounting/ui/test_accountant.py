@@ -5,16 +5,15 @@ from __future__ import annotations
 import email
 import zipfile
 from dataclasses import replace
+from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
-from secretariat.features.accounting.rules.journal_entries import DuesBalanceTerm
 
-from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.routes import PaymentsRoute
-from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind
 from secretariat.features.accounting.text import format_closing_issue
@@ -25,7 +24,6 @@ from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.finance.rules.periods import AccountingPeriod
 from secretariat.formats.table_reader import read_table
 from secretariat.ui.context import Notice
-from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
@@ -76,39 +74,28 @@ def notices(opened: MainWindow) -> list[Notice]:
     return notices
 
 
-def test_the_totals_are_those_of_the_screens_and_lead_to_them(opened: MainWindow, hands: SimulatedUser) -> None:
-    view, app, year = shown(opened), get_app(opened), last_year(opened)
-    owed = sum(row.balance for row in app.dues.debts(year.last_on))
-    called = app.dues.campaign_detail(year.first_on.year, year.last_on).figures.called.amount
-    amounts = {term: label.text() for term, label in view.totals.amounts.items()}
-    assert (amounts[DuesBalanceTerm.CALLED], amounts[DuesBalanceTerm.OWED_AFTER]) == (
-        format_money(called, "EUR"),
-        format_money(owed, "EUR"),
-    )
+@pytest.mark.smoke
+def test_the_checks_the_file_and_the_lock_follow_each_other_and_each_button_leads_somewhere(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    pay(opened, method=PaymentMethod.CHEQUE, deposit_from=last_year(opened).last_on)
+    opened.resize(911, 485)
+    view = shown(opened)
+    assert view.gaps.y() < view.pieces.y() < view.locking.y()
+    assert view.gaps.height() >= view.gaps.minimumSizeHint().height()
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
-    hands.click(view.totals.links[DuesBalanceTerm.CALLED])
-    settle(opened)
-    campaign = page_of(opened).campaign
-    assert campaign.isVisible()
-    assert {row.year for row in campaign.list.model.shown_rows()} == {year.first_on.year}
-    opened.go_to(AccountingRoute())
-    for _earlier in range(2):
-        hands.wait(600)
-        hands.click(view.totals.links[DuesBalanceTerm.OWED_BEFORE])
-        settle(opened)
-    assert view.empty.title.text() == f"Aucun mouvement en {year.first_on.year - 2}"
-    assert (view.empty.isVisible(), view.export_button.isEnabled()) == (True, False)
-
-
-def test_a_total_that_no_screen_shows_opens_the_list_that_adds_up_to_it(opened: MainWindow) -> None:
-    view, looked_at = shown(opened), list[AccountingDocumentKind]()
-    view.preview_document = looked_at.append  # type: ignore[assignment]
-    view.totals.links[DuesBalanceTerm.RECEIVED].click()
     assert view.accounts is not None
-    assert [build_accounting_tables(view.accounts)[key].total for key in looked_at] == [
-        view.accounts.total(DuesBalanceTerm.RECEIVED).amount
-    ]
+    assert {ClosingIssueKind.CHEQUES, ClosingIssueKind.CREDITS} <= {gap.lack for gap in view.accounts.gaps}
+    for at in range(len(view.accounts.gaps)):
+        [button for button in view.gaps.findChildren(QPushButton) if button.isVisible()][at].click()
+        settle(opened)
+        assert not view.isVisible()
+        opened.go_to(AccountingRoute())
+        hands.wait(600)
+    view.show_period(AccountingPeriod.from_months(date(2001, 1, 1), 12))
+    settle(opened)
+    assert (view.empty.isVisible(), view.empty.title.text()) == (True, "Aucun mouvement en 2001")
 
 
 def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWindow) -> None:
@@ -123,44 +110,6 @@ def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWi
     assert len([button for button in view.gaps.findChildren(QPushButton) if button.isVisible()]) == len(
         ClosingIssueKind
     )
-
-
-def test_two_ways_of_counting_that_differ_say_so_in_the_place_of_the_link(
-    opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(
-        "secretariat.features.accounting.queries.period_transactions_and_totals.load_unpaid_dues",
-        lambda _session, _on: (),
-    )
-    link = shown(opened).totals.links[DuesBalanceTerm.OWED_AFTER]
-    assert link.text().endswith("d’écart · Signaler")
-    hands.click(link)
-    assert opened.findChild(BugDialog) is not None
-    hands.press("Esc")
-
-
-def test_what_is_missing_comes_first_when_narrow_and_each_button_leads_somewhere(
-    opened: MainWindow, hands: SimulatedUser
-) -> None:
-    pay(opened, method=PaymentMethod.CHEQUE, deposit_from=last_year(opened).last_on)
-    opened.resize(911, 485)
-    view = shown(opened)
-    assert view.gaps.x() == view.totals.x()
-    assert view.gaps.y() < view.totals.y() < view.pieces.y() < view.locking.y()
-    assert view.gaps.height() >= view.gaps.minimumSizeHint().height()
-    assert view.pill.text == "4 points à régler"
-    hands.click([button for button in view.gaps.findChildren(QPushButton) if button.isVisible()][3])
-    settle(opened)
-    preview = preview_shown()
-    assert preview.windowTitle() == "Places payées"
-    preview.reject()
-    hands.wait(600)
-    for at in range(3):
-        hands.click([button for button in view.gaps.findChildren(QPushButton) if button.isVisible()][at])
-        settle(opened)
-        assert not view.isVisible()
-        opened.go_to(AccountingRoute())
-        hands.wait(600)
 
 
 def test_tab_goes_from_the_period_to_what_is_missing_and_ends_on_the_lock(
@@ -192,21 +141,17 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     monkeypatch.setattr(
         "secretariat.features.bookkeeping.ui.accountant_page.open_file", lambda _context, path: handed.append(path)
     )
-    hands.click(view.pieces.lines[AccountingDocumentKind.DUES].tick)
+    view.pieces.choose.click()
+    settle(opened)
+    view.pieces.lines[AccountingDocumentKind.DUES].tick.click()
     hands.press("Ctrl+E")
     settle(opened)
     name = f"Dossier-{last_year(opened).first_on.year}.zip"
     with zipfile.ZipFile(home / name) as archive:
-        assert [Path(entry).suffix for entry in archive.namelist()] == [
-            ".pdf",
-            ".txt",
-            ".xlsx",
-            ".pdf",
-            ".xlsx",
-            ".pdf",
-        ]
+        assert [Path(entry).suffix for entry in archive.namelist()[:3]] == [".pdf", ".txt", ".pdf"]
+        assert not [entry for entry in archive.namelist() if entry.startswith("Cotisations")]
         assert "volat" in archive.namelist()[-1], "hours were given last year"
-    assert (notices[-1].written, view.export_button.text()) == (home / name, "Refaire le dossier")
+    assert (notices[-1].written, view.pieces.export_button.text()) == (home / name, "Refaire le dossier")
     assert notices[-1].on_action is not None
     notices[-1].on_action()
     settle(opened)
@@ -214,8 +159,8 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     assert [part.get_payload(decode=True) for part in parts if part.get_filename()] == [(home / name).read_bytes()]
     pay(opened)
     settle(opened)
-    assert view.pill.text == "À renvoyer"
-    hands.click(view.pieces.lines[AccountingDocumentKind.OWED].preview_button)
+    assert view.pieces.pill.text == "À renvoyer"
+    view.pieces.lines[AccountingDocumentKind.OWED].preview_button.click()
     settle(opened)
     preview_shown().reject()
 
@@ -232,7 +177,7 @@ def test_locking_is_asked_wins_over_undo_and_is_lifted_with_a_reason(
         settle(opened)
         assert app.accounting.locked_until() == (year.last_on if answer else None)
     assert [format_short_date(year.last_on) in title for title in asked] == [True, True]
-    assert (view.pill.text[:13], view.locking.lock.isVisible()) == ("Verrouillé le", False)
+    assert (view.locking.text.text()[:13], view.locking.lock.isVisible()) == ("Verrouillé le", False)
     opened.undo(entry)
     settle(opened)
     assert "période verrouillée" in notices[-1].text
