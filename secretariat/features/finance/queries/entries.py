@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date
+from typing import Any
 
-from sqlalchemy import ColumnElement, case, func, select
+from sqlalchemy import ColumnElement, and_, case, func, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.member_kind import MemberKind
@@ -17,6 +18,7 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.finance.models import Invoice, Receivable, ReceivableAdjustment, Split, Transaction
 from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.queries.allocations import select_splits
 from secretariat.features.finance.rules import LATEST, AccountingBasis, AdjustmentKind, CategoryKey, TransactionKind
 from secretariat.features.finance.rules.entries import (
     AmountChange,
@@ -37,25 +39,49 @@ def load_accounting_basis(session: Session) -> AccountingBasis:
 
 
 def load_entries(
-    session: Session, basis: AccountingBasis, last_on: date = LATEST, category_ids: Collection[int] | None = None
+    session: Session,
+    basis: AccountingBasis,
+    last_on: date = LATEST,
+    *,
+    first_on: date = date.min,
+    category_ids: Collection[int] | None = None,
 ) -> list[BookEntry]:
-    """Derive every entry up to a date, oldest first.
+    """Derive the entries between two dates inclusive, oldest first.
 
     Opening balances make no entry: ``load_account_balances`` includes them. With ``category_ids`` it is quicker, but
     only the postings to those categories are complete.
     """
     bad_debts_id, of_receivables, of_splits = load_category_id(session, CategoryKey.BAD_DEBTS), [], []
+    if first_on > date.min:
+        of_receivables.append(_is_active_between(first_on, last_on))
+        of_splits.append(Transaction.booked_on >= first_on)
     if category_ids is not None and bad_debts_id not in category_ids:
         of_receivables.append(Receivable.finance_category_id.in_(category_ids))
-        settled = select(Receivable.id).where(*of_receivables)
-        of_splits.append(Split.category_id.in_(category_ids) | Split.receivable_id.in_(settled))
+        of_splits.append(Split.category_id.in_(category_ids))
+    if of_receivables:  # a receivable needs all its splits, even the earlier ones
+        settles = Split.receivable_id.in_(select(Receivable.id).where(*of_receivables))
+        of_splits = [settles | and_(Split.receivable_id.is_(None), *of_splits)]
     receivables, splits = _load_receivables(session, *of_receivables), _load_splits(session, last_on, *of_splits)
     for split in splits:
         if split.receivable_id is not None:
             receivables[split.receivable_id].splits.append(split)
     first_month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
     settings = EntrySettings(basis, load_currency(session), first_month, bad_debts_id)
-    return [entry for entry in build_entries(receivables, splits, settings) if entry.on <= last_on]
+    return [entry for entry in build_entries(receivables, splits, settings) if first_on <= entry.on <= last_on]
+
+
+def _is_active_between(first_on: date, last_on: date) -> ColumnElement[bool]:
+    """Build the SQL condition that something happens to a receivable between two dates."""
+    days = (Receivable.called_on, Receivable.starts_on, Receivable.earned_on, Receivable.cancelled_on)
+    sources = (
+        select_splits(Split.receivable_id).where(Transaction.booked_on.between(first_on, last_on)),
+        select(ReceivableAdjustment.receivable_id).where(ReceivableAdjustment.noted_on.between(first_on, last_on)),
+        select(Invoice.receivable_id).where(Invoice.issued_on.between(first_on, last_on)),
+    )
+    return or_(
+        *(day.between(first_on, last_on) for day in days),
+        *(Receivable.id.in_(source.correlate(None)) for source in sources),
+    )
 
 
 def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dict[int, ReceivableHistory]:
@@ -83,7 +109,8 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
         .where(*conditions)
         .order_by(own.id)
     )
-    receivables = {row[0]: ReceivableHistory(*row) for row in session.execute(query).all()}
+    rows: Sequence[Any] = session.execute(query).all()
+    receivables = {row[0]: ReceivableHistory(*row) for row in rows}
     line = ReceivableAdjustment.__table__.c
     changes = select(*line).join(Receivable, Receivable.id == line.receivable_id).where(*conditions)
     for row in session.execute(changes.order_by(line.noted_on, line.id)):

@@ -93,7 +93,8 @@ def load_financial_report(
 
 def load_category_totals(session: Session, period: AccountingPeriod) -> dict[FinanceCategoryRow, Decimal]:
     """Load the report's non-zero income and expenses of any period, on the association's basis."""
-    totals = _sum_by_target(load_entries(session, load_accounting_basis(session), period.last_on), period)
+    entries = load_entries(session, load_accounting_basis(session), period.last_on, first_on=period.first_on)
+    totals = _sum_by_target(entries, period)
     return {row: amount for row in load_category_rows(session) if (amount := _get_category_total(totals, row))}
 
 

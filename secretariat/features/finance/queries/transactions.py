@@ -71,9 +71,9 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
     kinds = FIGURE_TARGETS[chosen.figure or BookFigure.RESULT]
     currency, rows, shares = load_currency(session), [], {}
     names = dict(session.execute(select(Party.id, Party.name)).all())
-    for index, entry in enumerate(load_entries(session, chosen.basis, chosen.last_on or LATEST, category_ids), start=1):
-        if entry.on < (chosen.first_on or date.min):
-            continue
+    first_on, last_on = chosen.first_on or date.min, chosen.last_on or LATEST
+    entries = load_entries(session, chosen.basis, last_on, first_on=first_on, category_ids=category_ids)
+    for index, entry in enumerate(entries, start=1):
         postings = [
             posting
             for posting in entry.postings

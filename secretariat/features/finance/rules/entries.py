@@ -284,14 +284,14 @@ def _post_as_paid(
 
 def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings) -> Iterator[BookEntry]:
     debt, category = receivable.debt_target, PostingTarget(TargetKind.CATEGORY, receivable.category_id)
-    causes = receivable.list_causes()
-    if len(causes) == 1 and not (receivable.changes or receivable.invoices or receivable.cancelled_on):
+    is_unchanged = not (receivable.changes or receivable.invoices or receivable.cancelled_on)
+    if is_unchanged and receivable.earned_on <= receivable.called_on:
         if amount := receivable.amount:  # by far the commonest case
             yield receivable.build_entry(receivable.called_on, EntryCause.CALLED, ((debt, amount), (category, -amount)))
         return
     deferred = PostingTarget(TargetKind.PREPAID_EXPENSE if receivable.amount < 0 else TargetKind.DEFERRED_INCOME)
     bad_debts = PostingTarget(TargetKind.CATEGORY, settings.bad_debts_id)
-    before, lost = (ZERO,) * 5, ZERO
+    causes, before, lost = receivable.list_causes(), (ZERO,) * 5, ZERO
     for on in sorted(causes):
         owed = receivable.compute_owed(on)
         tax = receivable.compute_tax(on, owed)
