@@ -9,6 +9,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, case, func, or_, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.gc_control import pause_gc
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.queries import (
     load_association,
@@ -38,6 +39,7 @@ def load_accounting_basis(session: Session) -> AccountingBasis:
     return AccountingBasis.CASH if load_member_kind(session) is MemberKind.PERSONS else AccountingBasis.ACCRUAL
 
 
+@pause_gc()
 def load_entries(
     session: Session,
     basis: AccountingBasis,
