@@ -38,11 +38,19 @@ comer AS (SELECT member.id, count(firm) AS times FROM member LEFT JOIN came ON f
 sat AS (SELECT * FROM meeting WHERE held_on BETWEEN :first AND :last AND state IN ('closed', 'quorum_failed')),
 owed AS (
     SELECT party_id, category_id, due_on, year, amount + (
-        SELECT coalesce(sum(amount), 0) FROM due_line WHERE due_id = due.id AND noted_on <= :last) AS called, (
-        SELECT coalesce(sum(amount), 0) FROM allocation WHERE due_id = due.id AND begins_on <= :last
-        AND coalesce(ends_on, '9') > :last) AS paid
+        SELECT coalesce(sum(amount), 0) FROM due_line WHERE receivable_id = due.id AND noted_on <= :last) AS called, (
+        SELECT coalesce(sum(split.amount), 0) FROM split JOIN payment ON payment.id = transaction_id
+        WHERE receivable_id = due.id AND booked_on <= :last) AS paid
     FROM (SELECT due.*, year FROM due JOIN campaign ON campaign.id = campaign_id) AS due
     WHERE called_on <= :last AND coalesce(cancelled_on, '9') > :last),
+earned AS (
+    SELECT finance_category.kind, amount FROM finance_category JOIN (
+        SELECT category_id AS id, split.amount, booked_on AS day FROM split JOIN payment ON payment.id = transaction_id
+        UNION ALL SELECT finance_category_id, amount, max(called_on, starts_on) FROM due
+        UNION ALL SELECT finance_category_id, -amount, max(cancelled_on, starts_on) FROM due
+        UNION ALL SELECT finance_category_id, due_line.amount, max(noted_on, starts_on)
+        FROM due_line JOIN due ON due.id = receivable_id WHERE due_line.kind != 'vat') USING (id)
+    WHERE day BETWEEN :first AND :last),
 opinion AS (
     SELECT project_id, opinion, max(held_on) FROM project_examination JOIN resolution ON resolution.id = resolution_id
     JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted' GROUP BY project_id),
@@ -112,6 +120,9 @@ _COUNTS = {
     "board": f"""count(*), (SELECT count(*) FROM roll_line JOIN roll ON roll.id = roll_id {_BOARDS})
         FROM attendance {_BOARDS} AND presence IN ('present', 'remote') AND party_id IS NOT NULL""",
     "resolutions": "count(*) FROM resolution JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted'",
+    "income": "sum(amount) FROM earned WHERE kind = 'income'",
+    "expenses": "-sum(amount) FROM earned WHERE kind = 'expense'",
+    "result": "sum(amount) FROM earned",
     "called": "sum(called) FROM owed WHERE year = :year",
     "collected": "sum(paid) FROM owed WHERE year = :year",
     "collection": "sum(paid), sum(called) FROM owed WHERE year = :year",
