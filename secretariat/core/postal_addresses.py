@@ -85,6 +85,11 @@ def parse_country_code(text: str) -> str:
     return _codes_by_name().get(_country_key(typed), typed)
 
 
+def format_country_name(country: str) -> str:
+    """Return the French name of an ISO 3166 code, or the text itself if it is none."""
+    return _load_country_names("fr").get(country, country)
+
+
 def format_address_lines(address: PostalAddress, sender_country: str = "FR") -> tuple[str, ...]:
     """Return up to six envelope lines, plus the country if it differs from the sender's (ADR-1).
 

@@ -32,6 +32,7 @@ import secretariat.features.events.ui.editor
 import secretariat.features.events.ui.event_actions
 import secretariat.features.events.ui.event_settings
 import secretariat.features.events.ui.registration_and_ticket_forms
+import secretariat.features.gifts.ui.forms
 import secretariat.features.grants.ui.forms
 import secretariat.features.mail.ui.outbox_actions
 import secretariat.features.mail.ui.template_list
@@ -106,6 +107,8 @@ from secretariat.features.events.commands.tickets import (
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift
+from secretariat.features.gifts.models import TaxEntitlement
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
@@ -211,6 +214,7 @@ from tests.helpers.ui.forms import (
     open_charters_page,
     open_press_page,
 )
+from tests.helpers.ui.gift_forms import open_gifts_page
 from tests.helpers.ui.rare_forms import show_awarded_grant
 from tests.helpers.ui.registration_forms import edit_registration, show_priced_registration
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -421,7 +425,20 @@ def edit_press_contact(window: MainWindow) -> int:
     return int(contact.id)
 
 
+def edit_entitlement(window: MainWindow) -> int:
+    open_gifts_page(window).edit_entitlement()
+    return 1
+
+
 EDITORS = (
+    Edited(
+        form_source=secretariat.features.gifts.ui.forms,
+        tab="gifts",
+        kind=TaxEntitlement,
+        typed="signatory_name",
+        other="signatory_title",
+        opener=edit_entitlement,
+    ),
     Edited(
         form_source=secretariat.features.charters.ui.forms,
         tab="pledges",
@@ -935,6 +952,7 @@ BLIND = {
     NewContact,
     RecordLobbyingApproach,
     RecordDebtorNote,
+    RecordGift,
     RecordProxy,
     RegisterParticipant,
     DuplicateEvents,
@@ -955,6 +973,8 @@ BLIND = {
     MeetingCheckIn,
     MeetingCheckOut,
     AdjustDuesToHeadcounts,
+    CancelTaxReceipt,
+    IssueTaxReceipt,
     CreditInvoice,
     IssueInvoices,
     MarkVoted,

@@ -23,6 +23,7 @@ from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.routes import MemberDuesRoute
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.gifts.routes import SendTaxReceiptsRoute
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import SendInvoicesRoute
 from secretariat.features.invoices.service import InvoicesService
@@ -34,6 +35,7 @@ from secretariat.features.press.service import PressService
 from secretariat.features.related_members.routes import RelatedVotersRoute
 from secretariat.hookspecs import window as hookspecs
 from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.gifts import confirm_entitlement, give, issue
 from tests.helpers.ui.mail_page import write_to
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import get_page_key
@@ -68,6 +70,9 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
         "release_id": app.service(PressService).releases()[0].id,
         "project_id": 1,
     }
+    if kind is SendTaxReceiptsRoute:
+        confirm_entitlement(app)
+        ids["receipt_ids"] = (issue(app, give(app, "50")),)
     if kind is SendInvoicesRoute:
         due = app.dues.campaign_detail().rows[0]
         ids["invoice_ids"] = app.service(InvoicesService).issue_invoices(

@@ -130,6 +130,8 @@ UNTOUCHED = {
     "features",  # test_navigation.py
     "meeting notes",  # a blank page until something is typed: test_short_minutes_page.py
     "finance categories",  # test_transactions_page.py
+    "gifts",
+    "tax receipts",  # test_gifts_page.py
     "projects",
     "press releases",
     "press contacts",

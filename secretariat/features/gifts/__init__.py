@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("association", "finance", "mail", "member_directory", "members"),
+    depends_on=("association", "dues", "finance", "mail", "member_directory", "members", "privacy"),
     is_optional=True,
     is_off_by_default=True,
     title=N_("Gifts"),

@@ -1,1 +1,176 @@
 """Register what the gifts feature contributes to the rest of the program."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from datetime import date, datetime
+from types import ModuleType
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.i18n import N_, ngettext
+from secretariat.core.routes import Route
+from secretariat.features.gifts import FEATURE
+from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute, SendTaxReceiptsRoute, TaxReceiptsRoute
+from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
+from secretariat.features.mail.hookspecs import MAILING_KINDS, MailingKind
+from secretariat.features.mail.routes import ComposerRoute
+from secretariat.features.member_directory.hookspecs import TIMELINE_ENTRIES
+from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
+from secretariat.hookspecs.demo import DEMO_STEPS
+from secretariat.hookspecs.member_directory import MEMBER_RECORD_SECTIONS, MemberRecordSection
+from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
+from secretariat.hookspecs.people import EXTERNAL_PEOPLE, MERGE_COUNTERS, PERSONAL_DATA, ExternalPerson, RowCounter
+from secretariat.hookspecs.search import SEARCH_SOURCES, SearchEntry
+from secretariat.hookspecs.window import PAGES, PageSpec, Tab
+
+if TYPE_CHECKING:
+    from sqlalchemy.orm import Session
+
+    from secretariat.application import Application
+    from secretariat.db.personal_data import PersonalDataSpec
+    from secretariat.db.undo import UndoHandler
+    from secretariat.db.unit_of_work import WriteUnit
+    from secretariat.demo.context import DemoContext
+    from secretariat.features.mail.correspondence import Correspondence
+    from secretariat.features.member_directory.rows import MemberTimelineEntry
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.page_base import Page
+    from secretariat.ui.widgets.inspector_items import ListEntry
+
+
+@MODELS.implement(FEATURE)
+def _import_models() -> list[ModuleType]:
+    from secretariat.features.gifts import models
+
+    return [models]
+
+
+@PERSONAL_DATA.implement(FEATURE)
+def _declare_personal_data() -> Iterable[PersonalDataSpec]:
+    from secretariat.features.gifts.models import PERSONAL_DATA_SPECS
+
+    return PERSONAL_DATA_SPECS
+
+
+@EXTERNAL_PEOPLE.implement(FEATURE)
+def _list_external_donors(session: Session) -> Iterable[ExternalPerson]:
+    from secretariat.features.gifts.queries import iter_external_donors
+
+    return iter_external_donors(session)
+
+
+@MERGE_COUNTERS.implement(FEATURE)
+def _get_merge_counter() -> RowCounter:
+    from secretariat.features.gifts.models import TaxReceipt
+
+    return RowCounter(TaxReceipt, "file", lambda count: ngettext("{count} tax receipt", "{count} tax receipts", count))
+
+
+@COMMIT_VALIDATORS.implement(FEATURE)
+def _check_receipted_gifts(unit: WriteUnit) -> None:
+    from secretariat.features.gifts.commit_hooks import check_receipted_gifts_unchanged
+
+    check_receipted_gifts_unchanged(unit)
+
+
+@NOTICES.implement(FEATURE)
+def _build_notices(unit: WriteUnit) -> Iterable[str]:
+    from secretariat.features.gifts.commit_hooks import build_receipt_notices
+
+    return build_receipt_notices(unit)
+
+
+@UNDO_HANDLERS.implement(FEATURE)
+def _get_undo_handlers() -> dict[str, UndoHandler]:
+    from secretariat.features.gifts.commit_hooks import UNDO_RECEIPTS, undo_receipts
+
+    return {UNDO_RECEIPTS: undo_receipts}
+
+
+def _add_commands(commands: Any) -> None:
+    from secretariat.features.gifts.cli import add_commands
+
+    add_commands(commands)
+
+
+CLI_COMMANDS.add(FEATURE, CliCommands(("gifts",), _add_commands))
+
+
+def _load_page() -> Callable[[UiContext], Page]:
+    from secretariat.features.gifts.ui.page import GiftsPage
+
+    return GiftsPage
+
+
+PAGES.add(
+    FEATURE, PageSpec(key="gifts", tab=Tab.ACCOUNTS, label=N_("Gifts"), routes=(GiftsRoute,), load=_load_page), order=50
+)
+
+
+def _load_record_entries(app: Application, party_id: int) -> Sequence[tuple[ListEntry, Route]]:
+    from secretariat.features.gifts.ui.member_section import load_gift_entries
+
+    return load_gift_entries(app, party_id)
+
+
+MEMBER_RECORD_SECTIONS.add(FEATURE, MemberRecordSection(N_("Gifts"), _load_record_entries), order=20)
+
+
+@TIMELINE_ENTRIES.implement(FEATURE)
+def _load_timeline_entries(session: Session, party_id: int, currency: str) -> Iterable[MemberTimelineEntry]:
+    from secretariat.features.gifts.summaries import iter_timeline_entries
+
+    return iter_timeline_entries(session, party_id, currency)
+
+
+@SEARCH_SOURCES.implement(FEATURE, order=82)
+def _iter_search_entries(session: Session, _now: datetime, _today: date) -> Iterable[SearchEntry]:
+    from secretariat.features.gifts.summaries import iter_search_entries
+
+    return iter_search_entries(session)
+
+
+@TODO_ITEMS.implement(FEATURE)
+def _list_todo_items(app: Application, _now: datetime) -> Iterable[TodoItem]:
+    from secretariat.features.gifts.service import GiftsService
+
+    return app.service(GiftsService).todo_items()
+
+
+@MAILING_KINDS.implement(FEATURE, order=22)
+def _load_mailing_kinds() -> Iterable[MailingKind]:
+    from secretariat.features.gifts.mailing_kinds import KINDS
+
+    return KINDS
+
+
+@COMPOSER_LETTERS.implement(FEATURE)
+def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, str]) -> Correspondence | None:
+    if not isinstance(route, SendTaxReceiptsRoute):
+        return None
+    from secretariat.features.gifts.service import GiftsService
+
+    return app.service(GiftsService).prepare_receipts(route.receipt_ids)
+
+
+@DEMO_STEPS.implement(FEATURE, order=95)
+def _switch_on_in_demo(demo: DemoContext) -> None:
+    if demo.app.member_kind.has_organisations:  # that demonstration shows every feature
+        demo.app.association.set_feature_enabled(FEATURE.name, True)
+
+
+@PALETTE_COMMANDS.implement(FEATURE)
+def _list_palette_commands() -> list[PaletteCommand]:
+    keywords = N_("gift gifts donor donors patronage")
+    return [
+        PaletteCommand(title=N_("Gifts"), keywords=keywords, icon="euro", route=GiftsRoute()),
+        PaletteCommand(title=N_("Record a gift"), keywords=keywords, icon="plus", route=NewGiftRoute()),
+        PaletteCommand(
+            title=N_("Tax receipts"),
+            keywords=N_("tax receipt cerfa gift declaration"),
+            icon="file",
+            route=TaxReceiptsRoute(),
+        ),
+    ]

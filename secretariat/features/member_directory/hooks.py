@@ -44,10 +44,10 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.core.workstation_settings import Settings
     from secretariat.demo.context import DemoContext
-    from secretariat.ui.widgets.inspector_items import ListEntry
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
+    from secretariat.ui.widgets.inspector_items import ListEntry
 
 
 def _add_commands(commands: Any) -> None:

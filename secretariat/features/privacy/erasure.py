@@ -290,7 +290,7 @@ def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *
     for spec in reversed(PERSONAL_DATA_SPECS):
         own = scan.rows[spec.name]
         if spec.file is not None:
-            digests |= {row.get(spec.file.key) for row in (own | scan.deleted_rows[spec.name]).values()}
+            digests |= {row.get(spec.file.key, "") for row in (own | scan.deleted_rows[spec.name]).values()}
         if spec.delete_on_erasure:
             eraser.remove(spec, own.keys() - (invoices if spec.kind is MessageFile else set()))
     if with_documents:

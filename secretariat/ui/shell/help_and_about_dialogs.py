@@ -31,6 +31,7 @@ PAGES = (
     ("dues", N_("Dues"), "euro"),
     ("accounts", N_("Accounts"), "bank"),
     ("financial_report", N_("Financial report"), "table"),
+    ("gifts", N_("Gifts"), "star"),
     ("events", N_("Events"), "calendar"),
     ("meetings", N_("Meetings"), "meeting"),
     ("sitting", N_("Holding a sitting"), "vote"),

@@ -62,6 +62,7 @@ from tests.helpers.ui.forms import (
     get_members_page,
     open_charters_page,
 )
+from tests.helpers.ui.gift_forms import GIFT_OPENERS
 from tests.helpers.ui.grants import grants
 from tests.helpers.ui.project_forms import show_project
 from tests.helpers.ui.windows import settle, show_first_page
@@ -227,6 +228,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_grant_narrative_form, open_grant_story),
         (build_credit_note_form, _make_due_opener("Annuler la facture", is_invoiced=True)),
     ],
+    "gifts": GIFT_OPENERS,
     "members, rare": [
         (open_state_change_dialog, _make_member_opener(open_state_change_dialog, lambda row: row.state == "active")),
         (open_readmission_dialog, _make_member_opener(open_readmission_dialog, lambda row: row.has_left)),

@@ -29,6 +29,7 @@ from secretariat.features.bookkeeping.transaction_routes import (
 from secretariat.features.charters.routes import ChartersRoute
 from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute, LateDuesRoute, NewDepositSlipRoute
 from secretariat.features.finance.routes import FinancialReportRoute, TransactionsRoute
+from secretariat.features.gifts.routes import GiftsRoute, TaxReceiptsRoute
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.mail.routes import MailRoute
 from secretariat.features.meetings.routes import (
@@ -148,6 +149,8 @@ SCREENS: dict[str, ScreenOpener] = {
     "decisions of all": lambda window: window.go_to(DecisionsRoute()),
     "mail": lambda window: window.go_to(MailRoute()),
     "letter": lambda window: window.go_to(NewsletterRoute()),
+    "gifts": lambda window: window.go_to(GiftsRoute()),
+    "tax receipts": lambda window: window.go_to(TaxReceiptsRoute()),
     "pledges": lambda window: window.go_to(ChartersRoute()),
     **{
         f"press {part}": lambda window, part=part: window.go_to(PressRoute(part))

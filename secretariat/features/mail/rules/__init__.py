@@ -72,6 +72,7 @@ class StaleReason(TextChoices):
 
     OWED = "owed", N_("Not sent: what is owed has changed since")
     PAYMENT = "payment", N_("Not sent: a payment was cancelled since")
+    TAX_RECEIPT = "tax_receipt", N_("Not sent: the tax receipt no longer holds")
     CONSENT = "consent", N_("Not sent: no longer wants the letter")
     MEETING = "meeting", N_("Not sent: the meeting has changed since, or is off")
     EVENT = "event", N_("Not sent: the event has changed since, or is off")

@@ -1,0 +1,80 @@
+"""Define the commands on gifts: gifts list, receipts, declaration."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group, parse_year_argument
+from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.features.gifts.rows import GiftBook
+from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, TaxReceiptError
+from secretariat.features.gifts.service import GiftsService
+from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline, format_receipt_state
+
+
+def add_commands(commands: Any) -> None:
+    """Register the ``gifts`` subcommands."""
+    gifts = add_command_group(commands, "gifts", _("gifts and tax receipts"))
+    for name, run, text in (
+        ("list", list_gifts, _("the gifts of a year, with their total")),
+        ("receipts", list_receipts, _("the tax receipts for the gifts of a year")),
+        ("declaration", show_declaration, _("the figures to declare; by default those of the last closed year")),
+    ):
+        add_command(gifts, name, run, text, has_json=True).add_argument("--year", type=parse_year_argument, metavar="Y")
+
+
+def _load_book(context: CommandContext, year: int | None) -> GiftBook:
+    return context.app.service(GiftsService).book(year)
+
+
+def list_gifts(context: CommandContext, arguments: Any) -> None:
+    book = _load_book(context, arguments.year)
+    rows = [(gift, gift.receipt.number if gift.receipt else "") for gift in reversed(book.gifts)]
+    if arguments.json:
+        gifts = [
+            {"on": row.given_on, "donor": row.name, "amount": row.amount, "method": row.method, "receipt": number}
+            for row, number in rows
+        ]
+        echo_json({"gifts": gifts, "total": book.total})
+        return
+    lines = [
+        (format_short_date(row.given_on), row.name, format_money(row.amount, book.currency), number)
+        for row, number in rows
+    ]
+    total = (_("Total"), "", format_money(book.total, book.currency), "")
+    echo_table((_("Date"), _("Donor"), _("Amount"), _("Tax receipt")), [*lines, total])
+
+
+def list_receipts(context: CommandContext, arguments: Any) -> None:
+    book = _load_book(context, arguments.year)
+    if arguments.json:
+        echo_json_rows(book.receipts[::-1], "number issued_on donor=donor.name amount cancelled_on must_be_cancelled")
+        return
+    echo_table(
+        (_("N°"), _("Date"), _("Donor"), _("Amount"), ""),
+        [
+            (
+                row.number,
+                format_short_date(row.issued_on),
+                row.donor.name,
+                format_money(row.amount, book.currency),
+                format_receipt_state(row),
+            )
+            for row in reversed(book.receipts)
+        ],
+    )
+
+
+def show_declaration(context: CommandContext, arguments: Any) -> None:
+    """Print the number and total of a year's receipts, and the deadline. Raises ``TaxReceiptError`` outside France."""
+    book = _load_book(context, arguments.year or context.app.association.period().year - 1)
+    if book.entitlement is None:
+        raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
+    row = book.declaration
+    if arguments.json:
+        figures = {"count": row.count, "total": row.total, "deadline": row.deadline, "is_declared": row.is_declared}
+        echo_json({"year": row.period.year} | figures)
+    else:
+        echo(f"{row.period.label} · {format_declaration(row)}\n{format_declaration_deadline(row)}")

@@ -1,0 +1,115 @@
+"""Define the validated requests about gifts and tax receipts. Each raises ``ValidationError``."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.postal_addresses import parse_country_code
+from secretariat.core.postcode_lookup import check_postcode
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.gifts.rows import DonorDetails
+from secretariat.features.gifts.rules import BeneficiaryQuality
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordGift:
+    """Record money given by a party, by a ``payer`` who is not in the directory, or anonymously."""
+
+    party_id: int | None = None
+    payer: str = ""
+    amount: Decimal
+    paid_on: date
+    method: PaymentMethod
+    account_id: int | None = None
+    cheque_number: str = ""
+    bank: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse_choice("method", PaymentMethod)
+        if self.party_id is not None and self.payer:
+            check.add_error("payer", N_("Choose a member or type another name, not both."))
+        if self.amount <= 0:
+            check.add_error("amount", N_("Type the amount received."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveEntitlement:
+    """State whether the association may issue tax receipts, and what they say about it."""
+
+    version: int | None = None
+    is_confirmed: bool
+    quality: BeneficiaryQuality
+    decree: str = ""
+    purpose: str
+    signatory_name: str
+    signatory_title: str
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse_choice("quality", BeneficiaryQuality)
+        for field in ("purpose", "signatory_name", "signatory_title"):
+            check.require(field)
+        if self.quality is BeneficiaryQuality.PUBLIC_UTILITY:
+            check.require("decree")
+        if self.version is None and not self.is_confirmed:
+            check.add_error("is_confirmed", N_("Tick this box only if you are sure."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IssueTaxReceipt(DonorDetails):
+    """Issue one receipt for gifts of one donor and calendar year, given by ``Gift.key``.
+
+    ``method`` is printed for those whose means of payment nobody entered.
+    """
+
+    gift_keys: tuple[tuple[int, date], ...]
+    method: PaymentMethod | None = None
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse("country", parse_country_code)
+        object.__setattr__(self, "country", self.country or "FR")
+        if not self.is_company:
+            for field in ("legal_form", "siren"):
+                object.__setattr__(self, field, "")
+        for field in self.list_missing_fields():
+            check.require(field)
+        if self.country == "FR":
+            check.parse("postcode", check_postcode)
+        check.parse("siren", _check_siren)
+        check.parse("email", check_email)
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CancelTaxReceipt:
+    id: int
+    reason: str
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("reason")
+        check.finish()
+
+
+def _check_siren(text: str) -> str:
+    """Return the nine digits of a SIREN, which may be typed as a whole SIRET."""
+    from stdnum.fr import siren
+
+    digits = siren.compact(text)
+    if len(digits) not in (9, 14) or not siren.is_valid(digits[:9]):
+        raise UserError(N_("This SIREN is not valid. Check its nine digits."))
+    return str(digits[:9])

@@ -1,0 +1,79 @@
+"""Keep gifts and their tax receipts in agreement, even while the feature is switched off."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from sqlalchemy import select
+
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.db.journal_reading import chunk_ids
+from secretariat.db.undo import NothingToUndoError
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import add_switch_hint, load_today
+from secretariat.features.finance.models import Split, Transaction
+from secretariat.features.gifts.models import TaxReceipt, TaxReceiptLine
+from secretariat.features.gifts.rules import TaxReceiptError
+from secretariat.features.members.models import PartyMerge
+
+UNDO_RECEIPTS = "gifts.cancel_receipts"
+_PRINTED_COLUMNS = frozenset(("booked_on", "party_id", "payer", "method"))
+
+
+def undo_receipts(unit: WriteUnit, values: Mapping[str, Any]) -> None:
+    """Undo the issue of receipts by cancelling them; being numbered, they are never deleted."""
+    query = select(TaxReceipt).where(TaxReceipt.id.in_(values["ids"]), TaxReceipt.cancelled_on.is_(None))
+    if not (receipts := unit.session.scalars(query).all()):
+        raise NothingToUndoError(N_("This tax receipt was cancelled already."))
+    for receipt in receipts:
+        receipt.cancelled_on, receipt.cancel_reason = load_today(unit), pgettext("tax receipt", "Issued by mistake")
+
+
+def check_receipted_gifts_unchanged(unit: WriteUnit) -> None:
+    """Raise ``TaxReceiptError`` if an action makes a receipt untrue, unless the money really went back."""
+    if any(change.table == PartyMerge.__tablename__ for change in unit.row_changes):
+        return
+    for number, has_gone_back in _iter_untrue_receipts(unit):
+        if not has_gone_back:
+            message = N_("This gift is on the tax receipt {number}. Cancel that receipt first, in “Gifts”.")
+            raise add_switch_hint(unit.session, "gifts", TaxReceiptError(message, number=number))
+
+
+def build_receipt_notices(unit: WriteUnit) -> Iterator[str]:
+    """Yield a notice for each receipt of a payment that has just bounced or been refunded."""
+    for number, _has_gone_back in _iter_untrue_receipts(unit):
+        yield _("The tax receipt {number} is no longer true. Cancel it in “Gifts”.", number=number)
+
+
+def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:
+    """Yield (number, whether a payment went back) for the receipts that an action concerns and that are untrue."""
+    if not (receipt_ids := _find_concerned_receipt_ids(unit)):
+        return
+    from secretariat.features.gifts.queries import load_receipt_rows  # every action comes here, and few need it
+
+    renamed_ids = unit.find_changed_rows(Transaction, "payer").keys()
+    for row in load_receipt_rows(unit.session, TaxReceipt.id.in_(receipt_ids), TaxReceipt.cancelled_on.is_(None)):
+        ids = {gift.transaction_id for gift in row.gifts}
+        if row.must_be_cancelled or (row.party_id is None and ids & renamed_ids):
+            returned = select(Transaction.id).where(Transaction.id.in_(ids), Transaction.ending.is_not(None))
+            yield row.number, unit.session.scalar(returned.limit(1)) is not None
+
+
+def _find_concerned_receipt_ids(unit: WriteUnit) -> set[int]:
+    """Find the receipts that an action restores, or whose payments it changes."""
+    receipt_ids, transaction_ids = set(), set()
+    for change in unit.row_changes:
+        if change.table not in (Split.__tablename__, Transaction.__tablename__, TaxReceipt.__tablename__):
+            continue
+        values = {} if change.operation == "block" else change.after or change.before or {}
+        if change.table == TaxReceipt.__tablename__:
+            receipt_ids |= {change.first_id} if change.operation == "update" and "cancelled_on" in values else set()
+        elif change.table == Split.__tablename__:
+            transaction_ids.add(values.get("transaction_id"))
+        elif values.keys() & _PRINTED_COLUMNS:
+            transaction_ids |= {change.first_id, values.get("payment_id")}
+    for chunk in chunk_ids(transaction_ids - {None}):
+        query = select(TaxReceiptLine.receipt_id).where(TaxReceiptLine.transaction_id.in_(chunk))
+        receipt_ids.update(unit.session.scalars(query))
+    return receipt_ids

@@ -1,0 +1,95 @@
+"""Render tax receipts with the mentions of cerfa 11580 (persons) and 16216 (companies), after the template's thanks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from secretariat.core.amount_in_words import spell_amount
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_date
+from secretariat.core.money import EUR
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.gifts.rows import TaxReceiptRow
+from secretariat.features.mail.correspondence import LetterCorrespondence
+from secretariat.features.mail.rows import Addressee
+from secretariat.features.mail.text.merge_fields import format_place_and_date
+from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, PaymentInstructions
+from secretariat.pdf.signature_blocks import DocumentSignatory
+
+_MAX_LISTED_DATES = 4
+
+
+@dataclass(frozen=True, kw_only=True)
+class TaxReceiptLetters(LetterCorrespondence):
+    """Render one tax receipt per addressee id. The template may change; the issued mentions never do."""
+
+    receipts: Mapping[int, TaxReceiptRow]
+
+    @property
+    def signers(self) -> tuple[()]:
+        return ()
+
+    def is_member(self, addressee: Addressee) -> bool:
+        return False
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        receipt = self.receipts[addressee.party_id]
+        return {"tax_receipt": receipt.number, "gift_total": format_money(receipt.amount, EUR)}
+
+    def format_subtitle(self, addressee: Addressee) -> str:
+        if self.receipts[addressee.party_id].donor.is_company:
+            return _("Receipt for gifts by a company, article 238 bis of the tax code (cerfa 16216)")
+        return _("Receipt for gifts by an individual, article 200 of the tax code (cerfa 11580)")
+
+    def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Build the letter, dated and signed as issued. An e-mail has only the thanks, since the PDF is the receipt."""
+        receipt, letter = self.receipts[addressee.party_id], super().build_letter(addressee, by_email=by_email)
+        issuer, parts = receipt.issuer, letter.parts
+        if receipt.cancelled_on is not None:
+            notice = _("Cancelled on {date}. This receipt gives no right to a tax reduction.")
+            text = f"<b>{notice.format(date=format_date(receipt.cancelled_on))}</b>"
+            parts = (LetterParagraphs(paragraphs=(text,), is_boxed=True),)
+        images = (row.signature for row in self.stationery.signatories if row.name == issuer.signatory_name)
+        signatory = DocumentSignatory(role=issuer.signatory_title, name=issuer.signatory_name, image=next(images, None))
+        return replace(
+            letter,
+            parts=parts if by_email else (*parts, *_build_mentions(receipt)),
+            place_and_date=format_place_and_date(issuer.city, receipt.issued_on),
+            reference_lines=(),
+            signatories=() if receipt.cancelled_on else (signatory,),
+        )
+
+
+def format_gift_dates(receipt: TaxReceiptRow) -> str:
+    """Format the dates of a receipt's gifts, or their range if there are many."""
+    days = [format_short_date(day) for day in sorted({gift.given_on for gift in receipt.gifts})]
+    if len(days) <= _MAX_LISTED_DATES:
+        return format_list(days)
+    return _("{count} payments from {first} to {last}", count=len(receipt.gifts), first=days[0], last=days[-1])
+
+
+def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
+    issuer, donor = receipt.issuer, receipt.donor
+    methods = dict.fromkeys(_(PAYMENT_METHOD_LABELS[gift.method]) for gift in receipt.gifts)
+    identity = (donor.name, donor.legal_form, donor.siren and f"SIREN {donor.siren}", donor.address)
+    lines = (
+        (_("Beneficiary"), f"{issuer.name}, {issuer.address} ({issuer.identifier})"),
+        (_("Purpose"), issuer.purpose),
+        (_("Tax status"), issuer.quality),
+        (_("Donor"), ", ".join(filter(None, identity))),
+        (_("Amount"), f"{format_money(receipt.amount, EUR)} ({spell_amount(receipt.amount, EUR)})"),
+        (_("Date of payment"), format_gift_dates(receipt)),
+        (_("Form and nature"), _("Declaration of a manual gift, in money")),
+        (pgettext("gift", "Paid by"), ", ".join(methods)),
+    )
+    statement = _(
+        "The beneficiary acknowledges receipt of this sum, and certifies on its honour that the gifts that it receives "
+        "give the right to the tax reduction of article {article} of the tax code.",
+        article="238 bis" if donor.is_company else "200",
+    )
+    return (
+        PaymentInstructions(title=_("Receipt no. {number}", number=receipt.number), lines=lines),
+        *(() if receipt.cancelled_on else (LetterParagraphs(paragraphs=(statement,)),)),
+    )

@@ -1,0 +1,293 @@
+"""Load gifts as a filter on the book, and compare them with their tax receipts."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import search_key, sort_name
+from secretariat.db.column_types import Cents
+from secretariat.db.statement_cache import alias
+from secretariat.features.association.queries import load_association_detail, load_signatories
+from secretariat.features.association.rules import MembershipPeriod, Territory, compute_membership_period
+from secretariat.features.finance.models import Receivable, Split, Transaction
+from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.finance.queries.transactions import load_transaction_rows
+from secretariat.features.finance.rows import TransactionFilter, TransactionRow
+from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod, TransactionKind
+from secretariat.features.finance.rules.periods import compute_tax_receipt_deadline
+from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
+from secretariat.features.gifts.rows import (
+    DonorDetails,
+    DonorKey,
+    DonorRow,
+    EntitlementRow,
+    Gift,
+    GiftBook,
+    GiftDeclaration,
+    GiftRow,
+    ReceiptIssuer,
+    TaxReceiptRow,
+    build_donor_key,
+    is_ready_for_receipt,
+)
+from secretariat.features.gifts.rules import ReceiptNeed
+from secretariat.features.members.models import Party
+from secretariat.features.members.rules import PartyKind
+from secretariat.features.privacy.models import Erasure
+from secretariat.features.privacy.rules import format_pseudonym
+from secretariat.hookspecs.people import ExternalPerson
+
+GiftsByKey = Mapping[tuple[int, date], Gift]
+
+
+def load_gifts(session: Session, *conditions: ColumnElement[bool]) -> GiftsByKey:
+    """Load what remains of each gift, oldest first; ``conditions`` must keep a payment with what follows it."""
+    original, total = alias(Transaction, "original"), func.sum(Split.amount, type_=Cents)
+    keys = (original.id, Transaction.booked_on, original.method, original.party_id, Party.name, original.payer)
+    category_id = func.coalesce(Split.category_id, Receivable.finance_category_id)
+    query = (
+        select_splits(*keys, total)
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .join(original, original.id == original_payment_id())
+        .outerjoin(Party, Party.id == original.party_id)
+        .where(is_booked(), category_id == load_category_id(session, CategoryKey.GIFTS), *conditions)
+        .where(Transaction.kind != TransactionKind.MEMO)
+        .group_by(*keys)
+        .order_by(Transaction.booked_on, original.id)
+    )
+    by_payment: defaultdict[int, list[Gift]] = defaultdict(list)
+    for id_, day, method, party_id, name, payer, amount in session.execute(query):
+        parts, rest = by_payment[id_], amount
+        while rest < 0 and parts:  # what goes back comes off the latest part
+            last = parts.pop()
+            rest += last.amount
+            if rest > 0:
+                parts.append(last._replace(amount=rest))
+        if amount > 0:
+            parts.append(Gift(id_, day, amount, method, party_id, name or payer))
+    return {gift.key: gift for parts in by_payment.values() for gift in parts}
+
+
+def load_receipt_rows(
+    session: Session, *conditions: ColumnElement[bool], gifts: GiftsByKey | None = None
+) -> list[TaxReceiptRow]:
+    """Load receipts in the order of their issue; ``gifts`` spares loading the book again."""
+    receipts = session.scalars(select(TaxReceipt).where(*conditions).order_by(TaxReceipt.id)).all()
+    if not receipts:
+        return []
+    lines: defaultdict[int, list[Gift]] = defaultdict(list)
+    of_receipts = select(TaxReceiptLine).join(TaxReceipt).where(*conditions)
+    for line in session.scalars(of_receipts.order_by(TaxReceiptLine.given_on, TaxReceiptLine.id)):
+        lines[line.receipt_id].append(Gift(line.transaction_id, line.given_on, line.amount, line.method))
+    transaction_ids = of_receipts.with_only_columns(TaxReceiptLine.transaction_id).correlate(None)
+    if gifts is None:
+        gifts = load_gifts(session, original_payment_id().in_(transaction_ids))
+    certified = _load_certified_amounts(session, TaxReceiptLine.transaction_id.in_(transaction_ids))
+
+    def is_true(receipt: TaxReceipt, line: Gift) -> bool:
+        gift = gifts.get(line.key)
+        return (
+            gift is not None
+            and gift.amount >= certified[line.key]
+            and gift.party_id == receipt.party_id
+            and gift.method in (line.method, PaymentMethod.UNKNOWN)
+        )
+
+    return [
+        copy_fields(
+            TaxReceiptRow,
+            receipt,
+            donor=copy_fields(DonorDetails, receipt),
+            issuer=ReceiptIssuer(**receipt.issuer),
+            gifts=tuple(lines[receipt.id]),
+            must_be_cancelled=not (receipt.cancelled_on or all(is_true(receipt, line) for line in lines[receipt.id])),
+            search_key=search_key(receipt.name, receipt.number),
+        )
+        for receipt in receipts
+    ]
+
+
+def _load_certified_amounts(session: Session, *conditions: ColumnElement[bool]) -> dict[tuple[int, date], Decimal]:
+    keys = (TaxReceiptLine.transaction_id, TaxReceiptLine.given_on)
+    query = select(*keys, func.sum(TaxReceiptLine.amount, type_=Cents)).join(TaxReceipt)
+    query = query.where(TaxReceipt.cancelled_on.is_(None), *conditions).group_by(*keys)
+    return {(id_, day): amount for id_, day, amount in session.execute(query)}
+
+
+def load_pending_gifts(session: Session, gifts: GiftsByKey) -> GiftsByKey:
+    """Load the parts of named donors' gifts that no receipt in force certifies."""
+    certified, pseudonyms = _load_certified_amounts(session), _load_pseudonyms(session)
+    rests = (gift._replace(amount=gift.amount - certified.get(key, ZERO)) for key, gift in gifts.items())
+    return {gift.key: gift for gift in rests if gift.amount > 0 and gift.donor_key and gift.name not in pseudonyms}
+
+
+def load_donor_details(
+    session: Session, gifts: Iterable[Gift | TransactionRow], receipts: Iterable[TaxReceiptRow]
+) -> dict[DonorKey, DonorDetails]:
+    """Load what is known of each named donor: the record if it is complete, else the last receipt, else the name."""
+    details = {build_donor_key(gift.party_id, gift.name): DonorDetails(name=gift.name) for gift in gifts}
+    details.pop("", None)
+    last = {build_donor_key(row.party_id, row.donor.name): row.donor for row in receipts}
+    details |= {key: last[key] for key in details if key in last}
+    for party in session.scalars(select(Party).where(Party.id.in_([key for key in details if isinstance(key, int)]))):
+        own = copy_fields(
+            DonorDetails,
+            party,
+            is_company=party.kind is PartyKind.ORGANISATION,
+            siren=party.siret[:9],
+            street=", ".join(filter(None, (party.building, party.street, party.locality))),
+            country=party.country or "FR",
+        )
+        details[party.id] = last.get(party.id, own) if own.list_missing_fields() else own
+    return details
+
+
+def load_entitlement(session: Session) -> EntitlementRow | None:
+    """Load the association's statement, or a proposal for it; None where French tax receipts do not exist."""
+    association = load_association_detail(session)
+    if association.territory is not Territory.METROPOLE:
+        return None
+    if (stored := session.scalar(select(TaxEntitlement))) is not None:
+        return copy_fields(EntitlementRow, stored)
+    signer = max(load_signatories(session), key=lambda row: row.is_default, default=None)
+    return EntitlementRow(
+        purpose=association.purpose,
+        signatory_name=signer.name if signer else "",
+        signatory_title=signer.title if signer else "",
+    )
+
+
+def load_declaration(session: Session, period: MembershipPeriod) -> GiftDeclaration:
+    """Load the figures to declare for a financial year."""
+    query = select(func.count(TaxReceiptLine.receipt_id.distinct()), func.sum(TaxReceiptLine.amount, type_=Cents))
+    query = query.join(TaxReceipt).where(TaxReceipt.cancelled_on.is_(None))
+    count, total = session.execute(query.where(TaxReceiptLine.given_on.between(period.starts_on, period.ends_on))).one()
+    declared_until = session.scalar(select(TaxEntitlement.declared_until))
+    return GiftDeclaration(
+        period=period,
+        count=count,
+        total=total or ZERO,
+        deadline=compute_tax_receipt_deadline(period.ends_on),
+        is_declared=(declared_until or date.min) >= period.ends_on,
+    )
+
+
+def load_gift_book(session: Session, today: date, year: int | None = None) -> GiftBook:
+    """Load the gifts of the association's year that starts in ``year``, by default the current one."""
+    association, gifts = load_association_detail(session), load_gifts(session)
+
+    def find_period(day: date) -> MembershipPeriod:
+        return compute_membership_period(association.year_kind, association.year_start_month, day)
+
+    period = find_period(today if year is None else date(year, 12, 31))
+    chosen = TransactionFilter(
+        first_on=period.starts_on, last_on=period.ends_on, category_id=load_category_id(session, CategoryKey.GIFTS)
+    )
+    transactions = [row for row in load_transaction_rows(session, chosen) if row.share]
+    receipts, pending = load_receipt_rows(session, gifts=gifts), load_pending_gifts(session, gifts)
+    details = load_donor_details(session, (*gifts.values(), *transactions), receipts)
+    donors = _build_donor_rows(details, transactions, pending.values(), period)
+    in_force = {line.key: row for row in receipts if row.cancelled_on is None for line in row.gifts}
+    days = {today, period.starts_on, *(day for _id, day in gifts), *(row.gifts[0].given_on for row in receipts)}
+    listed_keys = {build_donor_key(row.party_id, row.name) for row in transactions}
+    return GiftBook(
+        years=tuple(sorted({*map(find_period, days)}, key=lambda other: -other.year)),
+        gifts=tuple(_build_gift_row(row, donors, pending, in_force) for row in transactions),
+        donors=tuple(donor for key, donor in donors.items() if key in listed_keys),
+        all_donors=tuple(donors.values()),
+        receipts=tuple(
+            row for row in reversed(receipts) if any(find_period(line.given_on) == period for line in row.gifts)
+        ),
+        declaration=load_declaration(session, period),
+        entitlement=load_entitlement(session),
+        currency=association.currency,
+    )
+
+
+def _find_need(details: DonorDetails, pending: list[Gift]) -> ReceiptNeed:
+    if not pending:
+        return ReceiptNeed.NOTHING
+    return ReceiptNeed.RECEIPT if is_ready_for_receipt(details, pending) else ReceiptNeed.DETAILS
+
+
+def _build_donor_rows(
+    details: Mapping[DonorKey, DonorDetails],
+    transactions: Sequence[TransactionRow],
+    pending: Collection[Gift],
+    period: MembershipPeriod,
+) -> dict[DonorKey, DonorRow]:
+    """Build the donors by name. The id of one who is no party is the opposite of the first transaction's."""
+    given: defaultdict[DonorKey, list[TransactionRow]] = defaultdict(list)
+    for row in transactions:
+        given[build_donor_key(row.party_id, row.name)].append(row)
+    waiting: defaultdict[DonorKey, list[Gift]] = defaultdict(list)
+    for gift in sorted(pending, key=lambda gift: gift.given_on):
+        waiting[gift.donor_key].append(gift)
+    return {
+        key: DonorRow(
+            id=key if isinstance(key, int) else -(given[key][-1].id if given[key] else waiting[key][0].transaction_id),
+            party_id=key if isinstance(key, int) else None,
+            details=donor,
+            count=sum(row.share > 0 for row in given[key]),
+            total=sum((row.share for row in given[key]), ZERO),
+            pending=tuple(waiting[key]),
+            need=_find_need(
+                donor, [gift for gift in waiting[key] if period.starts_on <= gift.given_on <= period.ends_on]
+            ),
+            search_key=search_key(donor.name, donor.city),
+        )
+        for key, donor in sorted(details.items(), key=lambda item: sort_name(item[1].name))
+        if given[key] or waiting[key]
+    }
+
+
+def _build_gift_row(
+    row: TransactionRow,
+    donors: Mapping[DonorKey, DonorRow],
+    pending: GiftsByKey,
+    receipts: Mapping[tuple[int, date], TaxReceiptRow],
+) -> GiftRow:
+    key, donor = (row.payment_id or row.id, row.booked_on), donors.get(build_donor_key(row.party_id, row.name))
+    gift, receipt = (pending.get(key), receipts.get(key)) if row.share > 0 else (None, None)
+    need = _find_need(donor.details, [gift]) if donor and gift else ReceiptNeed.NOTHING
+    return GiftRow(
+        id=row.id,
+        given_on=row.booked_on,
+        name=row.name,
+        amount=row.share,
+        method=row.method,
+        description="" if row.description == row.name else row.description,
+        donor=donor,
+        pending=gift,
+        receipt=receipt,
+        need=ReceiptNeed.CANCELLATION if receipt and receipt.must_be_cancelled else need,
+        is_plain=len(row.splits) == 1 and row.payment_id is None and not row.is_cancelled,
+        search_key=row.search_key,
+    )
+
+
+def _load_pseudonyms(session: Session) -> set[str]:
+    return set(map(format_pseudonym, session.scalars(select(Erasure.id))))
+
+
+def iter_external_donors(session: Session) -> Iterator[ExternalPerson]:
+    """Yield the donors who have no record and are not anonymised, once for each gift and receipt."""
+    pseudonyms = _load_pseudonyms(session)
+    receipts = select(TaxReceiptLine.transaction_id, TaxReceipt).join(TaxReceipt).where(TaxReceipt.party_id.is_(None))
+    by_transaction: defaultdict[int, list[TaxReceipt]] = defaultdict(list)
+    for transaction_id, receipt in session.execute(receipts):
+        by_transaction[transaction_id].append(receipt)
+    for gift in load_gifts(session).values():
+        own = by_transaction[gift.transaction_id]
+        if gift.party_id is None and gift.name and gift.name not in pseudonyms and not any(r.is_company for r in own):
+            yield ExternalPerson(Transaction.__tablename__, gift.transaction_id, gift.name, "", gift.given_on)
+            for receipt in own:
+                yield ExternalPerson(receipt.__tablename__, receipt.id, gift.name, receipt.email, receipt.issued_on)

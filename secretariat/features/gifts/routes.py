@@ -1,0 +1,38 @@
+"""Define the routes to the gifts and to the mailing of tax receipts."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.routes import Route
+from secretariat.features.mail.routes import ComposerRoute
+
+
+@dataclass(frozen=True)
+class GiftsRoute(Route):
+    """List the gifts of the association's year that starts in ``year``, by default the current one."""
+
+    year: int | None = None
+
+
+@dataclass(frozen=True)
+class NewGiftRoute(GiftsRoute):
+    """Start recording a gift."""
+
+
+@dataclass(frozen=True)
+class TaxReceiptsRoute(GiftsRoute):
+    """List a year's tax receipts with the figures to declare, and select ``receipt_id``."""
+
+    receipt_id: int | None = None
+
+
+@dataclass(frozen=True)
+class SendTaxReceiptsRoute(ComposerRoute):
+    """Compose the mailing of issued tax receipts."""
+
+    receipt_ids: tuple[int, ...]
+
+    @property
+    def record_ids(self) -> tuple[int, ...]:
+        return self.receipt_ids

@@ -1,0 +1,197 @@
+"""Define the frozen rows of gifts, donors and tax receipts."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from secretariat.core.postal_addresses import format_country_name
+from secretariat.core.text_normalization import name_key
+from secretariat.features.association.rules import MembershipPeriod
+from secretariat.features.finance.rules import ZERO, PaymentMethod
+from secretariat.features.gifts.rules import BeneficiaryQuality, ReceiptNeed
+
+DonorKey = int | str
+"""A party id, or else the folded name of the payer; empty for an anonymous gift."""
+
+
+def build_donor_key(party_id: int | None, name: str) -> DonorKey:
+    return party_id or name_key(name)
+
+
+class Gift(NamedTuple):
+    """Hold what remains given of a payment since a date, after any bounce, refund or reallocation."""
+
+    transaction_id: int
+    given_on: date
+    amount: Decimal
+    method: PaymentMethod
+    party_id: int | None = None
+    name: str = ""
+
+    @property
+    def key(self) -> tuple[int, date]:
+        return self.transaction_id, self.given_on
+
+    @property
+    def donor_key(self) -> DonorKey:
+        return build_donor_key(self.party_id, self.name)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DonorDetails:
+    """Hold what a tax receipt says about a donor. ``email`` serves for one who is not a member."""
+
+    name: str
+    is_company: bool = False
+    legal_form: str = ""
+    siren: str = ""
+    street: str = ""
+    postcode: str = ""
+    city: str = ""
+    country: str = "FR"
+    email: str = ""
+
+    def list_missing_fields(self) -> list[str]:
+        """List the empty fields that the cerfa form requires."""
+        french = ("postcode", "siren") if self.is_company else ("postcode",)
+        required = ("name", "street", "city", *(french if self.country == "FR" else ()))
+        return [name for name in (*required, *(("legal_form",) if self.is_company else ())) if not getattr(self, name)]
+
+    @property
+    def address(self) -> str:
+        town = f"{self.postcode} {self.city}".strip()
+        return ", ".join(filter(None, (self.street, town, self.foreign_country)))
+
+    @property
+    def foreign_country(self) -> str:
+        """Return the name of the country; empty for France."""
+        return "" if self.country == "FR" else format_country_name(self.country)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DonorRow:
+    """Hold a donor's gifts of the listed year. ``pending`` holds the gifts of any year that have no receipt."""
+
+    id: int
+    party_id: int | None
+    details: DonorDetails
+    count: int
+    total: Decimal
+    pending: tuple[Gift, ...]
+    need: ReceiptNeed
+    search_key: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GiftRow:
+    """Hold a transaction's share in the gifts category, which is negative if a gift went back.
+
+    ``pending`` is the part that has no receipt yet; ``receipt`` the last one in force.
+    """
+
+    id: int
+    given_on: date
+    name: str
+    amount: Decimal
+    method: PaymentMethod
+    description: str
+    donor: DonorRow | None
+    pending: Gift | None
+    receipt: TaxReceiptRow | None
+    need: ReceiptNeed
+    is_plain: bool  # the whole transaction is this gift
+    search_key: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceiptIssuer:
+    """Hold what a tax receipt says about the association, in the words of its date of issue."""
+
+    name: str
+    address: str
+    city: str
+    identifier: str
+    purpose: str
+    quality: str
+    signatory_name: str
+    signatory_title: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaxReceiptRow:
+    """Hold a tax receipt. ``must_be_cancelled`` means that the book no longer holds what it certifies."""
+
+    id: int
+    number: str
+    issued_on: date
+    amount: Decimal
+    party_id: int | None
+    donor: DonorDetails
+    issuer: ReceiptIssuer
+    gifts: tuple[Gift, ...]
+    cancelled_on: date | None
+    cancel_reason: str
+    must_be_cancelled: bool
+    search_key: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EntitlementRow:
+    """Hold the association's statement, or what is proposed for it until there is one (``version`` is then None)."""
+
+    version: int | None = None
+    is_confirmed: bool = False
+    quality: BeneficiaryQuality | None = None
+    decree: str = ""
+    purpose: str
+    signatory_name: str
+    signatory_title: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GiftDeclaration:
+    """Hold the number of receipts in force for a financial year's gifts, and those gifts' total (CGI art. 222 bis)."""
+
+    period: MembershipPeriod
+    count: int
+    total: Decimal
+    deadline: date
+    is_declared: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GiftBook:
+    """Hold a financial year's gifts, latest first, with its donors and receipts.
+
+    ``all_donors`` also has those of other years. ``entitlement`` is None where French tax receipts do not exist.
+    """
+
+    years: tuple[MembershipPeriod, ...]
+    gifts: tuple[GiftRow, ...]
+    donors: tuple[DonorRow, ...]
+    all_donors: tuple[DonorRow, ...]
+    receipts: tuple[TaxReceiptRow, ...]
+    declaration: GiftDeclaration
+    entitlement: EntitlementRow | None
+    currency: str
+
+    @property
+    def total(self) -> Decimal:
+        return sum((gift.amount for gift in self.gifts), ZERO)
+
+    @property
+    def can_issue(self) -> bool:
+        return self.entitlement is not None and self.entitlement.is_confirmed
+
+
+def list_pending_in(donor: DonorRow, year: int) -> list[Gift]:
+    """List a donor's gifts of a calendar year, which is the tax year, that have no receipt."""
+    return [gift for gift in donor.pending if gift.given_on.year == year]
+
+
+def is_ready_for_receipt(details: DonorDetails, gifts: list[Gift]) -> bool:
+    """Return whether every required mention is known, so that nothing has to be asked."""
+    return not details.list_missing_fields() and all(gift.method is not PaymentMethod.UNKNOWN for gift in gifts)

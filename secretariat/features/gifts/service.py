@@ -1,0 +1,255 @@
+"""Record gifts, and issue tax receipts: numbered without gaps, never changed, cancelled rather than deleted."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import asdict, replace
+from datetime import date
+
+from sqlalchemy import select
+
+from secretariat.core.errors import NotFoundError, StaleRecordError, UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, join_details
+from secretariat.core.postal_addresses import PostalAddress, format_address_lines
+from secretariat.core.progress import Progress
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import query_method
+from secretariat.features.association.letterhead_data import format_registered_address
+from secretariat.features.association.queries import (
+    load_association_detail,
+    load_currency,
+    load_today,
+    load_year_starting_in,
+)
+from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.models import Transaction
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.queries.allocations import is_of_payments
+from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
+from secretariat.features.finance.service import UNDO_PAYMENT, record_transaction
+from secretariat.features.gifts import queries
+from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift, SaveEntitlement
+from secretariat.features.gifts.commit_hooks import UNDO_RECEIPTS
+from secretariat.features.gifts.documents import TaxReceiptLetters
+from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
+from secretariat.features.gifts.rows import (
+    DonorDetails,
+    Gift,
+    GiftBook,
+    ReceiptIssuer,
+    TaxReceiptRow,
+    is_ready_for_receipt,
+    list_pending_in,
+)
+from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, BeneficiaryQuality, TaxReceiptError
+from secretariat.features.gifts.summaries import iter_todo_items
+from secretariat.features.gifts.templates import TAX_RECEIPT
+from secretariat.features.mail.queries import load_messages_by_document
+from secretariat.features.mail.rows import Addressee, build_addressee, build_guest_recipient, find_already_sent_reason
+from secretariat.features.mail.service.common_letter_data import LetterServiceBase
+from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import Channel
+from secretariat.hookspecs.dashboard import TodoItem
+from secretariat.pdf.atomic_file_output import Target
+
+
+class GiftsService(LetterServiceBase):
+    """List and record gifts; issue, cancel and print their tax receipts."""
+
+    receipts = query_method(queries.load_receipt_rows)
+
+    def book(self, year: int | None = None) -> GiftBook:
+        """Load the association's year that starts in ``year``, by default the current one."""
+        with self._store.read() as unit:
+            return queries.load_gift_book(unit.session, self._today(unit), year)
+
+    def todo_items(self) -> list[TodoItem]:
+        with self._store.read() as unit:
+            return list(iter_todo_items(unit.session, self._today(unit)))
+
+    def party_gifts(self, party_id: int) -> list[Gift]:
+        """Load what remains of a party's gifts, latest first."""
+        with self._store.read() as unit:
+            is_own = is_of_payments(select(Transaction.id).where(Transaction.party_id == party_id).correlate(None))
+            return list(reversed(list(queries.load_gifts(unit.session, is_own).values())))
+
+    def record_gift(self, command: RecordGift) -> int:
+        """Record a gift in the book and return its transaction's id. Raises ``ValidationError``."""
+        with self._store.write("") as unit:
+            split = SplitDraft(command.amount, category_id=load_category_id(unit.session, CategoryKey.GIFTS))
+            transaction = record_transaction(unit, copy_fields(SaveTransaction, command, splits=(split,)))
+            unit.label(N_("Gift of {amount} recorded"), amount=format_money(split.amount, load_currency(unit.session)))
+            if transaction.number:
+                unit.set_undo_handler(UNDO_PAYMENT, id=transaction.id)
+            return transaction.id
+
+    def save_entitlement(self, command: SaveEntitlement) -> None:
+        """Switch tax receipts on or off, and set what the next ones say. Raises ``TaxReceiptError`` outside France."""
+        with self._store.write(N_("Settings of tax receipts saved")) as unit:
+            if queries.load_entitlement(unit.session) is None:
+                raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
+            stored_id = unit.session.scalar(select(TaxEntitlement.id))
+            if stored_id is not None and command.version is None:
+                raise StaleRecordError
+            unit.save(TaxEntitlement, stored_id, command)
+
+    def issue_receipt(self, command: IssueTaxReceipt) -> int:
+        """Issue a receipt dated today and return its id. Raises ``TaxReceiptError`` or ``ValidationError``."""
+        with self._store.write("") as unit:
+            issuer = _load_and_hold_issuer(unit)
+            pending = queries.load_pending_gifts(unit.session, queries.load_gifts(unit.session))
+            if not command.gift_keys or not pending.keys() >= set(command.gift_keys):
+                raise TaxReceiptError(N_("This gift has a tax receipt already, or was changed meanwhile."))
+            gifts = [pending[key] for key in sorted(set(command.gift_keys))]
+            if len({(gift.donor_key, gift.given_on.year) for gift in gifts}) > 1:
+                raise TaxReceiptError(N_("A tax receipt covers the gifts of one donor in one calendar year."))
+            gifts = [
+                gift._replace(method=command.method)
+                if command.method and gift.method is PaymentMethod.UNKNOWN
+                else gift
+                for gift in gifts
+            ]
+            if not is_ready_for_receipt(command, gifts):
+                raise ValidationError({"method": UserError(N_("This field is required."))})
+            return _label_issue(unit, [_add_receipt(unit, issuer, command, gifts)])[0]
+
+    def issue_yearly_receipts(self, year: int) -> tuple[int, ...]:
+        """Issue one receipt per donor for a calendar year's gifts that have none, and return the ids.
+
+        Donors with a missing mention are left out. Raises ``TaxReceiptError``.
+        """
+        with self._store.write("") as unit:
+            issuer = _load_and_hold_issuer(unit)
+            receipts = [
+                _add_receipt(unit, issuer, donor.details, gifts)
+                for donor in queries.load_gift_book(unit.session, self._today(unit)).all_donors
+                if (gifts := list_pending_in(donor, year)) and is_ready_for_receipt(donor.details, gifts)
+            ]
+            if not receipts:
+                raise TaxReceiptError(N_("No gift of {year} is ready for a tax receipt."), year=str(year))
+            return _label_issue(unit, receipts)
+
+    def cancel_receipt(self, command: CancelTaxReceipt) -> None:
+        """Cancel a receipt, which keeps its number; its gifts can then change or get another one."""
+        with self._store.write("") as unit:
+            receipt = unit.get(TaxReceipt, command.id)
+            if receipt.cancelled_on is not None:
+                raise TaxReceiptError(N_("This tax receipt was cancelled already."))
+            receipt.cancelled_on, receipt.cancel_reason = self._today(unit), command.reason
+            unit.label(N_("Tax receipt {number} cancelled"), number=receipt.number)
+
+    def mark_declared(self, year: int) -> None:
+        """Note that the receipts of the association's year that starts in ``year`` were declared."""
+        with self._store.write("") as unit:
+            period = load_year_starting_in(unit.session, year)
+            unit.label(N_("Gifts of {year} declared"), year=period.label)
+            for entitlement in unit.session.scalars(select(TaxEntitlement)):
+                entitlement.declared_until = max(period.ends_on, entitlement.declared_until or date.min)
+
+    def prepare_receipts(self, receipt_ids: Collection[int]) -> TaxReceiptLetters:
+        """Prepare the letters of receipts, keeping the latest of each member. Raises ``NotFoundError``."""
+        with self._store.read() as unit:
+            session, today = unit.session, self._today(unit)
+            if not (rows := queries.load_receipt_rows(session, TaxReceipt.id.in_(receipt_ids))):
+                raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+            party_ids = {row.party_id for row in rows if row.party_id}
+            members = load_addressees(session, today, DUES_RECIPIENT_ROLES, party_ids, is_private=True)
+            readers = [_build_reader(row, members.get(row.party_id or 0)) for row in rows]
+            receipts = {reader.party_id: row for reader, row in zip(readers, rows, strict=True)}
+            people = sorted({reader.party_id: reader for reader in readers}.values(), key=lambda one: one.sort_key)
+            sent = load_messages_by_document(session, [row.number for row in rows], today)
+            currency = load_currency(session)
+
+            def to_addressee(reader: MemberAddressee) -> Addressee:
+                row, key = receipts[reader.party_id], reader.party_id if reader.party_id > 0 else reader.email
+                reason = find_already_sent_reason({key: sent[row.number]} if row.number in sent else {}, reader)
+                addressee = build_addressee(reader, format_money(row.amount, currency), reason)
+                return addressee if row.cancelled_on else replace(addressee, document_number=row.number)
+
+            return TaxReceiptLetters(
+                **self._load_letter_fields(unit, TAX_RECEIPT, people),
+                title=f"{_(TAX_RECEIPT.label)} {rows[0].number}" if len(rows) == 1 else _("Tax receipts"),
+                detail_title=_("Amount"),
+                receipts=receipts,
+                addressees=tuple(map(to_addressee, people)),
+            )
+
+    def write_receipt(self, receipt_id: int, target: Target, progress: Progress | None = None) -> None:
+        """Write a receipt as a PDF, marked as such if it is cancelled. Raises ``NotFoundError``."""
+        letters = self.prepare_receipts((receipt_id,))
+        letters.write_pages(target, letters.addressees, (), progress)
+
+
+def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
+    """Load what receipts say about the association, and keep other workstations from issuing until the commit."""
+    unit.session.execute(select(TaxEntitlement.id).with_for_update())
+    association, entitlement = load_association_detail(unit.session), queries.load_entitlement(unit.session)
+    if entitlement is None:
+        raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
+    if not entitlement.is_confirmed or entitlement.quality is None:
+        raise TaxReceiptError(N_("First confirm, in “Gifts”, that the association may issue tax receipts."))
+    if not (association.city and (association.street or association.locality)):
+        raise TaxReceiptError(N_("A tax receipt gives the address of the association. Complete it in the settings."))
+    if not (association.siret or association.rna):
+        raise TaxReceiptError(N_("A tax receipt gives the RNA number of the association. Add it in the settings."))
+    has_decree = entitlement.quality is BeneficiaryQuality.PUBLIC_UTILITY
+    return copy_fields(
+        ReceiptIssuer,
+        entitlement,
+        name=association.name,
+        address=format_registered_address(association),
+        city=association.city,
+        identifier=join_details(
+            association.siret and f"SIREN {association.siret[:9]}", association.rna and f"RNA {association.rna}"
+        ),
+        quality=join_details(_(entitlement.quality.label), entitlement.decree if has_decree else ""),
+    )
+
+
+def _add_receipt(unit: WriteUnit, issuer: ReceiptIssuer, donor: DonorDetails, gifts: Sequence[Gift]) -> TaxReceipt:
+    today, party_id = load_today(unit), gifts[0].party_id
+    series = f"RF-{today.year}"
+    receipt = unit.add(
+        TaxReceipt(
+            **TaxReceipt.column_values(donor),
+            number=f"{series}-{unit.take_number(series):04d}",
+            issued_on=today,
+            amount=sum((gift.amount for gift in gifts), ZERO),
+            party_id=party_id,
+            issuer=asdict(issuer),
+        )
+    )
+    for gift in gifts:
+        unit.add(TaxReceiptLine(**TaxReceiptLine.column_values(gift), receipt_id=receipt.id))
+    return receipt
+
+
+def _label_issue(unit: WriteUnit, receipts: Sequence[TaxReceipt]) -> tuple[int, ...]:
+    """Label the action, make undo cancel the receipts, and return their ids."""
+    if len(receipts) == 1:
+        unit.label(N_("Tax receipt {number} issued"), number=receipts[0].number)
+    else:
+        unit.label(N_("Tax receipts {first} to {last} issued"), first=receipts[0].number, last=receipts[-1].number)
+    ids = tuple(receipt.id for receipt in receipts)
+    unit.set_undo_handler(UNDO_RECEIPTS, ids=ids)
+    return ids
+
+
+def _build_reader(receipt: TaxReceiptRow, member: MemberAddressee | None) -> MemberAddressee:
+    """Build the recipient: a member at their present addresses, or else the donor at those of the receipt."""
+    if member is not None and member.address_lines:
+        return member
+    donor = receipt.donor
+    reader = member or build_guest_recipient(-receipt.id, donor.name, donor.email, is_person=not donor.is_company)
+    address = copy_fields(PostalAddress, donor)
+    return replace(
+        reader,
+        channel=reader.channel if reader.email else Channel.PAPER,
+        address=address,
+        address_lines=format_address_lines(address),
+        address_problem=None,
+    )

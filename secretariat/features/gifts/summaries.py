@@ -1,0 +1,117 @@
+"""Show gifts outside their page: on the home page, in a member's activity and in the global search."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_day_month, format_money, join_details
+from secretariat.core.money import EUR
+from secretariat.features.association.queries import load_association_detail, load_year_starting_in
+from secretariat.features.association.rules import compute_membership_period
+from secretariat.features.gifts.models import TaxReceipt
+from secretariat.features.gifts.queries import load_declaration, load_receipt_rows
+from secretariat.features.gifts.routes import TaxReceiptsRoute
+from secretariat.features.gifts.rows import GiftDeclaration, TaxReceiptRow
+from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
+from secretariat.hookspecs.dashboard import TodoItem, TodoOwner, Urgency
+from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
+
+_NOTICE = timedelta(days=60)
+
+
+def format_declaration(declaration: GiftDeclaration) -> str:
+    """Format the two figures that the tax office asks for."""
+    return ngettext(
+        "{count} tax receipt for a total of {total}",
+        "{count} tax receipts for a total of {total}",
+        declaration.count,
+        total=format_money(declaration.total, EUR),
+    )
+
+
+def format_declaration_deadline(declaration: GiftDeclaration) -> str:
+    """Say whether and by when a year's receipts are to be declared."""
+    if not declaration.count:
+        return _("Without a tax receipt, there is nothing to declare.")
+    if declaration.is_declared:
+        return _("These figures were declared to the tax office.")
+    return _("Declare these two figures online to the tax office by {date}.", date=format_date(declaration.deadline))
+
+
+def format_receipt_state(receipt: TaxReceiptRow) -> str:
+    if receipt.cancelled_on is not None:
+        return pgettext("tax receipt", "Cancelled")
+    return _("Receipt to cancel") if receipt.must_be_cancelled else pgettext("tax receipt", "Issued")
+
+
+def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
+    """Yield the receipts to cancel, and last year's declaration from two months before its deadline."""
+    if not (receipts := list(_iter_routed_receipts(session))):
+        return
+    for row, route in (pair for pair in receipts if pair[0].must_be_cancelled):
+        yield TodoItem(
+            key=f"tax-receipt:{row.id}",
+            urgency=Urgency.TODAY,
+            owner=TodoOwner.TREASURER,
+            icon="alert",
+            tone="warn",
+            title=_("Cancel the tax receipt {number}", number=row.number),
+            detail=_("The gift of {name} went back or was changed.", name=row.donor.name),
+            verb=_("Open"),
+            route=route,
+        )
+    detail = load_association_detail(session)
+    current = compute_membership_period(detail.year_kind, detail.year_start_month, today)
+    last = load_declaration(session, load_year_starting_in(session, current.year - 1))
+    if last.count and not last.is_declared and today >= last.deadline - _NOTICE:
+        yield TodoItem(
+            key="gift-declaration",
+            urgency=Urgency.URGENT if today > last.deadline else Urgency.WEEK,
+            owner=TodoOwner.TREASURER,
+            icon="euro",
+            tone="warn",
+            title=_("Declare the gifts of {year} to the tax office", year=last.period.label),
+            detail=format_declaration(last),
+            when=format_day_month(last.deadline),
+            is_late=today > last.deadline,
+            verb=_("Open"),
+            route=TaxReceiptsRoute(last.period.year),
+        )
+
+
+def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
+    """Yield a member's tax receipts as entries of their activity."""
+    for row, route in _iter_routed_receipts(session, party_id):
+        detail = join_details(format_money(row.amount, currency), _("cancelled") if row.cancelled_on else "")
+        title = f"{_('Tax receipt')} {row.number}"
+        yield MemberTimelineEntry(
+            f"tax-receipt:{row.id}", MemberTimelineTopic.MONEY, "file", "ok", title, detail, row.issued_on, route=route
+        )
+
+
+def iter_search_entries(session: Session) -> Iterator[SearchEntry]:
+    """Yield an entry per tax receipt, found by its number or amount."""
+    for row, route in _iter_routed_receipts(session):
+        detail = join_details(row.donor.name, _("Tax receipt"), _("cancelled") if row.cancelled_on else "")
+        yield SearchEntry(
+            SearchGroup.PAYMENTS,
+            route,
+            SearchEntrySource(row.donor.name, join_details(_("Tax receipt"), row.number)),
+            format_money(row.amount, EUR),
+            detail=detail,
+            day=row.issued_on,
+            codes=(row.number,),
+            about=detail,
+        )
+
+
+def _iter_routed_receipts(session: Session, party_id: int = 0) -> Iterator[tuple[TaxReceiptRow, TaxReceiptsRoute]]:
+    if rows := load_receipt_rows(session, *([TaxReceipt.party_id == party_id] if party_id else [])):
+        detail = load_association_detail(session)
+        for row in rows:
+            period = compute_membership_period(detail.year_kind, detail.year_start_month, row.gifts[0].given_on)
+            yield row, TaxReceiptsRoute(period.year, row.id)

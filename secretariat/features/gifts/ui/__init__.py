@@ -1,0 +1,1 @@
+"""Show the gifts, their donors and their tax receipts."""

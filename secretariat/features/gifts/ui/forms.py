@@ -1,0 +1,217 @@
+"""Build the side forms of the gifts page."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from typing import Any
+
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date
+from secretariat.core.money import EUR, get_currency
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.finance.rows import AccountRow
+from secretariat.features.finance.rules import ZERO, AccountKind, PaymentMethod
+from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift, SaveEntitlement
+from secretariat.features.gifts.rows import (
+    DonorRow,
+    EntitlementRow,
+    Gift,
+    GiftBook,
+    TaxReceiptRow,
+    is_ready_for_receipt,
+    list_pending_in,
+)
+from secretariat.features.gifts.rules import BeneficiaryQuality
+from secretariat.features.members.rows import PayerRow
+from secretariat.features.members.ui.shared.member_search_field import PayerEdit
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.side_panel_form import SideForm
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_MAX_LISTED_NAMES = 8
+
+
+def _list_methods() -> list[tuple[PaymentMethod, str]]:
+    return [(method, _(text)) for method, text in PAYMENT_METHOD_LABELS.items() if method is not PaymentMethod.UNKNOWN]
+
+
+def _show_fields_for(form: FormWidget, choice: ComboField, value: object, *keys: str) -> None:
+    """Show some fields only while a choice has a value."""
+
+    def update() -> None:
+        for key in keys:
+            form.fields[key].setHidden(choice.value() != value)
+
+    choice.currentIndexChanged.connect(lambda _index: update())
+    update()
+
+
+def build_gift_form(
+    context: UiContext, book: GiftBook, members: Sequence[PayerRow], accounts: Sequence[AccountRow]
+) -> SideForm:
+    """Build the form that records a gift. The account is asked for only if there is a real choice."""
+    form, member, other, method = FormWidget(), PayerEdit(), QLineEdit(), ComboField(_list_methods())
+    member.set_payers(members)
+    names = [donor.details.name for donor in book.all_donors if donor.party_id is None]
+    other.setCompleter(make_completer(names, other, _("Donors")))
+    form.add("party_id", _("Member"), member)
+    form.add("payer", _("Or another donor"), other, help=_("Leave both empty for an anonymous gift."))
+    form.add("amount", _("Amount"), MoneyEdit(currency=get_currency(book.currency)), 6, required=True)
+    form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
+    form.add("method", pgettext("gift", "Paid by"), method)
+    form.add("cheque_number", _("Cheque number"), QLineEdit(), 6)
+    form.add("bank", _("Bank"), QLineEdit(), 6)
+    offered = [row for row in accounts if not row.is_closed and row.kind in (AccountKind.BANK, AccountKind.ONLINE)]
+    if len(offered) > 1:
+        form.add("account_id", _("Account"), ComboField([(row.id, row.name) for row in offered]))
+        _show_fields_for(form, method, PaymentMethod.TRANSFER, "account_id")
+    form.set_values({"paid_on": context.today(), "method": PaymentMethod.CHEQUE})
+    _show_fields_for(form, method, PaymentMethod.CHEQUE, "cheque_number", "bank")
+
+    def build_command(values: Mapping[str, Any]) -> RecordGift:
+        return RecordGift(**{key: value for key, value in values.items() if not form.fields[key].isHidden()})
+
+    return SideForm(
+        _("Record a gift"), "", form, build_command, verb=_("Save"), drafts=context.drafts, draft_name="gift:new"
+    )
+
+
+def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> SideForm:
+    """Build the form in which the association states that it may issue tax receipts."""
+    form, quality = FormWidget(), ComboField([(None, ""), *((kind, _(kind.label)) for kind in BeneficiaryQuality)])
+    form.add("quality", _("Tax status"), quality, required=True)
+    form.add("decree", _("Decree"), QLineEdit(), help=_("Its date, and that of its publication."))
+    form.add("purpose", _("Purpose"), QPlainTextEdit(), required=True, help=_("As in your statutes."))
+    form.add("signatory_name", _("Signed by"), QLineEdit(), 6, required=True)
+    form.add("signatory_title", _("Function"), QLineEdit(), 6, required=True)
+    form.add("is_confirmed", _("Confirmation"), QCheckBox(_("We may issue tax receipts")))
+    form.set_values({key: value for key, value in asdict(entitlement).items() if key in form.fields})
+    _show_fields_for(form, quality, BeneficiaryQuality.PUBLIC_UTILITY, "decree")
+    warning = _(
+        "Only an association of general interest may issue tax receipts: it must be non-profit and not serve a small "
+        "circle of people. An undue receipt is fined. If in doubt, ask the tax office for a ruling (“rescrit”)."
+    )
+    return SideForm(
+        _("Tax receipts"),
+        warning,
+        form,
+        lambda values: SaveEntitlement(version=entitlement.version, **values),
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name="tax-entitlement",
+        is_long=True,
+    )
+
+
+def build_tax_receipt_form(context: UiContext, donor: DonorRow, gift: Gift, *, is_yearly: bool) -> SideForm:
+    """Build the form that issues the receipt of a gift, or of all its donor's gifts of that calendar year."""
+    form, year = FormWidget(), gift.given_on.year
+    of_year = list_pending_in(donor, year)
+    amount, total = (format_money(value, EUR) for value in (gift.amount, sum((one.amount for one in of_year), ZERO)))
+    scopes = [("gift", _("The gift of {date} ({amount})", date=format_short_date(gift.given_on), amount=amount))]
+    if len(of_year) > 1:
+        text = _("The {count} gifts of {year} ({amount})", count=len(of_year), year=str(year), amount=total)
+        scopes.insert(0 if is_yearly else 1, ("year", text))
+    kind = ComboField([("person", _("An individual")), ("company", _("A business"))])
+    form.add("scope", _("Receipt for"), ComboField(scopes))
+    form.add("kind", _("Donor"), kind)
+    form.add("name", _("Full name"), QLineEdit(), required=True)
+    form.add("legal_form", _("Legal form"), QLineEdit(), 6)
+    form.add("siren", _("SIREN"), QLineEdit(), 6)
+    form.add("street", _("Address"), QLineEdit(), required=True)
+    form.add("postcode", _("Postcode"), QLineEdit(), 4)
+    form.add("city", _("City"), QLineEdit(), 8, required=True)
+    form.add("country", _("Country"), QLineEdit(), help=_("Leave empty for France."))
+    if donor.party_id is None:
+        form.add("email", _("E-mail"), QLineEdit(), help=_("Optional. Used to send the receipt."))
+    if any(one.method is PaymentMethod.UNKNOWN for one in of_year):
+        form.add("method", pgettext("gift", "Paid by"), ComboField([(None, ""), *_list_methods()]))
+    details = {key: value for key, value in asdict(donor.details).items() if key in form.fields}
+    form.set_values(
+        details
+        | {"kind": "company" if donor.details.is_company else "person", "country": donor.details.foreign_country}
+    )
+    _show_fields_for(form, kind, "company", "legal_form", "siren")
+
+    def build_command(values: Mapping[str, Any]) -> IssueTaxReceipt:
+        fields = dict(values)
+        keys = tuple(one.key for one in (of_year if fields.pop("scope") == "year" else [gift]))
+        return IssueTaxReceipt(gift_keys=keys, is_company=fields.pop("kind") == "company", **fields)
+
+    return SideForm(
+        _("Tax receipt"),
+        _("The receipt gets its number now and cannot be changed afterwards."),
+        form,
+        build_command,
+        verb=_("Issue the receipt"),
+        drafts=context.drafts,
+        draft_name=f"tax-receipt:{gift.transaction_id}",
+        is_long=True,
+    )
+
+
+def build_yearly_receipts_form(context: UiContext, book: GiftBook) -> SideForm:
+    """Build the form that issues one receipt per donor; its command is the calendar year."""
+    period = book.declaration.period
+    years = {gift.given_on.year for donor in book.all_donors for gift in donor.pending} or {period.year}
+    form, choice = FormWidget(), ComboField([(year, str(year)) for year in sorted(years, reverse=True)])
+    form.add("year", _("Gifts of the calendar year"), choice)
+    form.add_widget(summary := label("", wrap=True))
+    form.add_widget(warning := label("", "small", tone="warn", wrap=True))
+
+    def update_summary() -> None:
+        pending = [(donor.details, list_pending_in(donor, choice.value())) for donor in book.all_donors]
+        ready = [gifts for details, gifts in pending if gifts and is_ready_for_receipt(details, gifts)]
+        names = [details.name for details, gifts in pending if gifts and not is_ready_for_receipt(details, gifts)]
+        total = format_money(sum((gift.amount for gifts in ready for gift in gifts), ZERO), EUR)
+        summary.setText(
+            ngettext(
+                "{count} tax receipt for a total of {total}",
+                "{count} tax receipts for a total of {total}",
+                len(ready),
+                total=total,
+            )
+        )
+        text = ngettext(
+            "Details are missing for {count} donor ({names}). Issue that receipt from the list of donors.",
+            "Details are missing for {count} donors ({names}). Issue their receipts from the list of donors.",
+            len(names),
+            names=format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join(names[:_MAX_LISTED_NAMES]) + "…",
+        )
+        warning.setText(text if names else "")
+
+    form.set_values({"year": period.year if period.year in years else max(years)})
+    choice.currentIndexChanged.connect(lambda _index: update_summary())
+    update_summary()
+    return SideForm(
+        _("Receipts of the year"),
+        _("Each donor gets one receipt for the gifts that have none yet."),
+        form,
+        lambda values: values["year"],
+        verb=_("Issue the receipts"),
+        drafts=context.drafts,
+        draft_name="tax-receipts",
+    )
+
+
+def build_receipt_cancellation_form(context: UiContext, receipt: TaxReceiptRow) -> SideForm:
+    form = FormWidget()
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True)
+    return SideForm(
+        _("Cancel the tax receipt {number}", number=receipt.number),
+        _("Tell {name} not to use this receipt. You can then issue another one.", name=receipt.donor.name),
+        form,
+        lambda values: CancelTaxReceipt(id=receipt.id, **values),
+        verb=_("Cancel the receipt"),
+        drafts=context.drafts,
+        draft_name=f"tax-receipt-cancelled:{receipt.id}",
+    )

@@ -1,0 +1,269 @@
+"""Gifts are a filter on the book; their tax receipts are numbered, complete and never silently untrue (TRE-04)."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from io import BytesIO
+from typing import Any
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
+from secretariat.features.association.models import Association
+from secretariat.features.association.rules import Territory
+from secretariat.features.dues.commands import CancelPayment
+from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.mutations import SplitDraft, move_amounts
+from secretariat.features.finance.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
+from secretariat.features.gifts.commands import CancelTaxReceipt
+from secretariat.features.gifts.rules import ReceiptNeed, TaxReceiptError
+from secretariat.features.gifts.service import GiftsService
+from secretariat.features.mail.mail_merge import queue_mailing
+from secretariat.features.members.rules import Channel
+from tests.helpers.pdf.pdf_samples import flat, texts
+from tests.helpers.services.accounting_sample import pay, set_clock_date
+from tests.helpers.services.dues_sample import prepare
+from tests.helpers.services.duplicates_sample import merge
+from tests.helpers.services.gifts import ADDRESS, DONOR, confirm_entitlement, give, issue
+from tests.helpers.services.other_money import add_gift, find_category_id
+from tests.helpers.services.privacy_sample import add_person_member, find_person, find_values_in_tables
+
+pytestmark = pytest.mark.both_databases
+
+
+@pytest.fixture
+def gifts(app: Application) -> GiftsService:
+    prepare(app)
+    confirm_entitlement(app)
+    return app.service(GiftsService)
+
+
+def read_receipt(gifts: GiftsService, receipt_id: int) -> str:
+    gifts.write_receipt(receipt_id, file := BytesIO())
+    (page,) = texts(file.getvalue())
+    return flat(page)
+
+
+def bounce(app: Application, payment_id: int) -> None:
+    version = next(row.version for row in app.dues.payments() if row.id == payment_id)
+    app.dues.cancel_payment(
+        CancelPayment(
+            id=payment_id, version=version, reason="Sans provision", ended_on=app.today, ending=PaymentReversal.BOUNCED
+        )
+    )
+
+
+def test_every_split_to_the_category_is_a_gift_of_its_payer(app: Application, gifts: GiftsService) -> None:
+    member = add_person_member(app, "Anne", "Roy")
+    give(app, "200")
+    add_gift(app, 15, payer="ombeline DRATZKOW")
+    give(app, "5", payer="", method=PaymentMethod.CASH)
+    payment_id = pay(app, member, 100, date(2027, 2, 1), keep_credit=True)
+    with app.store.write("Credit given") as unit:
+        given = SplitDraft(Decimal(60), category_id=find_category_id(app, CategoryKey.GIFTS))
+        move_amounts(unit, payment_id, [SplitDraft(Decimal(-60)), given], app.today)
+    give(app, "30", date(2026, 12, 31))
+    book = gifts.book()
+    assert (book.total, gifts.book(2026).total, [period.year for period in book.years]) == (280, 30, [2027, 2026])
+    assert sorted((donor.count, donor.total) for donor in book.donors) == [(1, 60), (2, 215)]
+    assert [gift.amount for gift in gifts.party_gifts(member)] == [60]
+    assert next(row.balance for row in app.finance.accounts() if row.kind is AccountKind.CHEQUES) == 230
+
+
+def test_no_receipt_is_issued_before_the_confirmation(app: Application) -> None:
+    prepare(app)
+    with pytest.raises(TaxReceiptError, match="Confirmez"):
+        issue(app, give(app, "50"))
+
+
+@pytest.mark.parametrize(
+    ("values", "message"),
+    [({"territory": Territory.CALEDONIE}, "Nouvelle-Calédonie"), ({"rna": ""}, "RNA"), ({"city": ""}, "adresse")],
+)
+def test_no_receipt_is_issued_without_its_legal_basis(
+    app: Application, gifts: GiftsService, values: dict[str, Any], message: str
+) -> None:
+    with app.store.write("Changed") as unit:
+        for name, value in values.items():
+            setattr(unit.get(Association, 1), name, value)
+    with pytest.raises(TaxReceiptError, match=message):
+        issue(app, give(app, "50"))
+    assert not gifts.receipts()
+
+
+@pytest.mark.parametrize(
+    ("values", "field"),
+    [
+        ({"street": ""}, "street"),
+        ({"is_company": True, "legal_form": "SAS"}, "siren"),
+        ({"is_company": True, "legal_form": "SAS", "siren": "123456789"}, "siren"),
+        ({}, "method"),
+    ],
+)
+@pytest.mark.usefixtures("gifts")
+def test_a_missing_mention_is_asked_for(app: Application, values: dict[str, Any], field: str) -> None:
+    with pytest.raises(ValidationError) as refusal:
+        issue(app, add_gift(app, 50, payer=DONOR), **values)
+    assert list(refusal.value.errors) == [field]
+
+
+def test_the_receipt_of_a_person_has_every_mention_as_issued(app: Application, gifts: GiftsService) -> None:
+    receipt_id = issue(app, give(app, "480.50", date(2027, 3, 12)), date(2027, 3, 12))
+    with app.store.write("Moved") as unit:
+        unit.get(Association, 1).rna = ""
+    text = read_receipt(gifts, receipt_id)
+    for mention in (
+        "cerfa 11580",
+        "RF-2027-0001",
+        "8, place des Ateliers",
+        "RNA W632001234",
+        "Enseigner le chant choral",
+        "intérêt général",
+        "Ombeline Dratzkow, 4, rue des Lilas, 79000 Niort",
+        "480,50 € (quatre cent quatre-vingts euros et cinquante centimes)",
+        "12/03/2027",
+        "don manuel, en numéraire",
+        "Chèque",
+        "article 200",
+        "Présidente Claire Aubert",
+    ):
+        assert flat(mention) in text
+
+
+def test_the_receipt_of_a_company_is_the_other_form(app: Application, gifts: GiftsService) -> None:
+    firm = {"name": "Nacelle", "is_company": True, "legal_form": "SAS", "siren": "751 437 872 00029"}
+    text = read_receipt(gifts, issue(app, give(app, "1000", payer="Nacelle"), **firm))
+    assert all(
+        flat(part) in text for part in ("cerfa 16216", "238 bis", "Nacelle, SAS, SIREN 751437872", "mille euros")
+    )
+
+
+def test_the_same_money_never_has_two_receipts_and_undo_cancels(app: Application, gifts: GiftsService) -> None:
+    gift = give(app, "50")
+    first = issue(app, gift)
+    with pytest.raises(TaxReceiptError, match="déjà un reçu"):
+        issue(app, gift)
+    app.undo()
+    app.redo()
+    gifts.cancel_receipt(CancelTaxReceipt(id=first, reason="Adresse fausse"))
+    cancellation = app.undo_log.next_undo()
+    issue(app, gift)
+    with pytest.raises(TaxReceiptError):
+        app.undo_log.undo(cancellation)
+    app.undo()
+    assert [(row.number, bool(row.cancelled_on)) for row in gifts.receipts()] == [
+        ("RF-2027-0001", True),
+        ("RF-2027-0002", True),
+    ]
+    text = read_receipt(gifts, first)
+    assert flat("aucune réduction") in text
+    assert "certifie" not in text
+
+
+def test_yearly_receipts_cover_what_is_left_of_each_donor_with_an_address(
+    app: Application, gifts: GiftsService
+) -> None:
+    member = add_person_member(app, "Anne", "Roy", **ADDRESS)
+    for day in (date(2026, 12, 30), date(2027, 1, 5), date(2027, 4, 5)):
+        give(app, "20", day, party_id=member)
+    issue(app, give(app, "50"))
+    give(app, "7", date(2027, 2, 2))  # her address is known from her receipt
+    give(app, "9", payer="Pim Zwolle")
+    gifts.issue_yearly_receipts(2027)
+    assert {(row.donor.name, row.amount) for row in gifts.receipts()} == {(DONOR, 50), (DONOR, 7), ("Anne Roy", 40)}
+    assert [donor.details.name for donor in gifts.book().donors if donor.need is ReceiptNeed.DETAILS] == ["Pim Zwolle"]
+    with pytest.raises(TaxReceiptError, match="Aucun don de 2027"):
+        gifts.issue_yearly_receipts(2027)
+
+
+def test_a_gift_with_a_receipt_cannot_be_changed_or_deleted(app: Application, gifts: GiftsService) -> None:
+    gift = give(app, "50", method=PaymentMethod.CASH)
+    receipt_id = issue(app, gift)
+    split = SplitDraft(Decimal(50), category_id=find_category_id(app, CategoryKey.GIFTS))
+    same = SaveTransaction(id=gift, paid_on=app.today, splits=(split,), payer=DONOR, method=PaymentMethod.CASH)
+    app.finance.save_transaction(replace(same, note="Merci"))
+    changes: tuple[dict[str, Any], ...] = (
+        {"splits": (split._replace(amount=Decimal(40)),)},
+        {"splits": (split._replace(category_id=find_category_id(app, CategoryKey.SALES)),)},
+        {"paid_on": date(2027, 1, 2)},
+        {"payer": "Pim Zwolle"},
+        {"method": PaymentMethod.TRANSFER},
+    )
+    for change in changes:
+        with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
+            app.finance.save_transaction(replace(same, **change))
+    with pytest.raises(TaxReceiptError, match="RF-2027-0001"):
+        app.finance.delete_transactions([gift])
+    gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Erreur"))
+    app.finance.delete_transactions([gift])
+    assert (gifts.book().total, len(gifts.book().receipts)) == (0, 1)
+
+
+def test_a_bounce_flags_the_receipt(app: Application, gifts: GiftsService) -> None:
+    gift = give(app, "50", date(2027, 3, 1))
+    receipt_id = issue(app, gift, date(2027, 3, 1))
+    bounce(app, gift)
+    assert [(row.amount, row.need) for row in gifts.book().gifts] == [
+        (-50, ReceiptNeed.NOTHING),
+        (50, ReceiptNeed.CANCELLATION),
+    ]
+    assert [item.title for item in gifts.todo_items()] == ["Annuler le reçu fiscal RF-2027-0001"]
+    gifts.cancel_receipt(CancelTaxReceipt(id=receipt_id, reason="Chèque rejeté"))
+    assert (gifts.todo_items(), gifts.book().declaration.count, gifts.book().donors[0].pending) == ([], 0, ())
+
+
+def test_the_declaration_is_recalled_until_it_is_marked(
+    app: Application, gifts: GiftsService, clock: FixedClock
+) -> None:
+    issue(app, give(app, "50", date(2026, 6, 1)), date(2026, 6, 1))
+    set_clock_date(clock, date(2027, 4, 1))
+    declaration = gifts.book(2026).declaration
+    assert (declaration.count, declaration.total, declaration.deadline) == (1, 50, date(2027, 5, 4))
+    assert [(item.key, item.is_late) for item in gifts.todo_items()] == [("gift-declaration", False)]
+    gifts.mark_declared(2026)
+    assert not gifts.todo_items()
+
+
+def test_a_receipt_is_attached_to_an_email_or_else_posted(app: Application, gifts: GiftsService) -> None:
+    ids = [
+        issue(app, give(app, "50"), email="od@ailleurs.example"),
+        issue(app, give(app, "9", payer="Pim Zwolle"), name="Pim Zwolle"),
+    ]
+    letters = gifts.prepare_receipts(ids)
+    assert [(one.channel, one.exclusion_reason) for one in letters.addressees] == [
+        (Channel.EMAIL, None),
+        (Channel.PAPER, None),
+    ]
+    (file,) = letters.build_attachments(letters.addressees[0], {"letter"})
+    assert (file.name, "RF-2027-0001" in texts(file.content)[0]) == (f"Reçu fiscal RF-2027-0001 - {DONOR}.pdf", True)
+    channels = {one.party_id: (one.channel,) for one in letters.addressees}
+    queue_mailing(app, letters, channels, enclosures=["letter"], sender="bureau@example.org", held_s=0)
+    assert all(one.exclusion_reason for one in gifts.prepare_receipts(ids).addressees)
+    gifts.cancel_receipt(CancelTaxReceipt(id=ids[0], reason="Erreur"))
+    assert app.outbox.claim_next_email("bureau@example.org") is None
+
+
+def test_a_receipt_follows_a_merge_and_stays_true(app: Application, gifts: GiftsService) -> None:
+    kept, absorbed = add_person_member(app, "Anne", "Roy"), add_person_member(app, "Anna", "Roy")
+    issue(app, give(app, "50", party_id=absorbed), name="Anna Roy")
+    merge_id = merge(app, kept, absorbed)
+    assert [(row.party_id, row.must_be_cancelled) for row in gifts.receipts()] == [(kept, False)]
+    app.merge.unmerge(merge_id)
+    assert [(row.party_id, row.must_be_cancelled) for row in gifts.receipts()] == [(absorbed, False)]
+
+
+def test_a_donor_without_a_record_is_erased_except_from_a_recent_receipt(
+    app: Application, gifts: GiftsService, clock: FixedClock
+) -> None:
+    issue(app, give(app, "50"))
+    issue(app, give(app, "9", payer="Pim Zwolle"), name="Pim Zwolle")
+    app.privacy.anonymise([find_person(app, "Pim Zwolle").id])
+    assert [row.donor.name for row in gifts.receipts()] == [DONOR, "Pim Zwolle"]
+    assert "Pim Zwolle" not in [row.name for row in (*gifts.book().gifts, *app.privacy.people())]
+    set_clock_date(clock, date(2038, 1, 1))
+    app.privacy.anonymise([find_person(app, DONOR).id])
+    assert not find_values_in_tables(app, ("Dratzkow",))

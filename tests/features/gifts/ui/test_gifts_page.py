@@ -1,0 +1,51 @@
+"""« Dons » in the window, from the first gift to its receipt in the composer."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+import pytest
+
+from secretariat.features.gifts.routes import NewGiftRoute, TaxReceiptsRoute
+from secretariat.features.gifts.rules import BeneficiaryQuality
+from secretariat.features.gifts.ui.page import GiftsPage
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.validated_form_grid import set_control_value
+from tests.helpers.services.gifts import ADDRESS, DONOR
+from tests.helpers.ui.forms import find_open_form
+from tests.helpers.ui.windows import settle
+
+pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
+
+
+def submit(window: MainWindow, **values: object) -> None:
+    settle(window)
+    form = find_open_form(window)
+    for key, value in values.items():
+        set_control_value(form.fields[key].control, value)
+    form.submitted.emit()
+    settle(window)
+
+
+@pytest.mark.smoke
+def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(opened: MainWindow) -> None:
+    opened.go_to(NewGiftRoute())
+    submit(opened, payer=DONOR, amount=Decimal(200))
+    page = opened.current_page()
+    assert isinstance(page, GiftsPage)
+    row = page.gifts.list.table.current_row()
+    assert (row.name, row.amount, page.issue_button.isVisible()) == (DONOR, 200, False)
+    opened.go_to(TaxReceiptsRoute())
+    page.enable_button.click()
+    signer = {"signatory_name": "Claire Aubert", "signatory_title": "Présidente"}
+    submit(opened, quality=BeneficiaryQuality.GENERAL_INTEREST, purpose="Le chant", **signer)
+    assert find_open_form(opened).invalid_keys() == ("is_confirmed",)
+    submit(opened, is_confirmed=True)
+    page.choice.choose("gifts")
+    settle(opened)
+    page.gifts.inspector.buttons[0].click()
+    submit(opened)
+    assert "street" in find_open_form(opened).invalid_keys()
+    submit(opened, **ADDRESS)
+    letters = opened.current_page().correspondence  # type: ignore[attr-defined]
+    assert [(addressee.name, addressee.document_number[:3]) for addressee in letters.addressees] == [(DONOR, "RF-")]

@@ -1,0 +1,46 @@
+"""Record gifts and issue their tax receipts."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from secretariat.application import Application
+from secretariat.features.association.models import Association
+from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.gifts.commands import IssueTaxReceipt, RecordGift, SaveEntitlement
+from secretariat.features.gifts.rules import BeneficiaryQuality
+from secretariat.features.gifts.service import GiftsService
+
+DONOR = "Ombeline Dratzkow"
+ADDRESS: dict[str, Any] = {"street": "4, rue des Lilas", "postcode": "79000", "city": "Niort"}
+
+
+def confirm_entitlement(app: Application) -> None:
+    """Give the association all that a tax receipt says about it."""
+    with app.store.write("Registered") as unit:
+        association = unit.get(Association, 1)
+        association.rna, association.street = "W632001234", "8, place des Ateliers"
+        association.postcode, association.city = "63000", "Clermont-Ferrand"
+    command = SaveEntitlement(
+        is_confirmed=True,
+        quality=BeneficiaryQuality.GENERAL_INTEREST,
+        purpose="Enseigner le chant choral",
+        signatory_name="Claire Aubert",
+        signatory_title="Présidente",
+    )
+    app.service(GiftsService).save_entitlement(command)
+
+
+def give(app: Application, amount: str, on: date | None = None, **values: Any) -> int:
+    """Record a gift, by default a cheque from ``DONOR``; return its transaction's id."""
+    values = {"method": PaymentMethod.CHEQUE, "payer": "" if "party_id" in values else DONOR} | values
+    return app.service(GiftsService).record_gift(RecordGift(amount=Decimal(amount), paid_on=on or app.today, **values))
+
+
+def issue(app: Application, transaction_id: int, on: date | None = None, **values: Any) -> int:
+    """Issue the receipt of one gift, by default to ``DONOR``; return its id."""
+    values = {"name": DONOR, **ADDRESS} | values
+    command = IssueTaxReceipt(gift_keys=((transaction_id, on or app.today),), **values)
+    return app.service(GiftsService).issue_receipt(command)

@@ -1,0 +1,40 @@
+"""Open the forms of the gifts page."""
+
+from __future__ import annotations
+
+from secretariat.features.gifts.routes import GiftsRoute, NewGiftRoute
+from secretariat.features.gifts.service import GiftsService
+from secretariat.features.gifts.ui import forms
+from secretariat.features.gifts.ui.page import GiftsPage
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.services.gifts import confirm_entitlement, give, issue
+from tests.helpers.ui.windows import settle
+
+
+def open_gifts_page(window: MainWindow) -> GiftsPage:
+    """Open the page, where a donor has one gift with a receipt and a later one without."""
+    app = window.context.opened
+    if not app.service(GiftsService).receipts():
+        confirm_entitlement(app)
+        issue(app, give(app, "50"))
+    if not any(row.pending for row in app.service(GiftsService).book().gifts):
+        give(app, "20")
+    window.go_to(GiftsRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, GiftsPage)
+    return page
+
+
+def _run_action(window: MainWindow, text: str) -> None:
+    gifts = open_gifts_page(window).gifts
+    next(call for row in gifts.rows for label, call, _is_on in gifts.list_actions(row) if label == text)()
+
+
+GIFT_OPENERS = [
+    (forms.build_gift_form, lambda window: window.go_to(NewGiftRoute())),
+    (forms.build_entitlement_form, lambda window: open_gifts_page(window).edit_entitlement()),
+    (forms.build_tax_receipt_form, lambda window: _run_action(window, "Établir le reçu…")),
+    (forms.build_yearly_receipts_form, lambda window: open_gifts_page(window).issue_yearly_receipts()),
+    (forms.build_receipt_cancellation_form, lambda window: _run_action(window, "Annuler le reçu…")),
+]
