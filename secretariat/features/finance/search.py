@@ -17,12 +17,11 @@ from secretariat.features.finance.rows import TransactionFilter
 from secretariat.features.finance.rules import TransactionKind
 from secretariat.features.members.models import Party
 from secretariat.hookspecs.search import SearchEntry, SearchEntrySource, SearchGroup
-from secretariat.hookspecs.window import find_page
 
 
 def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> Iterator[SearchEntry]:
     """Yield an entry per transaction, found by its amount or label; none while no page lists the transactions."""
-    if find_page(TransactionsRoute(), load_enabled_features(session)) is None:
+    if "bookkeeping" not in load_enabled_features(session):
         return
     query = select(
         Transaction.id,

@@ -130,13 +130,14 @@ def load_pending_gifts(session: Session, gifts: GiftsByKey) -> GiftsByKey:
 
 
 def load_donor_details(
-    session: Session, gifts: Iterable[Gift | TransactionRow], receipts: Iterable[TaxReceiptRow]
+    session: Session, gifts: GiftsByKey, transactions: Iterable[TransactionRow], receipts: Iterable[TaxReceiptRow]
 ) -> dict[DonorKey, DonorDetails]:
-    """Load what is known of each named donor: the record if it is complete, else the last receipt, else the name."""
-    details = {build_donor_key(gift.party_id, gift.name): DonorDetails(name=gift.name) for gift in gifts}
-    details.pop("", None)
-    last = {build_donor_key(row.party_id, row.donor.name): row.donor for row in receipts}
-    details |= {key: last[key] for key in details if key in last}
+    """Load what is known of each named donor: a complete record, else the last receipt in force, else the name."""
+    named: list[Gift | TransactionRow] = [*gifts.values(), *transactions]
+    details = {build_donor_key(row.party_id, row.name): DonorDetails(name=row.name) for row in named if row.name}
+    in_force = (row for row in receipts if not (row.cancelled_on or row.must_be_cancelled))
+    last = {gifts[row.gifts[0].key].donor_key: row.donor for row in in_force}
+    details |= last
     for party in session.scalars(select(Party).where(Party.id.in_([key for key in details if isinstance(key, int)]))):
         own = copy_fields(
             DonorDetails,
@@ -193,7 +194,7 @@ def load_gift_book(session: Session, today: date, year: int | None = None) -> Gi
     )
     transactions = [row for row in load_transaction_rows(session, chosen) if row.share]
     receipts, pending = load_receipt_rows(session, gifts=gifts), load_pending_gifts(session, gifts)
-    details = load_donor_details(session, (*gifts.values(), *transactions), receipts)
+    details = load_donor_details(session, gifts, transactions, receipts)
     donors = _build_donor_rows(details, transactions, pending.values(), period)
     in_force = {line.key: row for row in receipts if row.cancelled_on is None for line in row.gifts}
     days = {today, period.starts_on, *(day for _id, day in gifts), *(row.gifts[0].given_on for row in receipts)}

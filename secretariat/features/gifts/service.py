@@ -157,7 +157,9 @@ class GiftsService(LetterServiceBase):
             if not (rows := queries.load_receipt_rows(session, TaxReceipt.id.in_(receipt_ids))):
                 raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
             party_ids = {row.party_id for row in rows if row.party_id}
-            members = load_addressees(session, today, DUES_RECIPIENT_ROLES, party_ids, is_private=True)
+            members = load_addressees(
+                session, today, DUES_RECIPIENT_ROLES, party_ids, is_private=True, with_non_members=True
+            )
             readers = [_build_reader(row, members.get(row.party_id or 0)) for row in rows]
             receipts = {reader.party_id: row for reader, row in zip(readers, rows, strict=True)}
             people = sorted({reader.party_id: reader for reader in readers}.values(), key=lambda one: one.sort_key)
@@ -204,7 +206,8 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
         address=format_registered_address(association),
         city=association.city,
         identifier=join_details(
-            association.siret and f"SIREN {association.siret[:9]}", association.rna and f"RNA {association.rna}"
+            association.siret and f"SIREN\N{NO-BREAK SPACE}{association.siret[:9]}",
+            association.rna and f"RNA\N{NO-BREAK SPACE}{association.rna}",
         ),
         quality=join_details(_(entitlement.quality.label), entitlement.decree if has_decree else ""),
     )

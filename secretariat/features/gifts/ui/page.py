@@ -118,7 +118,7 @@ class GiftList(_BookList[GiftRow]):
         columns.add_date("given_on", _("Date"), lambda row: row.given_on)
         columns.add_name("name", _("Donor"), _format_donor)
         columns.add_text(
-            "method", pgettext("gift", "Paid by"), lambda row: _(PAYMENT_METHOD_LABELS[row.method]), width=130
+            "method", pgettext("gift", "Paid by"), lambda row: _(PAYMENT_METHOD_LABELS[row.method]), width=160
         )
         columns.add_number(
             "amount", _("Amount"), lambda row: row.amount, lambda row: self.format_amount(row.amount), width=110

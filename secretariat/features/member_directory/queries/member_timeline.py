@@ -51,7 +51,6 @@ from secretariat.features.members.models import Party, PartyMerge
 from secretariat.features.tasks import queries as notes
 from secretariat.features.tasks.rows import PartyFileRow, PartyNoteRow
 from secretariat.features.tasks.rules import NOTE_KIND_STYLES, NoteKind, TaskState
-from secretariat.hookspecs.window import find_page
 
 _MAX_DETAIL_LENGTH = 240  # characters; more than a line can show
 
@@ -263,7 +262,7 @@ def _iter_other_money_lines(session: Session, party_id: int, currency: str) -> I
             ),
             on=owed.called_on,
         )
-    has_list = find_page(TransactionsRoute(), load_enabled_features(session)) is not None
+    has_list = "bookkeeping" in load_enabled_features(session)
     for row in load_transaction_rows(session, TransactionFilter(party_id=party_id)):
         if row.kind is TransactionKind.OTHER:
             title = _("Payment of {amount} received") if row.amount > 0 else _("{amount} paid by the association")
