@@ -215,6 +215,7 @@ from tests.helpers.ui.forms import (
     open_press_page,
 )
 from tests.helpers.ui.gift_forms import open_gifts_page
+from tests.helpers.ui.grants import grants
 from tests.helpers.ui.rare_forms import show_awarded_grant
 from tests.helpers.ui.registration_forms import edit_registration, show_priced_registration
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -729,7 +730,7 @@ def _an_amendment(here: MinutesLocation) -> None:
 
 
 def _an_expense(window: MainWindow) -> None:
-    view = show_awarded_grant(window)
+    view = grants(window, 1)
     view.edit_expense(min(view.dossier.detail.costs, key=lambda cost: cost.id))
 
 
@@ -770,7 +771,7 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
         {"gap_percent": "33"},
     ),
     (secretariat.features.grants.ui.forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
-    (secretariat.features.grants.ui.forms, _an_expense, {"label": "Paies"}, {"planned": "1234"}),
+    (secretariat.features.grants.ui.forms, _an_expense, {"percent": "55"}, {"percent0": "20"}),
     (
         secretariat.features.grants.ui.forms,
         lambda window: open_grant_answers_form(view := show_awarded_grant(window), view.dossier),

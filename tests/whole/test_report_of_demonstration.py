@@ -55,8 +55,10 @@ opinion AS (
     SELECT project_id, opinion, max(held_on) FROM project_examination JOIN resolution ON resolution.id = resolution_id
     JOIN sat ON sat.id = meeting_id WHERE resolution.state = 'adopted' GROUP BY project_id),
 received AS (
-    SELECT funder_id, amount FROM subsidy_step JOIN subsidy ON subsidy.id = subsidy_id
-    WHERE aid IN ('money', 'de_minimis') AND amount IS NOT NULL AND done_on BETWEEN :first AND :last),
+    SELECT funder_id, split.amount FROM split JOIN payment ON payment.id = transaction_id
+    LEFT JOIN due ON due.id = receivable_id LEFT JOIN subsidy ON subsidy.id = grant_id
+    WHERE booked_on BETWEEN :first AND :last AND (aid IN ('money', 'de_minimis')
+    OR split.category_id = (SELECT id FROM finance_category WHERE key = 'grants'))),
 hours AS (SELECT * FROM hours_given WHERE given_on BETWEEN :first AND :last)
 """
 _BOARDS = "JOIN sat ON sat.id = meeting_id WHERE sat.kind = 'board'"
@@ -105,7 +107,6 @@ _COUNTS = {
     "actions": "count(*) FROM task WHERE term > '' AND NOT is_dropped AND date(done_at) BETWEEN :first AND :last",
     "helped": """count(DISTINCT party_id) FROM note JOIN party ON party.id = party_id
         WHERE note.kind = 'appointment' AND party.kind != 'person' AND date(at) BETWEEN :first AND :last""",
-    "budget": "sum(paid) FROM expense WHERE year = :year",
     "presented": "count(*) FROM opinion",
     "labelled": f"{_LABELLED} FROM opinion",
     "label_rate": f"{_LABELLED}, count(*) FROM opinion",

@@ -20,6 +20,21 @@ _SENTENCES = {
         "“{subject}” ({date}): no payment was noted for the places, so {amount} now show as owed. Note the payments, "
         "or change the price of each registration."
     ),
+    "grant_payment_added": N_("The subsidy of {amount} from {subject}, received on {date}, was added to the bank."),
+    "grant_payment_linked": N_("The subsidy of {amount} from {subject} was recognised in the bank line of {date}."),
+    "grant_payment_memo": N_(
+        "The subsidy of {amount} from {subject}, received on {date}, still shows in “Subsidies”. It was not added to "
+        "the accounts, which are locked or may have it already."
+    ),
+    "grant_given_up": N_("{subject}: since the last payment, of {date}, {amount} are no longer awaited."),
+    "grant_still_awaited": N_(
+        "{subject}: {amount} that were granted are not noted as received. Note the advance, or correct the amount."
+    ),
+    "grant_expense_linked": N_("The expense “{subject}” ({amount}) was recognised in the bank line of {date}."),
+    "grant_expense_memo": N_(
+        "The expense “{subject}” of {amount} still counts for its subsidies. It was not added to the accounts, which "
+        "may have it already."
+    ),
     "opening_balance": N_("{subject}: the balance of {amount} on {date} was taken from your first statement."),
     "unexplained_line": N_(
         "The bank line “{subject}” of {date} ({amount}) had no explanation when its period was locked. It stays there "

@@ -5,7 +5,7 @@ from secretariat.core.registry import Feature
 
 FEATURE = Feature(
     package=__name__,
-    depends_on=("accounting", "association", "committees", "finance", "meetings", "members", "reports", "tasks"),
+    depends_on=("association", "committees", "finance", "meetings", "members", "reports", "tasks"),
     is_optional=True,
     title=N_("Subsidies"),
     summary=N_("Follow your applications, their expenses and their deadlines."),

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import re
+from dataclasses import asdict
 from datetime import date
 from decimal import Decimal
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -22,14 +25,13 @@ from secretariat.features.grants.rules import (
     DOSSIER_STEPS,
     PAYMENT_STEPS,
     AidType,
-    ExpenseCategory,
     GrantDocumentKind,
     GrantStepKind,
 )
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.features.grants.rows import GrantRow
+    from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow, GrantRow
     from secretariat.features.grants.service import GrantsService
 
 
@@ -63,11 +65,14 @@ def add_commands(commands: Any) -> None:
     step_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     step_parser.add_argument("--cap", type=parse_positive_int, metavar="PERCENT")
     expense_parser.add_argument("label", metavar="TEXT")
-    expense_parser.add_argument("nature", choices=[*map(str, ExpenseCategory)])
+    expense_parser.add_argument("nature", metavar="NUMBER", help=_("number of the account of charges, such as 61"))
     expense_parser.add_argument("shares", nargs="+", metavar="ACTION=PERCENT")
     for name in ("--paid", "--planned"):
         expense_parser.add_argument(name, default="", metavar="AMOUNT")
     expense_parser.add_argument("--year", type=parse_year_argument)
+    expense_parser.add_argument("--on", default="", metavar="DATE")
+    for parser in (step_parser, expense_parser):
+        parser.add_argument("--account", default="", metavar="NAME", help=_("by default, the bank"))
     keep_parser.add_argument(
         "paper", choices=[str(kind) for kind in GrantDocumentKind if kind is not GrantDocumentKind.DOSSIER]
     )
@@ -80,6 +85,10 @@ def add_commands(commands: Any) -> None:
 def _serialize_grant(row: GrantRow) -> dict[str, Any]:
     keys = "id title funder action aid year_from year_to asked granted received awaited standing current report_due_on"
     return {key: getattr(row, key) for key in keys.split()} | {"currency": row.currency.code}
+
+
+def _serialize_cost(detail: GrantDetail, cost: GrantExpenseRow) -> dict[str, Any]:
+    return asdict(cost) | {"nature": next(line.ledger_number[:2] for line in detail.lines if line.id in cost.parts)}
 
 
 def list_grants(context: CommandContext, arguments: Any) -> None:
@@ -148,7 +157,8 @@ def show_grant(context: CommandContext, arguments: Any) -> None:
             _serialize_grant(row)
             | {
                 "steps": row.steps,
-                "costs": detail.costs,
+                "costs": [_serialize_cost(detail, cost) for cost in detail.costs],
+                "lines": [asdict(line) | {"planned": line.planned} for line in detail.lines],
                 "kept": detail.actual_cost,
                 "planned": detail.planned,
                 "asked_twice": detail.claimed_twice,
@@ -160,21 +170,15 @@ def show_grant(context: CommandContext, arguments: Any) -> None:
             }
         )
         return
+    format_sum = partial(grants_text.format_grant_amount, currency=row.currency)
     echo(f"{row.title} · {grants_text.format_grant_subtitle(row)} · {grants_text.format_grant_status(row)[0]}")
     echo_table(
-        (_("Expense"), _("Paid in all"), "%", _("Kept here"), _("Forecast")),
-        [
-            (
-                cost.label,
-                grants_text.format_grant_amount(cost.paid, row.currency),
-                cost.own.percent,
-                *(
-                    grants_text.format_grant_amount(amount, row.currency)
-                    for amount in (cost.own.kept, cost.own.planned)
-                ),
-            )
-            for cost in detail.costs
-        ],
+        (_("Expense"), _("Paid in all"), "%", _("Kept here")),
+        [(cost.label, format_sum(cost.paid), cost.own.percent, format_sum(cost.own.kept)) for cost in detail.costs],
+    )
+    echo_table(
+        (_("Category"), _("Forecast"), _("Spent in fact")),
+        [(line.label, format_sum(line.planned), format_sum(line.kept)) for line in detail.lines],
     )
     for caution in grants_text.iter_grant_warnings(detail):
         echo("\n".join(filter(None, caution[1:])))
@@ -188,7 +192,13 @@ def _parse_optional_amount(context: CommandContext, text: str) -> Decimal | None
     return parse_amount(text, get_currency(context.app.association.detail().currency)) if text else None
 
 
-def _echo_result(context: CommandContext, arguments: Any, id_: int) -> None:
+def _find_account_id(context: CommandContext, name: str) -> int | None:
+    from secretariat.features.finance.cli import find_by_name
+
+    return find_by_name(context.app.finance.accounts(), name).id if name else None
+
+
+def _echo_result(context: CommandContext, arguments: Any, id_: int | None) -> None:
     if arguments.json:
         echo_json({"id": id_})
     else:
@@ -260,7 +270,8 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
                     version=existing.version,
                     kind=kind,
                     amount=amount or existing.amount,
-                    line_id=existing.line_id,
+                    transaction_id=existing.transaction_id,
+                    account_id=_find_account_id(context, arguments.account),
                     is_another=arguments.again,
                 )
             )
@@ -285,40 +296,23 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
 
 
 def save_grant_expense(context: CommandContext, arguments: Any) -> None:
-    """Add an expense to a grant, or update the one with the same label and year."""
-    from secretariat.core.text_normalization import name_key
-    from secretariat.features.grants.commands import SaveGrantExpense
+    """Charge an expense to a grant, adding it to the book unless it is there. ``--planned`` is for its category."""
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+    from secretariat.features.grants.expense_import import ImportedExpense
 
-    detail = _get_service(context.app).detail(arguments.id)
+    service = _get_service(context.app)
+    row = service.detail(arguments.id).row
+    if not re.fullmatch(r"6\d+|indirect", arguments.nature):
+        raise UserError(N_("Type a number of at least two digits that begins with 6."))
     shares = [share.rpartition("=")[::2] for share in arguments.shares]
     if not all(percent.isdecimal() and len(percent) <= len("100") for _name, percent in shares):
         raise UserError(N_("Write each share as “Salon=30”."))
-    year = arguments.year or detail.row.year_from
-    existing = next(
-        (
-            cost
-            for cost in (*detail.costs, *detail.other_costs)
-            if (name_key(cost.label), cost.year) == (name_key(arguments.label), year)
-        ),
-        None,
-    )
     paid, planned = _parse_optional_amount(context, arguments.paid), _parse_optional_amount(context, arguments.planned)
+    on = parse_date(arguments.on, DateTense.PAST, row.today) if arguments.on else None
+    line = ImportedExpense(arguments.label, arguments.year or row.year_from, arguments.nature, paid, planned, on)
+    percents = [(name, int(percent)) for name, percent in shares]
     _echo_result(
-        context,
-        arguments,
-        _get_service(context.app).save_expense(
-            SaveGrantExpense(
-                subsidy_id=detail.row.id,
-                id=existing.id if existing else None,
-                version=existing.version if existing else None,
-                label=arguments.label,
-                nature=arguments.nature,
-                year=year,
-                paid=existing.paid if existing and paid is None else paid,
-                planned=existing.own.planned if existing and planned is None else planned,
-                shares=tuple((name, int(percent)) for name, percent in shares),
-            )
-        ),
+        context, arguments, service.record_expense(row.id, line, percents, _find_account_id(context, arguments.account))
     )
 
 

@@ -19,7 +19,6 @@ from secretariat.features.grants.rules import (
     MAX_GRANT_YEARS,
     PAYMENT_STEPS,
     AidType,
-    ExpenseCategory,
     GrantStepKind,
 )
 
@@ -112,7 +111,10 @@ class RecordGrantAgreement:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveGrantInstalment:
-    """Save an expected or received grant payment. A linked bank line supplies the date and the amount."""
+    """Save a planned grant payment (step ``id``), or a received one, which is a transaction of the book.
+
+    ``transaction_id`` names a payment of this grant, or income of the category of grants that is tied to none yet.
+    """
 
     subsidy_id: int
     id: int | None = None
@@ -121,41 +123,50 @@ class SaveGrantInstalment:
     amount: Decimal | None = None
     due_on: date | None = None
     done_on: date | None = None
-    line_id: int | None = None
+    transaction_id: int | None = None
+    account_id: int | None = None
     is_another: bool = False  # confirms that this is not a duplicate of a similar payment
 
     def __post_init__(self) -> None:
         check = _start_validation(self, "amount")
         _check_step_kind(check, self.kind, PAYMENT_STEPS)
-        if self.line_id is None:
-            check.require("amount", N_("Type the amount, or choose its line of the bank."))
+        check.require("amount", N_("Type the amount."))
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SaveGrantExpense:
-    """Save an expense of a grant; ``planned`` is the amount budgeted by the grant's action.
+class SaveActionBudget:
+    """Set what a grant's action plans to spend in one of its years, by category id. Other categories are kept."""
 
-    ``shares`` holds (action name, whole percent) pairs. A total above 100 is saved with a warning (NET-19).
+    subsidy_id: int
+    version: int | None = None
+    year: int
+    amounts: Mapping[int, Decimal | None]
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        for category_id, amount in self.amounts.items():
+            if (amount or 0) < 0:
+                check.add_error(str(category_id), N_("Type an amount without a minus."))
+        check.finish()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ShareExpenses:
+    """Charge transactions of the book to a grant's action, and maybe to others.
+
+    ``shares`` holds (action name, whole percent) pairs. A total above 100 is saved with a warning (NET-19). Actions
+    that are not named lose their share only if ``replaces`` is set.
     """
 
     subsidy_id: int
-    id: int | None = None
-    version: int | None = None  # of the expense
-    label: str
-    nature: ExpenseCategory
-    year: int
-    paid: Decimal | None = None
-    planned: Decimal | None = None
+    expense_ids: tuple[int, ...]
+    version: int | None = None  # of a single transaction
     shares: tuple[tuple[str, int], ...]
+    replaces: bool = False
 
     def __post_init__(self) -> None:
-        check = _start_validation(self)
-        _check_name(check, "label", N_("Type what the expense is."))
-        check.parse_choice("nature", ExpenseCategory)
-        for field in ("paid", "planned"):
-            if (getattr(self, field) or 0) < 0:
-                check.add_error(field, N_("Type an amount without a minus."))
+        check = FieldValidator(self)
         object.__setattr__(self, "shares", tuple((collapse_spaces(name), percent) for name, percent in self.shares))
         names = [name_key(name) for name, _percent in self.shares]
         if not all(names) or not all(0 < percent <= 100 for _name, percent in self.shares):

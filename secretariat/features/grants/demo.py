@@ -10,16 +10,20 @@ from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.placeholder_pdf import build_placeholder_pdf
 from secretariat.features.association.rules import Territory
+from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
+    SaveActionBudget,
     SaveGrant,
     SaveGrantAnswers,
-    SaveGrantExpense,
     SaveGrantInstalment,
     SetGrantStepDates,
+    ShareExpenses,
 )
-from secretariat.features.grants.rules import GAP_KEY_PREFIX, ExpenseCategory, GrantDocumentKind, GrantStepKind
+from secretariat.features.grants.rules import GAP_KEY_PREFIX, GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 
 _MAIN, _FAIR, _FIRMS, _GREEN = (
@@ -28,13 +32,13 @@ _MAIN, _FAIR, _FIRMS, _GREEN = (
     "Accompagnement des entreprises",
     "Numérique responsable",
 )
-# (label, nature, paid, then (percent, budget) for each of the three actions); the rest is head office overhead.
+# (label, category, paid in a year, then (percent, budget) for each of the three actions); the rest is head office overhead.
 _EXPENSES = (
-    ("Salaires, 3 postes", ExpenseCategory.STAFF, 168_000, (60, 100_000), (25, 42_000), (15, 25_000)),
-    ("Salles et traiteurs", ExpenseCategory.RENTS, 38_500, (70, 30_000), (30, 11_500), (0, 0)),
-    ("Intervenants", ExpenseCategory.FEES, 24_000, (85, 22_000), (0, 0), (15, 3_500)),
-    ("Communication", ExpenseCategory.FEES, 18_000, (50, 8_500), (40, 7_000), (10, 1_800)),
-    ("Loyer et téléphone", ExpenseCategory.INDIRECT, 27_000, (35, 9_500), (10, 2_700), (20, 5_400)),
+    ("Salaires, 3 postes", CategoryKey.SALARIES, 168_000, (60, 100_000), (25, 42_000), (15, 25_000)),
+    ("Salles et traiteurs", CategoryKey.RENT, 38_500, (70, 30_000), (30, 11_500), (0, 0)),
+    ("Intervenants", CategoryKey.PROFESSIONAL_FEES, 24_000, (85, 22_000), (0, 0), (15, 3_500)),
+    ("Communication", CategoryKey.ADVERTISING, 18_000, (50, 8_500), (40, 7_000), (10, 1_800)),
+    ("Frais du siège", CategoryKey.OTHER_EXPENSES, 27_000, (35, 9_500), (10, 2_700), (20, 5_400)),
 )
 _REPORT = {
     "reached": "Dirigeants et salariés des entreprises adhérentes, étudiants, élus.",
@@ -75,24 +79,13 @@ def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, i
     builder.record_steps(firms, last_year, 20_000, 20_000, sent_on)
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.CONVENTION, f"Convention {last_year}-118")
     builder.attach_placeholder(main, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, f"Factures et paies {last_year}")
-    renewed_main, elapsed_days = app.service(GrantsService).renew_grant(main), today.timetuple().tm_yday - 1
+    renewed_main = app.service(GrantsService).renew_grant(main)
     renewed = [
         builder.create_application(*request, today.year)
         for request in (("État", _FAIR, 45_000), (town, _FIRMS, 22_000))
         if is_full_demo
     ]
-    for cost, (_label, _nature, paid, *parts) in zip(
-        app.service(GrantsService).detail(renewed_main).costs, _EXPENSES, strict=True
-    ):
-        builder.save_expense(
-            cost.label,
-            cost.nature,
-            today.year,
-            paid * elapsed_days // 36_600 * 100,
-            tuple((share.action, share.percent) for share in cost.shares),
-            dict(zip((renewed_main, *renewed), parts, strict=False)),
-            cost.id,
-        )
+    builder.record_expenses([renewed_main, *renewed], today.year, 100)
     if is_full_demo:
         builder.record_steps(renewed[0], today.year, 42_000, 42_000, date.max, reference=f"FNADT-{today.year}-11")
         builder.record_steps(renewed[1], today.year, 22_000, 22_000, date.max)
@@ -108,11 +101,7 @@ def create_demo_grants(app: Application, profile: DemoProfile, today: date, *, i
         )
         builder.save_report_answers(renewed_main)
     green = builder.create_application(europe, _GREEN, 54_000, today.year + 1)
-    for label, nature, planned in (
-        ("Chargée de mission", ExpenseCategory.STAFF, 52_000),
-        ("Diagnostics", ExpenseCategory.FEES, 38_000),
-    ):
-        builder.save_expense(label, nature, today.year + 1, 0, ((_GREEN, 100),), {green: (100, planned)})
+    builder.save_budget(green, today.year + 1, {CategoryKey.SALARIES: 52_000, CategoryKey.PROFESSIONAL_FEES: 38_000})
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.STATUTES, "Statuts")
     builder.attach_placeholder(green, GrantStepKind.REQUEST, GrantDocumentKind.BUDGET, f"Budget {today.year}")
     app.service(GrantsService).save_answers(SaveGrantAnswers(subsidy_id=green, answers=_REQUEST))
@@ -137,6 +126,7 @@ class _DemoGrantBuilder:
             today,
             Decimal(units),
         )
+        self._category_ids = {category.key: category.id for category in app.finance.categories()}
 
     def create_application(self, funder: str, action: str, asked: int, year: int) -> int:
         """Create a grant application and return its id."""
@@ -154,50 +144,37 @@ class _DemoGrantBuilder:
             self.create_application(*request, create_year)
             for request in zip(funders, actions, (120_000, 45_000, 20_000), strict=True)
         ]
-        for label, nature, paid, *parts in _EXPENSES:
-            shares = tuple((name, part[0]) for name, part in zip(actions, parts, strict=True) if part[0])
-            self.save_expense(
-                label, nature, create_year, paid * percent // 100, shares, dict(zip(ids, parts, strict=True))
-            )
+        self.record_expenses(ids, create_year, percent)
         return ids
 
-    def save_expense(
-        self,
-        label: str,
-        nature: ExpenseCategory,
-        year: int,
-        paid: int,
-        shares: tuple[tuple[str, int], ...],
-        parts: dict[int, tuple[int, int]],
-        expense_id: int | None = None,
-    ) -> None:
-        """Save one expense shared among grants.
+    def save_budget(self, subsidy_id: int, year: int, amounts: dict[CategoryKey, int]) -> None:
+        """Set the budget of a grant's action."""
+        by_id = {self._category_ids[key]: amount * self._units for key, amount in amounts.items()}
+        self._service.save_budget(SaveActionBudget(subsidy_id=subsidy_id, year=year, amounts=by_id))
+
+    def record_expenses(self, ids: list[int], year: int, percent: int) -> None:
+        """Give the three actions' grants their budget, then pay each expense in two halves and share it.
 
         Args:
-            shares: (action name, percent) pairs.
-            parts: (percent, planned amount) by grant id.
+            percent: Percentage of the usual expenses that is paid that year.
         """
-        for subsidy_id, (percent, planned) in parts.items():
-            if percent:
-                expense_id = self._service.save_expense(
-                    SaveGrantExpense(
-                        subsidy_id=subsidy_id,
-                        id=expense_id,
-                        label=label,
-                        nature=nature,
-                        year=year,
-                        shares=shares,
-                        paid=paid * self._units,
-                        planned=planned * self._units,
-                    )
-                )
+        for index, subsidy_id in enumerate(ids):
+            self.save_budget(subsidy_id, year, {key: parts[index][1] for _label, key, _paid, *parts in _EXPENSES})
+        for day, (label, key, paid, *parts) in enumerate(_EXPENSES, 20):
+            split = SplitDraft(-(paid * percent // 200) * self._units, category_id=self._category_ids[key])
+            expense_ids = tuple(
+                self._app.finance.save_transaction(SaveTransaction(paid_on=on, splits=(split,), description=label))
+                for on in (date(year, 4, day), date(year, 10, day))
+                if on <= self._today
+            )
+            shares = tuple((name, part[0]) for name, part in zip((_MAIN, _FAIR, _FIRMS), parts, strict=True) if part[0])
+            if expense_ids:
+                self._service.share_expenses(ShareExpenses(subsidy_id=ids[0], expense_ids=expense_ids, shares=shares))
 
     def save_report_answers(self, subsidy_id: int) -> None:
         """Fill in the text answers of a grant's financial report."""
-        rent_expense_id = next(
-            cost.id for cost in self._service.detail(subsidy_id).costs if cost.nature is ExpenseCategory.RENTS
-        )
-        answers = _REPORT | {f"{GAP_KEY_PREFIX}{rent_expense_id}": "Des adhérents ont prêté leurs salles."}
+        rent_key = f"{GAP_KEY_PREFIX}{self._category_ids[CategoryKey.RENT]}"
+        answers = _REPORT | {rent_key: "Des adhérents ont prêté leurs salles."}
         self._service.save_answers(SaveGrantAnswers(subsidy_id=subsidy_id, answers=answers))
 
     def _build_step_dates(self, subsidy_id: int, day: date) -> dict[str, Any]:

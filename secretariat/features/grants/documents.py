@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from decimal import Decimal
 from io import BytesIO
+from itertools import groupby
 from pathlib import PurePosixPath
 from zipfile import ZIP_DEFLATED, ZipFile
 
@@ -19,7 +20,7 @@ from secretariat.features.committees.rows import OfficerRow
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.queries.dossier_readiness import get_dossier_form_number
-from secretariat.features.grants.rows import DossierFile, GrantDossier, GrantExpenseRow, sum_optional_amounts
+from secretariat.features.grants.rows import DossierFile, GrantDossier, sum_optional_amounts
 from secretariat.features.grants.rules import (
     GAP_KEY_PREFIX,
     MULTI_FILE_KINDS,
@@ -27,7 +28,6 @@ from secretariat.features.grants.rules import (
     ZERO,
     AidType,
     DocumentReadiness,
-    ExpenseCategory,
     GrantDocumentKind,
     GrantStepKind,
 )
@@ -137,12 +137,15 @@ class DossierPdfWriter:
         rows = ((_("Signed by"), signer), (_("Place and day"), ""), (_("Signature"), "\xa0\n\xa0\n\xa0"))
         return self._build_answer_table(title, *rows, texts=texts)
 
-    def _format_cost_label(self, cost: GrantExpenseRow) -> str:
-        account = _(cost.nature.label) if cost.nature is ExpenseCategory.INDIRECT else cost.nature.value
-        return f"{account} · {cost.label}" + f" ({cost.year})" * (self._row.year_from != self._row.year_to)
-
-    def _sort_costs_by_account(self) -> list[GrantExpenseRow]:
-        return sorted(self._detail.costs, key=lambda cost: (list(ExpenseCategory).index(cost.nature), cost.number))
+    def _iter_statement_rows(self) -> Iterator[tuple[str, Decimal, Decimal]]:
+        """Yield (label, planned, spent) by category, with a subtotal where a heading of the form has several."""
+        for heading, group in groupby(self._detail.lines, lambda line: line.ledger_number[:2]):
+            lines = list(group)
+            yield from ((f"{heading} · {line.label}", line.planned, line.kept) for line in lines)
+            if len(lines) > 1:
+                planned = sum_optional_amounts(line.planned for line in lines)
+                label = _("Subtotal of account {number}", number=heading)
+                yield label, planned, sum_optional_amounts(line.kept for line in lines)
 
     def _build_income_part(self, cost: Decimal) -> SummarySection:
         """Build the income table. The cost that no funder covers counts as own resources.
@@ -185,8 +188,8 @@ class DossierPdfWriter:
             )
         )
         lines = [
-            (self._format_cost_label(cost), self._format_amount(cost.own.planned) if cost.own.planned else _BLANK[:3])
-            for cost in self._sort_costs_by_account()
+            (label, self._format_amount(planned) if planned else _BLANK[:3])
+            for label, planned, _kept in self._iter_statement_rows()
         ]
         return [
             self._build_answer_table(
@@ -242,10 +245,7 @@ class DossierPdfWriter:
                 grants_text.format_budget_variance(planned, actual, row.currency),
             )
 
-        lines = [
-            format_cells(self._format_cost_label(cost), cost.own.planned, cost.own.kept)
-            for cost in self._sort_costs_by_account()
-        ]
+        lines = [format_cells(*line) for line in self._iter_statement_rows()]
         amount_width = 1.1 if row.currency == EUR else 1.6  # amounts in francs run into millions
         expense = PdfColumn(title=_("Expense"), width=3.7 - amount_width)
         columns = (
@@ -258,7 +258,7 @@ class DossierPdfWriter:
         allocation_rows = [
             (
                 str(cost.number),
-                cost.label,
+                " · ".join((locale_formatting.format_short_date(cost.on) if cost.on else str(cost.year), cost.label)),
                 self._format_amount(cost.paid),
                 ", ".join(f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares),
             )
@@ -295,11 +295,10 @@ class DossierPdfWriter:
     def _build_variance_part(self) -> SummarySection:
         rows = (
             (
-                f"{cost.label}\n"
-                f"{grants_text.format_budget_variance(cost.own.planned, cost.own.kept, self._row.currency)}",
-                self._detail.answers.get(f"{GAP_KEY_PREFIX}{cost.id}", ""),
+                f"{line.label}\n{grants_text.format_budget_variance(line.planned, line.kept, self._row.currency)}",
+                self._detail.answers.get(f"{GAP_KEY_PREFIX}{line.id}", ""),
             )
-            for cost in self._detail.costs_to_explain
+            for line in self._detail.lines_to_explain
         )
         return self._build_answer_table(_("Gaps to the forecast"), *rows)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from datetime import date
 from decimal import Decimal
 from itertools import accumulate
 from typing import Any, NamedTuple
@@ -16,7 +17,6 @@ from secretariat.core.money import Currency, check_amount, parse_amount
 from secretariat.core.text_normalization import collapse_spaces, name_key, split_words
 from secretariat.core.total_row_detection import is_likely_total, is_total_label, mentions_total
 from secretariat.features.grants.rows import GrantRow
-from secretariat.features.grants.rules import ExpenseCategory
 
 _PLANNED = frozenset(split_words("prévu prévue prévues prévision prévisionnel budget planned"))
 _PAID = frozenset(split_words("payé payée payées réalisé réalisée réalisées réglé paid"))
@@ -46,13 +46,14 @@ _NON_EXPENSE_CLASSES = frozenset("12345789")  # first digit of the account numbe
 
 
 class ImportedExpense(NamedTuple):
-    """Hold one expense read from a spreadsheet; missing values are None."""
+    """Hold one expense read from a spreadsheet; missing amounts and dates are None."""
 
     label: str
     year: int
-    nature: ExpenseCategory | None
+    ledger_number: str
     paid: Decimal | None
     planned: Decimal | None
+    on: date | None = None
 
 
 def parse_expense_table(
@@ -102,8 +103,8 @@ def parse_expense_table(
         year = _resolve_year(label, [*_find_line_years(label, line, grant), *header_years] or title_years, grant)
         if (name_key(label), year) in expenses:
             raise UserError(N_("“{label}” stands twice in this table: give its total on one line."), label=label)
-        nature = next((category for category in ExpenseCategory if category.value == account[:2]), None)
-        expenses[name_key(label), year] = ImportedExpense(label, year, nature, paid, planned)
+        on = _parse_day(label, line["day"], grant) if line.get("day") else None
+        expenses[name_key(label), year] = ImportedExpense(label, year, account, paid, planned, on)
     if not expenses:
         raise UserError(N_("This table holds no expense: choose another file."))
     return list(expenses.values())
@@ -148,9 +149,13 @@ def _iter_years(text: str, grant: GrantRow) -> Iterator[int]:
             yield int(f"20{match['last']}") - bool(grant.closed_on.month % 12)
 
 
-def _parse_financial_year(label: str, text: str, grant: GrantRow) -> int:
+def _parse_day(label: str, text: str, grant: GrantRow) -> date:
     with _prefix_errors(label):
-        day = parse_date(text, DateTense.EITHER, grant.today, require_year=True)
+        return parse_date(text, DateTense.EITHER, grant.today, require_year=True)
+
+
+def _parse_financial_year(label: str, text: str, grant: GrantRow) -> int:
+    day = _parse_day(label, text, grant)
     return day.year - (day.month <= grant.closed_on.month % 12)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from types import ModuleType
 from typing import TYPE_CHECKING, Any
@@ -13,7 +13,7 @@ from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.reports.hookspecs import REPORT_FIGURES, ReportContribution
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
-from secretariat.hookspecs.database import MODELS
+from secretariat.hookspecs.database import MODELS, NOTICES
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 
     from secretariat.application import Application
     from secretariat.db.personal_data import PersonalDataSpec
+    from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.page_base import Page
@@ -51,6 +52,11 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     from secretariat.features.grants.models import PERSONAL_DATA_SPECS
 
     return PERSONAL_DATA_SPECS
+
+
+@NOTICES.implement(FEATURE, order=70)
+def _iter_notices(unit: WriteUnit) -> Iterator[str]:
+    yield from unit.session.info.get("grant_notices", ())
 
 
 def _add_commands(commands: Any) -> None:
@@ -86,13 +92,13 @@ PAGES.add(
     FEATURE,
     PageSpec(
         key="grants",
-        tab=Tab.DUES,
+        tab=Tab.ACCOUNTS,
         label=N_("Subsidies"),
         routes=(GrantsRoute,),
         load=_load_page,
         count=_count_near_deadlines,
     ),
-    order=80,
+    order=60,
 )
 
 
@@ -109,7 +115,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
             title=N_("Subsidies"),
-            keywords=N_("grants funders convention financial account dossier cerfa expenses"),
+            keywords=N_("grants funders convention financial account dossier cerfa"),
             icon="folder",
             route=GrantsRoute(),
         ),

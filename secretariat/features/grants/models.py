@@ -1,4 +1,4 @@
-"""Define the tables for grants, funders, steps, expenses, expense shares and files."""
+"""Define the tables for funders, grants, steps, budgets, shares of expenses and files. The money is in the book."""
 
 from datetime import date
 from decimal import Decimal
@@ -8,14 +8,14 @@ from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
-from secretariat.db.column_types import Cents, EnumType, Json
+from secretariat.db.column_types import Cents, EnumType, Identifier, Json
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     LegalRetention,
     PersonalDataSpec,
     ownerless_tables,
 )
-from secretariat.features.grants.rules import GAP_PERCENT, AidType, ExpenseCategory, GrantDocumentKind, GrantStepKind
+from secretariat.features.grants.rules import GAP_PERCENT, AidType, GrantDocumentKind, GrantStepKind
 
 
 class Funder(Record):
@@ -31,7 +31,8 @@ class Grant(Record):
     """Store an application to one funder for one action, over one or more financial years.
 
     A financial year is identified by the year in which it begins. ``refusal`` is the funder's reason for refusing;
-    ``answers`` holds texts by question key.
+    ``answers`` holds texts by question key. Money granted is a ``GrantReceivable`` for each year; aid in kind has none,
+    and only its value is kept, in ``granted_in_kind``.
     """
 
     __tablename__ = "subsidy"
@@ -42,7 +43,7 @@ class Grant(Record):
     year_from: Mapped[int]
     year_to: Mapped[int]
     asked: Mapped[Decimal] = mapped_column(Cents)
-    granted: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    granted_in_kind: Mapped[Decimal | None] = mapped_column(Cents, default=None)
     refusal: Mapped[str] = mapped_column(default="")
     reference: Mapped[str] = mapped_column(default="")
     cap_percent: Mapped[int | None] = mapped_column(default=None)
@@ -52,7 +53,11 @@ class Grant(Record):
 
 
 class GrantStep(Record):
-    """Store a grant step with its due date and completion date. A grant may have several advances."""
+    """Store a grant step with its due date and completion date.
+
+    An advance or a balance in money holds only what is planned, and has no ``done_on``: it is done when the book shows
+    the payment. Transactions up to ``last_transaction_id`` were there before it was planned, so they are others.
+    """
 
     __tablename__ = "subsidy_step"
 
@@ -61,47 +66,53 @@ class GrantStep(Record):
     due_on: Mapped[date | None] = mapped_column(default=None)
     done_on: Mapped[date | None] = mapped_column(default=None)
     amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    last_transaction_id: Mapped[int] = mapped_column(Identifier, default=0)
 
 
-class Expense(Record):
-    """Store one expense of a financial year, which several actions may share."""
+class ActionBudget(Record):
+    """Store what an action plans to spend in a category during a financial year."""
 
-    __tablename__ = "expense"
+    __tablename__ = "action_budget"
+    __extra__ = (UniqueConstraint("action_id", "year", "category_id"),)
 
-    label: Mapped[str]
+    action_id: Mapped[int] = mapped_column(ForeignKey("task.id"))
     year: Mapped[int]
-    nature: Mapped[ExpenseCategory] = mapped_column(EnumType(ExpenseCategory))
-    paid: Mapped[Decimal] = mapped_column(Cents)
+    category_id: Mapped[int] = mapped_column(ForeignKey("finance_category.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
 
 
 class ExpenseShare(Record):
-    """Store the percentage of an expense charged to an action, and the amount budgeted for it."""
+    """Store the percentage of a transaction's expenses that is charged to an action for a financial year.
+
+    ``expense_id`` is the transaction's id. It is no foreign key, so that the book can delete a transaction while this
+    feature is off; the share then counts for nothing, and counts again if the deletion is undone.
+    """
 
     __tablename__ = "expense_share"
     __extra__ = (UniqueConstraint("expense_id", "action_id"),)
 
-    expense_id: Mapped[int] = mapped_column(ForeignKey("expense.id"))
+    expense_id: Mapped[int] = mapped_column(Identifier)
     action_id: Mapped[int] = mapped_column(ForeignKey("task.id"), index=True)
+    year: Mapped[int]
     percent: Mapped[int]
-    planned: Mapped[Decimal | None] = mapped_column(Cents, default=None)
 
 
 class GrantFile(Record):
-    """Store a file attached to the dossier of a grant step. A receipt may reference its expense."""
+    """Store a file attached to the dossier of a grant step. A proof may name its expense, as ``ExpenseShare`` does."""
 
     __tablename__ = "subsidy_file"
 
     subsidy_id: Mapped[int] = mapped_column(ForeignKey("subsidy.id"), index=True)
     step: Mapped[GrantStepKind] = mapped_column(EnumType(GrantStepKind))
     paper: Mapped[GrantDocumentKind] = mapped_column(EnumType(GrantDocumentKind))
-    expense_id: Mapped[int | None] = mapped_column(ForeignKey("expense.id"), index=True, default=None)
+    expense_id: Mapped[int | None] = mapped_column(Identifier, index=True, default=None)
     name: Mapped[str]
     digest: Mapped[str]
     added_on: Mapped[date]
 
 
 PERSONAL_DATA_SPECS = (
-    *ownerless_tables(N_("Subsidies"), Funder, Grant, GrantStep, Expense, ExpenseShare),
+    *ownerless_tables(N_("Subsidies"), Funder, Grant, GrantStep, ActionBudget, ExpenseShare),
     PersonalDataSpec(
         GrantFile,
         N_("Files of subsidies"),

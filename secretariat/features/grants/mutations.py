@@ -1,24 +1,39 @@
-"""Provide the writes shared by grant actions: create funders, copy cost shares, link bank lines."""
+"""Provide the writes shared by grant actions: create funders and actions, and keep the book in step with a grant."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from datetime import date
 from decimal import Decimal
+from itertools import pairwise
 
 from sqlalchemy import select
 
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
-from secretariat.core.money import check_amount
+from secretariat.core.money import check_amount, round_half_up
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_first_unlocked_date
+from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.models import GrantReceivable, ReceivableAdjustment, Split, Transaction
+from secretariat.features.finance.mutations import SplitDraft, add_receivable, replace_splits
+from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.finance.rules import AdjustmentKind, CategoryKey
+from secretariat.features.finance.service import record_transaction
 from secretariat.features.grants import queries
-from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant
-from secretariat.features.grants.rows import GrantRow, GrantStepRow
+from secretariat.features.grants.commands import SaveGrantInstalment
+from secretariat.features.grants.models import ActionBudget, Funder, Grant
+from secretariat.features.grants.queries import book
+from secretariat.features.grants.rows import GrantRow
+from secretariat.features.grants.rules import ZERO, AidType, GrantStepKind
 from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.rules import TaskTerm
 
-_SAME_PAYMENT_DAYS = 15  # largest gap between a payment entered by hand and its bank line
+_SAME_PAYMENT_DAYS = 15
+_AMBIGUOUS_PAYMENT_DAYS = 120  # may be the same payment, dated by its notice, or the next: the user decides
 
 
 def get_or_create_funder(unit: WriteUnit, name: str) -> Funder:
@@ -44,50 +59,176 @@ def check_amounts(unit: WriteUnit, command: object, *fields: str) -> None:
             raise ValidationError({field: error}) from error
 
 
-def copy_expense_shares(unit: WriteUnit, grant: Grant, year_before: int) -> int:
-    """Copy the expenses of a grant's action from ``year_before`` to the grant's first year.
+def add_notice(unit: WriteUnit, text: str) -> None:
+    """Show a sentence to the user once the action is saved."""
+    unit.session.info.setdefault("grant_notices", []).append(text)
 
-    Copies their shares and planned amounts, and returns the number of expenses copied.
+
+def set_budget(unit: WriteUnit, action_id: int, year: int, amounts: Mapping[int, Decimal | None]) -> None:
+    """Set an action's budget for a year, by category id; an empty amount removes the line."""
+    for category_id, amount in amounts.items():
+        key = {"action_id": action_id, "year": year, "category_id": category_id}
+        budget = unit.session.scalar(select(ActionBudget).filter_by(**key))
+        if amount:
+            budget = budget or ActionBudget(**key)
+            budget.amount = amount
+            unit.add(budget)
+        elif budget is not None:
+            unit.delete(budget)
+
+
+def copy_budget(unit: WriteUnit, grant: Grant) -> bool:
+    """Copy the previous year's budget of a grant's action to the categories that have none; return whether any was."""
+    query = select(ActionBudget.category_id, ActionBudget.amount).filter_by(action_id=grant.action_id)
+    before, now = (dict(unit.session.execute(query.filter_by(year=grant.year_from - age)).all()) for age in (1, 0))
+    set_budget(unit, grant.action_id, grant.year_from, before | now)
+    return bool(before.keys() - now.keys())
+
+
+def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
+    """Make the book owe a grant ``granted``, in equal parts over its years; aid in kind is owed nothing.
+
+    ``row`` gives the grant's current funder, years and decision. A receivable of a locked period is corrected by an
+    adjustment of today; a new one that would fall in such a period is called on the first open day.
     """
-    session, count = unit.session, 0
-    existing = {
-        name_key(expense.label): expense for expense in session.scalars(select(Expense).filter_by(year=grant.year_from))
-    }
-    action_expenses = select(Expense).join(ExpenseShare).where(ExpenseShare.action_id == grant.action_id)
-    for old in session.scalars(action_expenses.where(Expense.year == year_before).order_by(Expense.id)).all():
-        shares = session.scalars(select(ExpenseShare).filter_by(expense_id=old.id).order_by(ExpenseShare.id)).all()
-        if (new := existing.get(name_key(old.label))) is None:
-            new = unit.add(Expense(label=old.label, nature=old.nature, year=grant.year_from, paid=Decimal(0)))
-        elif session.scalar(select(ExpenseShare.id).filter_by(expense_id=new.id, action_id=grant.action_id)):
+    is_in_kind, session = row.aid is AidType.IN_KIND, unit.session
+    unit.get(Grant, row.id).granted_in_kind = granted if is_in_kind else None
+    total, open_on = ZERO if is_in_kind else granted or ZERO, load_first_unlocked_date(session)
+    decided_on, count = row.step(GrantStepKind.DECISION).done_on or row.today, row.year_to - row.year_from + 1
+    if total != row.granted:
+        give_up(unit, row, ZERO, row.today)
+    receivables = _load_receivables(unit, row)
+    while total and len(receivables) < count:
+        category_id = load_category_id(session, CategoryKey.GRANTS)
+        new = GrantReceivable(
+            grant_id=row.id, finance_category_id=category_id, amount=ZERO, called_on=max(decided_on, open_on)
+        )
+        receivables.append(add_receivable(unit, new, "SUB"))
+        if decided_on < open_on and len(receivables) == 1:
+            message = N_("The accounts of that day are locked: this subsidy counts in them from {date}.")
+            add_notice(unit, _(message, date=format_short_date(open_on)))
+    running = [round_half_up(total * min(index, count) / count, row.currency) for index in range(len(receivables) + 1)]
+    paid = [load_amount_and_paid(session, receivable.id)[1] for receivable in receivables]
+    amounts = _cover_payments([after - before for before, after in pairwise(running)], paid)
+    for year, (receivable, amount) in enumerate(zip(receivables, amounts, strict=True), row.year_from):
+        changes = session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=receivable.id)).all()
+        difference = amount - receivable.amount - sum(change.amount for change in changes if not change.is_automatic)
+        if receivable.called_on < open_on:
+            _adjust(unit, receivable, difference, max(row.today, open_on))
             continue
-        else:
-            shares = [share for share in shares if share.action_id == grant.action_id]
-        for share in shares:
-            unit.add(
-                ExpenseShare(expense_id=new.id, action_id=share.action_id, percent=share.percent, planned=share.planned)
-            )
-        count += 1
-    return count
+        if not amount and not changes and not session.scalar(select(Split.id).filter_by(receivable_id=receivable.id)):
+            unit.delete(receivable)
+            continue
+        period = queries.load_financial_year(session, min(year, row.year_to))
+        receivable.amount += difference
+        receivable.counterparty, receivable.description = row.funder, f"{row.action} {period.label}"
+        receivable.called_on = max(decided_on, open_on)
+        receivable.starts_on, receivable.ends_on = period.starts_on, period.ends_on
+        receivable.due_on = max(receivable.called_on, row.report_due_on)
 
 
-def check_not_duplicate_instalment(row: GrantRow, new: GrantStepRow) -> None:
-    """Raise ``UserError`` if the same amount was received around the same date.
+def _cover_payments(amounts: list[Decimal], paid: list[Decimal]) -> list[Decimal]:
+    """Raise each year's amount to what was paid on it, and take as much off the last years."""
+    amounts, total = [max(pair) for pair in zip(amounts, paid, strict=True)], sum(amounts, ZERO)
+    for index in reversed(range(len(amounts))):
+        amounts[index] = max(paid[index], amounts[index] - (sum(amounts, ZERO) - total))
+    return amounts
 
-    Two different bank lines always count as two payments.
-    """
-    received = [
-        (instalment, instalment.done_on)
-        for instalment in row.instalments
-        if instalment.done_on and instalment.amount == new.amount
-    ]
-    if not new.done_on or not new.amount or any(instalment.id == new.id for instalment, _on in received):
+
+def give_up(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date) -> None:
+    """Make ``amount`` the part of a grant that is no longer awaited, from a date or from the first open day."""
+    session, receivables = unit.session, _load_receivables(unit, row)
+    open_on = load_first_unlocked_date(session)
+    if amount == book.load_awards(session).get(row.id, (ZERO, ZERO))[1]:
         return
-    for instalment, received_on in received:
-        days = _SAME_PAYMENT_DAYS
-        if not (instalment.line_id and new.line_id) and abs((received_on - new.done_on).days) <= days:
+    for receivable in reversed(receivables):
+        changes = session.scalars(
+            select(ReceivableAdjustment).filter_by(receivable_id=receivable.id, is_automatic=True)
+        )
+        locked = ZERO
+        for change in changes.all():
+            if change.noted_on < open_on:
+                locked += change.amount
+            else:
+                unit.delete(change)
+        owed, paid = load_amount_and_paid(session, receivable.id)
+        part = max(ZERO, min(amount, owed - locked - paid))
+        _adjust(unit, receivable, -part - locked, max(on, open_on, receivable.called_on), is_automatic=True)
+        amount -= part
+
+
+def _adjust(unit: WriteUnit, receivable: GrantReceivable, by: Decimal, on: date, *, is_automatic: bool = False) -> None:
+    if by:
+        kind = AdjustmentKind.COMPLEMENT if by > 0 else AdjustmentKind.REDUCTION
+        unit.add(
+            ReceivableAdjustment(
+                receivable_id=receivable.id, kind=kind, amount=by, noted_on=on, is_automatic=is_automatic
+            )
+        )
+        unit.touch(receivable)
+
+
+def _load_receivables(unit: WriteUnit, row: GrantRow) -> list[GrantReceivable]:
+    return list(unit.session.scalars(select(GrantReceivable).filter_by(grant_id=row.id).order_by(GrantReceivable.id)))
+
+
+def record_payment(unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment, amount: Decimal, on: date) -> int:
+    """Make a new or existing transaction pay a grant, oldest year first, and return its id.
+
+    Raises ``UserError`` for a change to a transaction that holds something else too, or was seen on a statement.
+    """
+    session, receivables = unit.session, _load_receivables(unit, row)
+    existing = None if command.transaction_id is None else unit.get(Transaction, command.transaction_id)
+    splits = session.scalars(select(Split).filter_by(transaction_id=command.transaction_id or 0)).all()
+    own = [split for split in splits if split.receivable_id in {receivable.id for receivable in receivables}]
+    replaced = own or [split for split in splits if split.category_id == receivables[0].finance_category_id]
+    drafts = [
+        SplitDraft(split.amount, split.receivable_id, split.category_id, split.account_id, split.event_id)
+        for split in splits
+        if split not in replaced
+    ]
+    is_shared, left = bool(drafts), amount
+    for receivable in receivables:
+        owed, paid = load_amount_and_paid(session, receivable.id)
+        part = min(left, owed - paid + sum(split.amount for split in own if split.receivable_id == receivable.id))
+        if part > 0:
+            drafts.append(SplitDraft(part, receivable.id))
+            left -= part
+    if existing is None:
+        new = SaveTransaction(
+            paid_on=on,
+            splits=tuple(drafts),
+            account_id=command.account_id,
+            description=row.title,
+            payer=row.funder,
+        )
+        return record_transaction(unit, new).id
+    account_id = existing.account_id and (command.account_id or existing.account_id)
+    if (amount, on, account_id) != (sum(split.amount for split in replaced), existing.booked_on, existing.account_id):
+        check_changeable(existing, is_shared=is_shared)
+        existing.amount, existing.paid_on, existing.booked_on, existing.account_id = amount, on, on, account_id
+    replace_splits(unit, existing, drafts)
+    return existing.id
+
+
+def check_changeable(transaction: Transaction, *, is_shared: bool) -> None:
+    """Raise ``UserError`` unless a transaction is simple enough to be changed from a grant."""
+    if is_shared or transaction.is_cleared or transaction.number or transaction.payment_id:
+        raise UserError(N_("Change this in “Accounts”, “Transactions”: more than the subsidy depends on it."))
+
+
+def check_not_duplicate_payment(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date, *, is_tied: bool) -> None:
+    """Raise ``DuplicatePaymentError`` if the book already has this amount around this date.
+
+    ``is_tied`` means that the payment is itself in the book, as income that was tied to no grant.
+    """
+    payments = book.load_grant_payments(unit.session)
+    for payment in payments[row.id] + ([] if is_tied else payments[None]):
+        days = _AMBIGUOUS_PAYMENT_DAYS if is_tied or payment.subsidy_id is None else _SAME_PAYMENT_DAYS
+        if payment.amount == amount and abs((payment.on - on).days) <= days:
             raise DuplicatePaymentError(
                 N_("{amount} from {name} are noted already, received on {date}."),
-                amount=format_money(new.amount, row.currency),
-                name=row.funder,
-                date=format_short_date(received_on),
+                amount=format_money(amount, row.currency),
+                name=row.funder if payment.subsidy_id else payment.name or payment.description or row.funder,
+                date=format_short_date(payment.on),
             )

@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_list, format_short_money
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_short_money, join_details
 from secretariat.features.association.queries import load_association
 from secretariat.features.finance.rules.periods import AccountingPeriod
-from secretariat.features.grants.models import Expense, Grant
-from secretariat.features.grants.queries import load_received_instalments
+from secretariat.features.grants.models import Grant
+from secretariat.features.grants.queries import load_grants
+from secretariat.features.grants.queries.book import load_grant_income
 from secretariat.features.grants.routes import GrantsRoute
+from secretariat.features.grants.rows import GrantIncomeRow
 from secretariat.features.reports.hookspecs import ChapterSource, ReportContribution
 from secretariat.features.reports.queries.attendance_and_membership_sql import (
     load_held_events,
@@ -61,13 +64,30 @@ def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple
     return frozen is not None, counts | (frozen or {})
 
 
+def _load_received(session: Session, span: AccountingPeriod) -> list[GrantIncomeRow]:
+    """Load the public money received in a period, named by funder and grant where it is tied to one.
+
+    Income tied to no grant is left out beside a payment of an earlier version that no account holds, which it may be.
+    """
+    rows = {row.id: row for row in load_grants(session, span.last_on)}
+    income = [payment for payment in load_grant_income(session) if span.contains(payment.on)]
+    has_memo = any(payment.account_id is None and payment.payment_id is None for payment in income)
+    received = []
+    for payment in income:
+        if (row := rows.get(payment.subsidy_id or 0)) is None:
+            received += [replace(payment, name=payment.name or _("Other funders"))] * (not has_memo)
+        elif row.aid.is_counted:
+            received.append(replace(payment, name=row.funder, description=row.title))
+    return received
+
+
 def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
     """Yield the grants received in a period: total, share relative to dues, and by funder."""
-    received = [receipt for receipt in load_received_instalments(context.session, *span) if receipt.aid.is_counted]
+    received = _load_received(context.session, span)
     lines = {
-        receipt.id: FigureSourceLine(
-            f"{receipt.funder} · {receipt.title}",
-            "subsidy",
+        receipt: FigureSourceLine(
+            join_details(receipt.name, receipt.description),
+            "subsidy" if receipt.subsidy_id else None,
             receipt.subsidy_id,
             receipt.on,
             to_hundredths(receipt.amount),
@@ -81,29 +101,16 @@ def count_grants(context: ReportContext, span: AccountingPeriod) -> Iterator[Cou
         if dues.value:  # with no dues in the file, the share would always be 100 %
             yield grants._replace(key="funding", whole=grants.value + dues.value)
     funders = dict(context.session.execute(select(Grant.id, Grant.funder_id)).all())
-    for funder_id, receipts in group_by_key(received, lambda receipt: funders[receipt.subsidy_id]).items():
-        yield build_sum_figure(
-            f"funder:{funder_id}", (lines[receipt.id] for receipt in receipts), name=receipts[0].funder
-        )
-
-
-def count_budget(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
-    """Yield the total expenses, for a whole year only, since expenses have a year but no date."""
-    if span == AccountingPeriod.from_months(span.first_on, 12):
-        query = select(Expense.label, Expense.paid).where(Expense.year == span.first_on.year).order_by(Expense.id)
-        if lines := [
-            FigureSourceLine(label, amount=to_hundredths(paid))
-            for label, paid in context.session.execute(query)
-            if paid
-        ]:
-            yield build_sum_figure("budget", lines)
+    for funder_id, receipts in group_by_key(received, lambda receipt: funders.get(receipt.subsidy_id or 0, 0)).items():
+        name = receipts[0].name if funder_id else _("Other funders")
+        yield build_sum_figure(f"funder:{funder_id}", (lines[receipt] for receipt in receipts), name=name)
 
 
 def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
     """List the funders who paid in a period, the largest first, with the amounts received and what they were for."""
-    received = [receipt for receipt in load_received_instalments(context.session, *span) if receipt.aid.is_counted]
+    received = _load_received(context.session, span)
     by_funder, currency = (
-        group_by_key(received, lambda receipt: receipt.funder),
+        group_by_key(received, lambda receipt: receipt.name),
         load_association(context.session).currency,
     )
     totals = {funder: sum((receipt.amount for receipt in paid), Decimal(0)) for funder, paid in by_funder.items()}
@@ -111,7 +118,9 @@ def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
         format_entry(
             funder,
             format_short_money(totals[funder], currency),
-            note=format_list(list(dict.fromkeys(receipt.title for receipt in by_funder[funder]))),
+            note=format_list(
+                list(dict.fromkeys(receipt.description for receipt in by_funder[funder] if receipt.description))
+            ),
         )
         for funder in sorted(totals, key=totals.__getitem__, reverse=True)
     )
@@ -128,7 +137,7 @@ REPORT_CONTRIBUTION = ReportContribution(
             FigureUnit.RATE,
             FigureUnit.MONEY,
         ),
-        "budget": Indicator(
+        "budget": Indicator(  # only in reports that an earlier version froze
             ReportCard.MONEY,
             N_("Budget: expenses noted"),
             N_(
@@ -139,7 +148,7 @@ REPORT_CONTRIBUTION = ReportContribution(
         ),
         "funder": Indicator(ReportCard.FUNDERS, N_("Subsidies received"), _RECEIVED, FigureUnit.MONEY),
     },
-    sources=(count_grants, count_budget),
+    sources=(count_grants,),
     links={"subsidy": (N_("See the subsidy"), GrantsRoute)},
     chapters=(ChapterSource("grants", N_("Subsidies received"), list_funders, order=55, card=ReportCard.FUNDERS),),
 )

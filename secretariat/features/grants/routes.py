@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.core.routes import DuesRoute
+from secretariat.core.routes import Route
 
 
 @dataclass(frozen=True)
-class GrantsRoute(DuesRoute):
+class GrantsRoute(Route):
     """Open the grants page (« Subventions »), optionally at one grant."""
 
     subsidy_id: int | None = None

@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.core.money import Currency
+from secretariat.features.finance.rows import AccountRow, FinanceCategoryRow
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rules import (
     AHEAD_DAYS,
@@ -15,7 +16,6 @@ from secretariat.features.grants.rules import (
     ZERO,
     AidType,
     DocumentReadiness,
-    ExpenseCategory,
     GrantDocumentKind,
     GrantStatus,
     GrantStepKind,
@@ -31,7 +31,7 @@ def sum_optional_amounts(amounts: Iterable[Decimal | None]) -> Decimal:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GrantStepRow:
-    """Hold a grant step. If a bank line paid it, the date and amount come from that line."""
+    """Hold a grant step. For money received, the date and amount are its transaction's; ``id`` is None if unplanned."""
 
     id: int | None = None
     version: int | None = None
@@ -39,7 +39,8 @@ class GrantStepRow:
     due_on: date | None = None
     done_on: date | None = None
     amount: Decimal | None = None
-    line_id: None = None
+    transaction_id: int | None = None
+    account_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,6 +62,7 @@ class GrantRow:
 
     ``years`` is the label of its financial years and ``closed_on`` the end of the last one. ``needs_convention`` is
     true if the funder's grants together exceed the threshold for a written agreement in one of these years.
+    ``given_up`` is the part of ``granted`` that a reduced last payment left out.
     """
 
     id: int
@@ -76,6 +78,7 @@ class GrantRow:
     closed_on: date
     asked: Decimal
     granted: Decimal | None
+    given_up: Decimal
     refusal: str
     reference: str
     cap_percent: int | None
@@ -106,23 +109,12 @@ class GrantRow:
     @property
     def awaited(self) -> Decimal:
         """Return the amount still to receive; zero after the final payment, even a reduced one."""
-        is_over = self.step(GrantStepKind.BALANCE).done_on or self.aid is AidType.IN_KIND
-        return ZERO if is_over else max(ZERO, (self.granted or ZERO) - self.received)
-
-    @property
-    def unrecorded_amount(self) -> Decimal:
-        """Return the shortfall when the final payment was received but the advances were not recorded."""
-        advances_recorded = self.advances and all(advance.done_on for advance in self.advances)
-        return (
-            max(ZERO, self.amount - self.received)
-            if self.step(GrantStepKind.BALANCE).done_on and not advances_recorded
-            else ZERO
-        )
+        return max(ZERO, self.funding - self.received) if self.granted and self.aid is not AidType.IN_KIND else ZERO
 
     @property
     def funding(self) -> Decimal:
-        """Return the grant's contribution to its action: its amount, or the total received once paid out."""
-        return self.received + self.unrecorded_amount if self.step(GrantStepKind.BALANCE).done_on else self.amount
+        """Return the grant's contribution to its action: its amount, less what is no longer awaited."""
+        return self.amount - self.given_up
 
     @property
     def report_due_on(self) -> date:
@@ -200,34 +192,25 @@ class GrantRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ReceivedInstalmentRow:
-    """Hold a grant payment that was received; ``id`` is the id of its step."""
+class GrantIncomeRow:
+    """Hold the part of a transaction that pays a grant, or that is in the category of grants and tied to none."""
 
     id: int
-    subsidy_id: int
-    funder: str
-    title: str
-    aid: AidType
+    payment_id: int | None
+    subsidy_id: int | None
+    account_id: int | None
     on: date
     amount: Decimal
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class GrantBankLine:
-    """Hold a bank line categorised as a grant."""
-
-    id: int
-    on: date
-    amount: Decimal
-    text: str
+    name: str
+    description: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GrantYearTotal:
     """Hold the public money received in a financial year, and the thresholds that it exceeds (SUB-2).
 
-    ``tells_salaries`` means that the accounts must disclose executive pay. ``loose`` sums that year's grant bank lines
-    linked to no grant. It is reported but not counted.
+    ``tells_salaries`` means that the accounts must disclose executive pay. ``loose`` sums that year's income of the
+    category of grants that is tied to none. It is reported but not counted.
     """
 
     year: int
@@ -242,12 +225,14 @@ class GrantYearTotal:
 class GrantsOverview:
     """Hold the data of the « Subventions » page.
 
-    ``totals`` covers last year and this year. ``unlinked_lines`` are the grant bank lines not yet linked to a grant.
+    ``totals`` covers last year and this year. ``unlinked_income`` can still be tied to a grant: it is not locked.
     """
 
     rows: tuple[GrantRow, ...]
     totals: tuple[GrantYearTotal, ...]
-    unlinked_lines: tuple[GrantBankLine, ...]
+    unlinked_income: tuple[GrantIncomeRow, ...]
+    accounts: tuple[AccountRow, ...]
+    categories: tuple[FinanceCategoryRow, ...]
     funders: tuple[str, ...]
     actions: tuple[str, ...]
     year: int
@@ -262,15 +247,15 @@ class ExpenseShareRow:
     action: str
     percent: int
     kept: Decimal
-    planned: Decimal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GrantExpenseRow:
-    """Hold an expense with all its shares.
+    """Hold the expenses of one transaction, whose id it has, with all their shares.
 
     ``own`` is the share of the grant's action, ``twice`` the amount that the shares claim beyond what was paid, and
-    ``number`` the position in the expense table.
+    ``number`` the position in the expense table. ``parts`` splits ``paid`` by category id. ``on`` is None for an
+    expense of an earlier version, which had only a year.
     """
 
     id: int
@@ -278,11 +263,28 @@ class GrantExpenseRow:
     number: int
     label: str
     year: int
-    nature: ExpenseCategory
+    on: date | None
+    category: str
     paid: Decimal
+    parts: Mapping[int, Decimal]
     shares: tuple[ExpenseShareRow, ...]
     own: ExpenseShareRow
     twice: Decimal
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StatementLine:
+    """Hold an action's budget and spending in one category, whose id it has; ``budgets`` is by year."""
+
+    id: int
+    label: str
+    ledger_number: str
+    budgets: Mapping[int, Decimal]
+    kept: Decimal
+
+    @property
+    def planned(self) -> Decimal:
+        return sum_optional_amounts(self.budgets.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -325,11 +327,13 @@ class GrantDetail:
     """Hold a grant with the costs of its action.
 
     Attributes:
-        other_costs: Expenses of the same years in which the action has no share.
+        other_costs: Expenses of the book that could be charged to the action.
+        lines: Budget and spending by category, in the order of account numbers.
+        receipts: (file name, digest) of the transactions' receipts, by expense id.
         co_funding: (grant, amount within these years) for the action's other grants.
         unreported: Other grants of the same funder whose financial report is due.
         de_minimis: Total de minimis aid over three years.
-        can_carry: Whether last year's expenses can be copied.
+        can_carry: Whether last year's budget can be copied.
         party_id: The party with the funder's name.
         printed_for: The step whose dossier the figures are computed for.
     """
@@ -337,6 +341,8 @@ class GrantDetail:
     row: GrantRow
     costs: tuple[GrantExpenseRow, ...]
     other_costs: tuple[GrantExpenseRow, ...]
+    lines: tuple[StatementLine, ...]
+    receipts: Mapping[int, tuple[str, str]]
     co_funding: tuple[tuple[GrantRow, Decimal], ...]
     unreported: tuple[GrantRow, ...]
     de_minimis: Decimal
@@ -354,7 +360,7 @@ class GrantDetail:
 
     @property
     def planned(self) -> Decimal:
-        return sum_optional_amounts(cost.own.planned for cost in self.costs)
+        return sum_optional_amounts(line.planned for line in self.lines)
 
     @property
     def uses_actual_cost(self) -> bool:
@@ -396,6 +402,17 @@ class GrantDetail:
         return max(ZERO, self.row.funding - self.ceiling) if self.cost and self.row.aid is not AidType.IN_KIND else ZERO
 
     @property
+    def withheld(self) -> Decimal:
+        """Return by how much the money still to come falls; only the rest of the excess is given back."""
+        return min(self.over_ceiling, self.row.awaited) if self.uses_actual_cost else ZERO
+
+    @property
+    def expected_balance(self) -> Decimal:
+        """Return the last payment to expect, after the planned advances and within the ceiling."""
+        planned = sum_optional_amounts(advance.amount for advance in self.row.advances if not advance.done_on)
+        return max(ZERO, self.row.awaited - planned - self.withheld)
+
+    @property
     def funded_twice(self) -> Decimal:
         """Return the part of the cost covered by both this funder and others; zero for aid in kind."""
         if self.row.aid is AidType.IN_KIND:
@@ -408,14 +425,13 @@ class GrantDetail:
         return sum_optional_amounts(cost.twice for cost in self.costs) + self.funded_twice
 
     @property
-    def costs_to_explain(self) -> tuple[GrantExpenseRow, ...]:
-        """Return the expenses whose variance from the budget must be explained; empty without a budget."""
-        tolerance = self.row.gap_percent
+    def lines_to_explain(self) -> tuple[StatementLine, ...]:
+        """Return the categories whose variance from the budget must be explained; empty without a budget."""
         return tuple(
-            cost
-            for cost in self.costs
+            line
+            for line in self.lines
             if self.planned
-            and shares_and_funding_limits.exceeds_budget_tolerance(cost.own.planned, cost.own.kept, tolerance)
+            and shares_and_funding_limits.exceeds_budget_tolerance(line.planned, line.kept, self.row.gap_percent)
         )
 
 

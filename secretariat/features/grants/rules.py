@@ -65,21 +65,6 @@ class GrantStatus(enum.StrEnum):
     REFUSED = "refused"
 
 
-class ExpenseCategory(TextChoices):
-    """Expense accounts, in the order in which both Cerfa forms list them."""
-
-    PURCHASES = "60", N_("Purchases")
-    RENTS = "61", N_("Rents and outside services")
-    FEES = "62", N_("Fees, publicity, travel")
-    TAXES = "63", N_("Taxes and duties")
-    STAFF = "64", N_("Staff costs")
-    OTHER = "65", N_("Other running costs")
-    FINANCIAL = "66", N_("Financial costs")
-    EXCEPTIONAL = "67", N_("Exceptional costs")
-    DEPRECIATION = "68", N_("Depreciation")
-    INDIRECT = "indirect", N_("Indirect costs")
-
-
 def compute_report_due_date(closed_on: date) -> date:
     """Return the legal due date of a grant's financial report: six months after the year's end.
 
@@ -196,7 +181,7 @@ QUESTIONS = {
     ),
 }
 STORY_KEY, GAP_KEY_PREFIX = "story", "gap:"
-"""Further keys of a grant's answers. An expense id follows the prefix."""
+"""Further keys of a grant's answers. A category id follows the prefix."""
 REVIEWED_COST_KEY, PROPOSED = "story_read_at", "proposed"
 """Key of the action's cost when the narrative was reviewed, and its value for an unedited draft."""
 _FORMS = {GrantStepKind.REQUEST: ((date.min, "12156*06"),), GrantStepKind.REPORT: ((date.min, "15059*02"),)}

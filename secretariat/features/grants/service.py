@@ -4,19 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.money import check_amount
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import (
@@ -26,35 +27,45 @@ from secretariat.db.attachments import (
     store_attachment,
 )
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.features.association.base_service import BaseService, query_method
-from secretariat.features.association.queries import load_association_detail, load_logo
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.queries import load_association_detail, load_first_unlocked_date, load_logo
 from secretariat.features.committees.queries.officers_and_declarations import load_officers
+from secretariat.features.finance.models import Transaction
+from secretariat.features.finance.mutations import delete_transaction
 from secretariat.features.grants import queries
 from secretariat.features.grants import queries as grant_details
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
+    SaveActionBudget,
     SaveGrant,
     SaveGrantAnswers,
-    SaveGrantExpense,
     SaveGrantInstalment,
     SetGrantStepDates,
+    ShareExpenses,
 )
-from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant, GrantFile, GrantStep
+from secretariat.features.grants.models import ExpenseShare, Funder, Grant, GrantFile, GrantStep
 from secretariat.features.grants.mutations import (
+    add_notice,
     check_amounts,
-    check_not_duplicate_instalment,
-    copy_expense_shares,
+    check_changeable,
+    check_not_duplicate_payment,
+    copy_budget,
     get_or_create_action,
     get_or_create_funder,
+    give_up,
+    record_payment,
+    set_award,
+    set_budget,
 )
-from secretariat.features.grants.queries import dossier_readiness, get_grant_row, load_financial_year, load_grants
+from secretariat.features.grants.queries import book, dossier_readiness, get_grant_row, load_financial_year, load_grants
 from secretariat.features.grants.report_figures import load_grant_year_figures
 from secretariat.features.grants.rows import (
     DossierFile,
     GrantDeadline,
     GrantDetail,
     GrantDossier,
+    GrantExpenseRow,
     GrantRow,
     GrantsOverview,
     GrantStepRow,
@@ -68,7 +79,8 @@ from secretariat.features.grants.rules import (
     QUESTIONS,
     REVIEWED_COST_KEY,
     STORY_KEY,
-    ExpenseCategory,
+    ZERO,
+    AidType,
     GrantDocumentKind,
     GrantStatus,
     GrantStepKind,
@@ -79,6 +91,7 @@ from secretariat.features.reports.service import render_frozen_report
 
 if TYPE_CHECKING:
     from secretariat.features.grants.documents import DossierPdfWriter
+    from secretariat.features.grants.expense_import import ImportedExpense
 
 
 class GrantSettledError(UserError):
@@ -122,73 +135,109 @@ class GrantServiceBase(BaseService):
 
 
 def _load_claims(unit: ReadUnit, row: GrantRow) -> dict[int, Decimal]:
-    """Load the unrounded amount charged to a grant's action, by expense id."""
+    """Load the percentage charged to a grant's action times the transaction's amount, by expense id."""
     query = (
-        select(Expense.id, Expense.paid, ExpenseShare.percent)
-        .join(ExpenseShare)
-        .where(ExpenseShare.action_id == row.action_id, Expense.year.between(row.year_from, row.year_to))
+        select(Transaction.id, Transaction.amount, ExpenseShare.percent)
+        .join(ExpenseShare, ExpenseShare.expense_id == Transaction.id)
+        .where(ExpenseShare.action_id == row.action_id, ExpenseShare.year.between(row.year_from, row.year_to))
     )
-    return {id_: paid * percent / 100 for id_, paid, percent in unit.session.execute(query)}
+    return {id_: abs(amount) * percent for id_, amount, percent in unit.session.execute(query)}
 
 
 _MAX_LISTED = 3
 
 
 class ExpenseActions(GrantServiceBase):
-    """Manage expenses. Each is recorded once for all actions, so that double claims can be detected."""
+    """Manage an action's budget and its shares of the book's expenses, in which double claims can be detected."""
 
-    def save_expense(self, command: SaveGrantExpense) -> int:
-        """Create or update an expense with all its shares, and return its id.
+    def save_budget(self, command: SaveActionBudget) -> None:
+        """Set the budget of a grant's action for a year. Raises ``ValidationError`` or ``GrantSettledError``."""
+        with self._store.write("") as unit:
+            row = self._load_editable_row(unit, command.subsidy_id)
+            unit.label(N_("“{title}”: budget recorded"), title=row.title)
+            _check_year(row, command.year)
+            for category_id, amount in command.amounts.items():
+                try:
+                    check_amount(amount or ZERO, row.currency)
+                except UserError as error:
+                    raise ValidationError({str(category_id): error}) from error
+            unit.touch(unit.load(Grant, row.id, command.version))
+            set_budget(unit, row.action_id, command.year, command.amounts)
 
-        Raises ``ValidationError`` or ``GrantSettledError``.
+    def copy_last_year_budget(self, subsidy_id: int) -> None:
+        """Copy last year's budget of a grant's action. Raises ``UserError`` if there is nothing to copy."""
+        with self._store.write(N_("Budget of the year before taken over")) as unit:
+            if not copy_budget(unit, unit.get(Grant, self._load_editable_row(unit, subsidy_id).id)):
+                raise UserError(N_("There is no budget of the year before left to take over."))
+
+    def share_expenses(self, command: ShareExpenses) -> None:
+        """Charge expenses of the book to actions; allowed in a locked period, whose accounts it leaves alone.
+
+        Raises ``UserError``, ``ValidationError`` or ``GrantSettledError``.
         """
-        with (
-            self._store.write(N_("Expense “{label}” recorded"), label=command.label) as unit,
-            self._protect_reported_shares(unit, command.subsidy_id),
-        ):
-            row, session = self._load_editable_row(unit, command.subsidy_id), unit.session
-            check_amounts(unit, command, "paid", "planned")
-            if not row.year_from <= command.year <= row.year_to:
-                raise ValidationError(
-                    {"year": UserError(N_("This subsidy is for {years}: choose that."), years=row.years)}
-                )
-            for id_, label in session.execute(select(Expense.id, Expense.label).filter_by(year=command.year)).all():
-                if id_ != command.id and name_key(label) == name_key(command.label):
-                    message = N_("“{label}” is there already for this year: give this action a share of that expense.")
-                    raise ValidationError({"label": UserError(message, label=label)})
-            percents = {
-                row.action_id
-                if name_key(name) == name_key(row.action)
-                else get_or_create_action(unit, name).id: percent
-                for name, percent in command.shares
-            }
-            if row.action_id not in percents:
-                raise ValidationError({"shares": UserError(N_("Give “{action}” its share."), action=row.action)})
-            expense = unit.save(Expense, command.id, command, paid=command.paid or Decimal(0))
-            existing_shares = {
-                existing.action_id: existing
-                for existing in session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id))
-            }
-            for action_id, percent in percents.items():
-                share = existing_shares.pop(action_id, None) or ExpenseShare(expense_id=expense.id, action_id=action_id)
-                share.percent = percent
-                if action_id == row.action_id:
-                    share.planned = command.planned
-                unit.add(share)
-            for share in existing_shares.values():
-                unit.delete(share)
-            if command.id is not None:
-                unit.touch(expense)
-            return expense.id
+        with self._store.write("") as unit, self._protect_reported_shares(unit, command.subsidy_id):
+            row = self._load_editable_row(unit, command.subsidy_id)
+            unit.label(N_("“{title}”: expenses recorded"), title=row.title)
+            years = {cost.id: cost.year for costs in book.load_costs(unit.session, row) for cost in costs}
+            if not command.expense_ids:
+                raise UserError(N_("Tick one expense at least."))
+            if not years.keys() >= set(command.expense_ids):
+                raise UserError(N_("This is no longer an expense of {years}: look at the list again."), years=row.years)
+            percents = _resolve_shares(unit, row, command.shares)
+            for expense_id in command.expense_ids:
+                unit.touch(unit.load(Transaction, expense_id, command.version))
+                _set_shares(unit, expense_id, years[expense_id], percents, replaces=command.replaces)
 
-    def import_expenses(self, subsidy_id: int, file: Path, progress: Progress | None = None) -> int:
+    def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
+        """Take an expense off a grant's action; its transaction stays in the book."""
+        with self._store.write("") as unit, self._protect_reported_shares(unit, subsidy_id):
+            row, session = self._load_editable_row(unit, subsidy_id), unit.session
+            unit.label(N_("“{title}”: expense taken off"), title=row.title)
+            for file in session.scalars(select(GrantFile).filter_by(expense_id=expense_id, subsidy_id=row.id)).all():
+                file.expense_id = None
+            shares = select(ExpenseShare).filter_by(expense_id=expense_id, action_id=row.action_id)
+            for share in session.scalars(shares).all():
+                unit.delete(share)
+            unit.touch(unit.get(Transaction, expense_id))
+
+    def record_expense(
+        self, subsidy_id: int, line: ImportedExpense, shares: Sequence[tuple[str, int]], account_id: int | None = None
+    ) -> int | None:
+        """Import one expense with all its shares, and return the id of its transaction; None if it is only planned.
+
+        Raises like :meth:`import_expenses`.
+        """
+        from secretariat.features.grants.expense_matching import ExpenseMatcher
+
+        shares = ShareExpenses(subsidy_id=subsidy_id, expense_ids=(), shares=tuple(shares)).shares
+        with (
+            self._store.write(N_("Expense “{label}” recorded"), label=line.label) as unit,
+            self._protect_reported_shares(unit, subsidy_id),
+        ):
+            row = self._load_editable_row(unit, subsidy_id)
+            _check_year(row, line.year)
+            check_amounts(unit, line, "paid", "planned")
+            for field in ("paid", "planned"):
+                if (getattr(line, field) or 0) < 0:
+                    raise _build_field_error(field, N_("Type an amount without a minus."))
+            matcher, percents = ExpenseMatcher(unit, row, [line], account_id), _resolve_shares(unit, row, shares)
+            for expense_id in (expense_ids := matcher.record(line)):
+                _set_shares(unit, expense_id, line.year, percents, replaces=True)
+            if line.planned is not None:
+                set_budget(unit, row.action_id, line.year, {matcher.get_category_id(line): line.planned})
+            return next(iter(expense_ids), None)
+
+    def import_expenses(
+        self, subsidy_id: int, file: Path, progress: Progress | None = None, account_id: int | None = None
+    ) -> int:
         """Import all or none of the expenses in a spreadsheet, and return their number.
 
-        An existing expense keeps its shares and takes the new amounts, which the notice lists. The grant's action gets
-        the unallocated percentage; an expense fully allocated to others is unchanged. Raises ``UserError`` or
+        A line that is not in the book is paid from ``account_id``, by default the bank. The grant's action gets the
+        percentage that other actions leave, and the planned amounts as its budget. Raises ``UserError`` or
         ``InfrastructureError``, and can be cancelled.
         """
         from secretariat.features.grants.expense_import import parse_expense_table
+        from secretariat.features.grants.expense_matching import ExpenseMatcher
         from secretariat.formats.sandboxed_readers import open_table
 
         table = open_table(file, progress=progress)
@@ -196,63 +245,67 @@ class ExpenseActions(GrantServiceBase):
             self._store.write(N_("Expenses taken from “{file}”: check their shares"), file=file.name) as unit,
             self._protect_reported_shares(unit, subsidy_id),
         ):
-            row, session = self._load_editable_row(unit, subsidy_id), unit.session
+            row = self._load_editable_row(unit, subsidy_id)
             lines = parse_expense_table(table.headers, [table_row.cells for table_row in table.rows], row, table.title)
-            existing = {(name_key(record.label), record.year): record for record in session.scalars(select(Expense))}
-            fully_allocated, replaced = [], []
+            matcher, fully_allocated = ExpenseMatcher(unit, row, lines, account_id), []
+            budgets: dict[tuple[int, int], Decimal] = {}
             for line in lines:
-                new = Expense(
-                    label=line.label, year=line.year, nature=line.nature or ExpenseCategory.OTHER, paid=Decimal(0)
-                )
-                expense = existing.get((name_key(line.label), line.year)) or unit.add(new)
-                shares = session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id)).all()
-                own = next((share for share in shares if share.action_id == row.action_id), None)
-                if own is None and (free := 100 - sum(share.percent for share in shares)) > 0:
-                    own = unit.add(ExpenseShare(expense_id=expense.id, action_id=row.action_id, percent=free))
-                if own is None:
-                    fully_allocated.append(expense.label)
+                percents = {cost.id: _get_free_percent(cost) for cost in matcher.get_matches(line)}
+                if percents and not any(percents.values()):
+                    fully_allocated.append(line.label)
                     continue
-                for message, old, amount in (
-                    (N_("{label} (paid: {old} → {new})"), expense.paid, line.paid),
-                    (N_("{label} (planned: {old} → {new})"), own.planned, line.planned),
-                ):
-                    if old and amount not in (None, old):
-                        replaced.append(
-                            _(
-                                message,
-                                label=expense.label,
-                                old=format_money(old, row.currency),
-                                new=format_money(amount, row.currency),
-                            )
-                        )
-                expense.paid = expense.paid if line.paid is None else line.paid
-                own.planned = own.planned if line.planned is None else line.planned
+                for expense_id in matcher.record(line):
+                    if percent := percents.get(expense_id, 100):
+                        _set_shares(unit, expense_id, line.year, {row.action_id: percent}, replaces=False)
+                if line.planned is not None:
+                    key = line.year, matcher.get_category_id(line)
+                    budgets[key] = budgets.get(key, ZERO) + line.planned
+            replaced = [*matcher.replaced, *_iter_replaced_budgets(unit, row, budgets)]
+            for (year, category_id), amount in budgets.items():
+                set_budget(unit, row.action_id, year, {category_id: amount})
             _label_import(unit, file, fully_allocated, replaced)
             return len(lines)
 
-    def remove_expense(self, subsidy_id: int, expense_id: int) -> None:
-        """Remove an expense from a grant's action, and delete it if no other action has a share."""
-        with self._store.write("") as unit, self._protect_reported_shares(unit, subsidy_id):
-            row, expense = self._load_editable_row(unit, subsidy_id), unit.get(Expense, expense_id)
-            unit.label(N_("Expense “{label}” taken off “{title}”"), label=expense.label, title=row.title)
-            shares = unit.session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id)).all()
-            is_last = all(expense_share.action_id == row.action_id for expense_share in shares)
-            for file in unit.session.scalars(select(GrantFile).filter_by(expense_id=expense.id)).all():
-                if is_last or file.subsidy_id == row.id:
-                    file.expense_id = None
-            for share in (expense_share for expense_share in shares if expense_share.action_id == row.action_id):
-                unit.delete(share)
-            (unit.delete if is_last else unit.touch)(expense)
 
-    def copy_last_year_expenses(self, subsidy_id: int) -> None:
-        """Copy last year's expenses to a grant, with their shares and budget but nothing paid.
+def _check_year(row: GrantRow, year: int) -> None:
+    if not row.year_from <= year <= row.year_to:
+        raise _build_field_error("year", N_("This subsidy is for {years}: choose that."), years=row.years)
 
-        Raises ``UserError`` if there is none to copy.
-        """
-        with self._store.write(N_("Expenses of the year before taken over")) as unit:
-            row = self._load_editable_row(unit, subsidy_id)
-            if not copy_expense_shares(unit, unit.get(Grant, row.id), row.year_from - 1):
-                raise UserError(N_("There is no expense of the year before left to take over."))
+
+def _get_free_percent(cost: GrantExpenseRow) -> int:
+    """Return the share of the grant's action, else the percentage that no action has."""
+    return cost.own.percent or max(0, 100 - sum(share.percent for share in cost.shares))
+
+
+def _resolve_shares(unit: WriteUnit, row: GrantRow, shares: Sequence[tuple[str, int]]) -> dict[int, int]:
+    """Return percentages by action id. Raises ``ValidationError`` if the grant's action has none."""
+    percents = {
+        row.action_id if name_key(name) == name_key(row.action) else get_or_create_action(unit, name).id: percent
+        for name, percent in shares
+    }
+    if row.action_id not in percents:
+        raise _build_field_error("shares", N_("Give “{action}” its share."), action=row.action)
+    return percents
+
+
+def _set_shares(unit: WriteUnit, expense_id: int, year: int, percents: Mapping[int, int], *, replaces: bool) -> None:
+    """Save shares by action id. All shares of an expense are for one year, so ``year`` serves only the first."""
+    shares = unit.session.scalars(select(ExpenseShare).filter_by(expense_id=expense_id)).all()
+    existing, year = {share.action_id: share for share in shares}, shares[0].year if shares else year
+    for action_id, percent in percents.items():
+        share = existing.pop(action_id, None) or ExpenseShare(expense_id=expense_id, action_id=action_id, year=year)
+        share.percent = percent
+        unit.add(share)
+    for share in existing.values() if replaces else ():
+        unit.delete(share)
+
+
+def _iter_replaced_budgets(unit: WriteUnit, row: GrantRow, budgets: Mapping[tuple[int, int], Decimal]) -> Iterator[str]:
+    for line in book.load_statement_lines(unit.session, row, ()):
+        for year, amount in line.budgets.items():
+            old, new = (format_money(value, row.currency) for value in (amount, budgets.get((year, line.id), amount)))
+            if old != new:
+                yield _("{label} (planned: {old} → {new})", label=line.label, old=old, new=new)
 
 
 def _label_import(unit: WriteUnit, file: Path, fully_allocated: list[str], replaced: list[str]) -> None:
@@ -272,7 +325,7 @@ def _label_import(unit: WriteUnit, file: Path, fully_allocated: list[str], repla
     elif fully_allocated and unit.row_changes:
         unit.label(N_("Expenses taken, but for what other actions have in full: {labels}"), labels=labels)
     elif fully_allocated:
-        raise UserError(N_("Other actions have all of {labels}: take a share by “+ Expense”."), labels=labels)
+        raise UserError(N_("Other actions have all of {labels}: take a share by “Choose expenses”."), labels=labels)
     elif not unit.row_changes:
         raise UserError(N_("The expenses of “{file}” are there already: nothing was changed."), file=file.name)
 
@@ -367,7 +420,7 @@ class GrantDossierActions(GrantServiceBase):
         with self._store.write("") as unit:
             unit.label(N_("“{title}”: files added"), title=self._load_row(unit, subsidy_id).title)
             if expense_id is not None:
-                unit.get(Expense, expense_id)
+                unit.get(Transaction, expense_id)
             if not self._store_files(unit, subsidy_id, step, document_kind, files, expense_id) and files:
                 raise UserError(N_("“{file}” is in this dossier already."), file=files[0][0])
 
@@ -499,10 +552,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
     Every action may fail because a record was deleted or changed by another user.
     """
 
-    received_in = query_method(queries.load_received_instalments)
-
     def overview(self) -> GrantsOverview:
-        """Load all grants with the yearly totals, unlinked bank lines, and names of funders and actions."""
+        """Load all grants with the yearly totals, and what their forms offer."""
         with self._store.read() as unit:
             return queries.load_grants_overview(unit.session, self._today(unit))
 
@@ -523,8 +574,9 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         """
         with self._store.write("") as unit:
             check_amounts(unit, command, "asked")
-            if command.id is not None:
-                self._load_editable_row(unit, command.id)
+            before = None if command.id is None else self._load_editable_row(unit, command.id)
+            if before and before.received and (before.aid is AidType.IN_KIND) != (command.aid is AidType.IN_KIND):
+                raise _build_field_error("aid", N_("Money came for this subsidy: remove its payments first."))
             saved = unit.save(
                 Grant,
                 command.id,
@@ -533,11 +585,13 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 action_id=get_or_create_action(unit, command.action).id,
                 year_to=command.year_to or command.year_from,
             )
-            unit.label(N_("Subsidy “{title}” recorded"), title=self._load_row(unit, saved.id).title)
+            row = self._load_row(unit, saved.id)
+            set_award(unit, row, row.granted)
+            unit.label(N_("Subsidy “{title}” recorded"), title=row.title)
             return saved.id
 
     def renew_grant(self, subsidy_id: int) -> int:
-        """Copy a grant application, with its answers and expense shares, to the following years.
+        """Copy a grant application, with its answers and its budget, to the following years.
 
         Returns the id of the new grant.
         """
@@ -558,12 +612,12 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                     answers={key: text for key, text in old.answers.items() if key in question_keys},
                 )
             )
-            copy_expense_shares(unit, new, old.year_to)
+            copy_budget(unit, new)
             unit.label(N_("Subsidy “{title}” recorded"), title=self._load_row(unit, new.id).title)
             return new.id
 
     def remove_grant(self, subsidy_id: int) -> None:
-        """Delete a grant with its steps and files, keeping the expenses.
+        """Delete a grant with its steps and files, and what the funder owed; the expenses stay in the book.
 
         Raises ``UserError`` if a payment was received.
         """
@@ -572,6 +626,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             if row.received:
                 raise UserError(N_("Money came for this subsidy: remove its payments first."))
             unit.label(N_("Subsidy “{title}” deleted"), title=row.title)
+            set_award(unit, row, None)
             for kind in (GrantStep, GrantFile):
                 for record in unit.session.scalars(select(kind).filter_by(subsidy_id=row.id)).all():
                     unit.delete(record)
@@ -606,7 +661,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                     amount=format_money(row.received, row.currency),
                 )
             grant = self._save_step_dates(unit, row, GrantStepKind.DECISION, command)
-            grant.granted, grant.refusal = command.granted, command.refusal
+            grant.refusal = command.refusal
+            set_award(unit, self._load_row(unit, row.id), command.granted)
 
     def record_agreement(self, command: RecordGrantAgreement) -> None:
         """Record the dates and terms of a grant agreement. Raises ``ValidationError`` or ``GrantSettledError``."""
@@ -637,57 +693,105 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         unit.label(N_("“{title}”: step “{step}” recorded"), title=row.title, step=_(kind.label))
         return grant
 
-    def save_instalment(self, command: SaveGrantInstalment) -> int:
-        """Save an expected or received grant payment and return the id of its step.
+    def save_instalment(self, command: SaveGrantInstalment) -> None:
+        """Plan a grant payment, or record it in the book once it has a date of receipt.
 
-        Raises ``ValidationError``, or ``UserError`` if it looks like a duplicate or nothing is granted yet.
+        A balance below what is left gives up the rest, if every advance came. Raises ``ValidationError``, or
+        ``UserError`` if it looks like a duplicate or nothing is granted yet.
         """
         with self._store.write("") as unit:
-            grant = unit.get(Grant, command.subsidy_id)
-            unit.touch(grant)  # locks the grant against concurrent payments
-            row = self._load_row(unit, grant.id)
+            unit.touch(unit.get(Grant, command.subsidy_id))  # locks the grant against concurrent payments
+            row, amount, on = self._load_row(unit, command.subsidy_id), command.amount or ZERO, command.done_on
             _check_granted(row)
             check_amounts(unit, command, "amount")
-            existing = next((instalment for instalment in row.instalments if instalment.id == command.id), None)
+            existing = _find_instalment(row, command.id, command.transaction_id)
             others = [instalment for instalment in row.instalments if instalment is not existing]
-            if command.id is not None and existing is None:
-                raise UserError(N_("This payment is no longer there: look at the subsidy again."))
-            if command.kind is GrantStepKind.BALANCE and any(instalment.kind is command.kind for instalment in others):
-                raise _build_field_error(
-                    "kind", N_("There is a last payment already: change that one, or note an advance.")
-                )
-            amount, done_on = command.amount, command.done_on
-            _check_step_date(row, done_on, GrantStepKind.DECISION)
-            assert amount is not None
-            remaining = row.amount - sum(instalment.amount or 0 for instalment in others if instalment.done_on)
-            if amount > remaining:
-                raise _build_field_error(
-                    "amount" if command.line_id is None else "line_id",
-                    N_("Only {left} are left to receive: correct this, or the amount granted."),
-                    left=format_money(remaining, row.currency),
-                )
-            if not command.is_another:
-                check_not_duplicate_instalment(
-                    row,
-                    GrantStepRow(id=command.id, kind=command.kind, amount=amount, done_on=done_on),
-                )
-            unit.label(
-                N_("“{title}”: payment of {amount} recorded"),
-                title=row.title,
-                amount=format_money(amount, row.currency),
-            )
-            typed_on = None if command.line_id else done_on
-            step = unit.save(GrantStep, command.id, command, amount=amount, done_on=typed_on)
-            if command.kind is GrantStepKind.BALANCE:
-                unit.session.info["given_up"] = row.amount - self._load_row(unit, grant.id).funding, row.currency
-            return step.id
+            left = row.amount - sum(instalment.amount or 0 for instalment in others if instalment.done_on)
+            _check_instalment(unit, row, command, existing, left)
+            message = N_("“{title}”: payment of {amount} recorded")
+            unit.label(message, title=row.title, amount=format_money(amount, row.currency))
+            last_id = unit.session.scalar(select(func.max(Transaction.id))) or 0
+            if row.aid is AidType.IN_KIND:
+                unit.save(GrantStep, command.id, command)
+                return
+            if on is not None:
+                if not (command.is_another or existing.done_on):
+                    check_not_duplicate_payment(unit, row, amount, on, is_tied=command.transaction_id is not None)
+                given_up = _choose_given_up(unit, row, command, existing, left - amount)
+                give_up(unit, row, min(row.given_up, given_up), on)
+                last_id = record_payment(unit, row, command, amount, on) - 1
+                give_up(unit, row, given_up, on)
+                if command.kind is GrantStepKind.BALANCE and given_up < left - amount:
+                    return  # not the last payment after all, so no planned balance is done
+            if on is None or command.id or command.due_on or command.kind is GrantStepKind.BALANCE:
+                unit.save(GrantStep, command.id, command, done_on=None, last_transaction_id=last_id)
 
-    def remove_instalment(self, step_id: int) -> None:
-        """Delete a grant payment. Its bank line stays categorised as a grant."""
+    def remove_instalment(self, subsidy_id: int, step: GrantStepRow) -> None:
+        """Delete a planned payment, or a received one with its transaction. Raises ``UserError``."""
         with self._store.write("") as unit:
-            step = unit.get(GrantStep, step_id)
-            unit.label(N_("“{title}”: payment removed"), title=self._load_row(unit, step.subsidy_id).title)
-            unit.delete(step)
+            row = self._load_row(unit, subsidy_id)
+            unit.label(N_("“{title}”: payment removed"), title=row.title)
+            if step.id is not None:
+                unit.delete(unit.get(GrantStep, step.id))
+            if step.transaction_id is not None:
+                transaction = unit.get(Transaction, step.transaction_id)
+                check_changeable(transaction, is_shared=transaction.amount != step.amount)
+                delete_transaction(unit, transaction)
+                if step.kind is GrantStepKind.BALANCE:
+                    give_up(unit, row, ZERO, transaction.paid_on)
+
+
+def _find_instalment(row: GrantRow, step_id: int | None, transaction_id: int | None) -> GrantStepRow:
+    """Return a grant's payment by its step or its transaction, else an empty one."""
+    for instalment in row.instalments:
+        if instalment.id == step_id if step_id else transaction_id and instalment.transaction_id == transaction_id:
+            return instalment
+    return GrantStepRow(kind=GrantStepKind.ADVANCE)
+
+
+def _check_instalment(
+    unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment, existing: GrantStepRow, left: Decimal
+) -> None:
+    """Raise ``UserError`` unless ``command`` may replace ``existing`` while ``left`` is still to receive."""
+    unlinked_ids = {income.id for income in queries.load_unlinked_income(unit.session)}
+    allowed_ids = {existing.transaction_id} if existing.transaction_id else {None, *unlinked_ids}
+    if command.id != existing.id or command.transaction_id not in allowed_ids:
+        raise UserError(N_("This payment is no longer there: look at the subsidy again."))
+    balance = row.step(GrantStepKind.BALANCE)
+    if command.kind is GrantStepKind.BALANCE and balance in row.instalments and balance is not existing:
+        raise _build_field_error("kind", N_("There is a last payment already: change that one, or note an advance."))
+    if command.transaction_id is None:
+        _check_step_date(row, command.done_on, GrantStepKind.DECISION)
+    elif command.done_on is None:
+        raise _build_field_error("done_on", N_("Type the day on which the money came, or delete this payment."))
+    else:
+        _check_step_date(row, command.done_on, None)
+    if (command.amount or ZERO) > left:
+        message = N_("Only {left} are left to receive: correct this, or the amount granted.")
+        raise _build_field_error("amount", message, left=format_money(left, row.currency))
+    open_on = load_first_unlocked_date(unit.session)
+    if command.done_on and command.done_on != existing.done_on and command.done_on < open_on:
+        message = N_("The accounts are locked until {until}: type a day from {first} on.")
+        until, first = (format_short_date(day) for day in (open_on - timedelta(days=1), open_on))
+        raise _build_field_error("done_on", message, until=until, first=first)
+
+
+def _choose_given_up(
+    unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment, existing: GrantStepRow, rest: Decimal
+) -> Decimal:
+    """Return how much of ``rest``, which a payment leaves unpaid, is no longer awaited, and tell the user."""
+    if command.kind is not GrantStepKind.BALANCE:
+        return ZERO if existing.kind is GrantStepKind.BALANCE else min(row.given_up, rest)
+    advances = [advance for advance in row.advances if advance is not existing]
+    is_final = bool(advances) and all(advance.done_on for advance in advances)
+    if rest:
+        message = (
+            N_("{amount} that were granted are no longer awaited. If they are to come, note this one as an advance.")
+            if is_final
+            else N_("{amount} that were granted are still awaited: note the advance, or correct the amount granted.")
+        )
+        add_notice(unit, _(message, amount=format_money(rest, row.currency)))
+    return rest if is_final else ZERO
 
 
 def _build_field_error(field: str, message: str, **values: object) -> ValidationError:

@@ -193,7 +193,7 @@ def format_deadline_calculation(row: GrantRow) -> tuple[str, ...]:
 
 
 def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
-    """Yield warnings about a grant's figures: double funding, exceeded ceiling, unrecorded payments."""
+    """Yield warnings about a grant's figures: double funding, exceeded ceiling."""
     row, format_sum = detail.row, partial(format_grant_amount, currency=detail.row.currency)
     if detail.claimed_twice:
         lines = [
@@ -216,21 +216,20 @@ def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
             "bad", _("{amount} are asked for twice", amount=format_sum(detail.claimed_twice)), "\n".join(lines)
         )
     account = replace(detail, printed_for=detail.printed_for or GrantStepKind.REPORT)
-    if detail.over_ceiling and detail.uses_actual_cost:
-        yield _build_ceiling_warning(detail, "bad", _("{amount} would have to be given back"))
-    elif detail.over_ceiling:
+    if detail.over_ceiling and not detail.uses_actual_cost:
         yield _build_ceiling_warning(detail, "warn", _("{amount} over what the budget allows"))
-    if row.unrecorded_amount:
-        yield GrantWarning(
-            "warn",
-            _("{amount} that were granted are not noted as received", amount=format_sum(row.unrecorded_amount)),
-            _("The last payment came: note the advance, or correct the amount granted."),
-        )
+    elif overpaid := detail.over_ceiling - detail.withheld:
+        yield _build_ceiling_warning(detail, "bad", _("{amount} would have to be given back"), overpaid)
+    elif detail.withheld:
+        template = _("What is still to come falls to {amount}")
+        yield _build_ceiling_warning(detail, "warn", template, row.awaited - detail.withheld)
     if account.over_ceiling > detail.over_ceiling:
         yield _build_ceiling_warning(account, "info", _("On what is paid so far, the ceiling is passed by {amount}"))
 
 
-def _build_ceiling_warning(detail: GrantDetail, tone: str, template: str) -> GrantWarning:
+def _build_ceiling_warning(
+    detail: GrantDetail, tone: str, template: str, amount: Decimal | None = None
+) -> GrantWarning:
     format_sum = partial(format_grant_amount, currency=detail.row.currency)
     explanation = _(
         "For a cost of {cost}, {funder} pays {most} at most.",
@@ -238,7 +237,9 @@ def _build_ceiling_warning(detail: GrantDetail, tone: str, template: str) -> Gra
         funder=detail.row.funder,
         most=format_sum(detail.ceiling),
     )
-    return GrantWarning(tone, template.format(amount=format_sum(detail.over_ceiling)), explanation)
+    return GrantWarning(
+        tone, template.format(amount=format_sum(detail.over_ceiling if amount is None else amount)), explanation
+    )
 
 
 def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
@@ -315,7 +316,7 @@ def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ..
     if year.loose:
         sentences.append(
             _(
-                "Not counted: {amount} of grants at the bank, tied to no subsidy.",
+                "Not counted: {amount} in the transactions, tied to no subsidy.",
                 amount=format_grant_amount(year.loose, currency),
             )
         )

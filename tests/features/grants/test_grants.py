@@ -19,30 +19,27 @@ from secretariat.core.errors import DuplicatePaymentError, NotFoundError, StaleR
 from secretariat.core.registry import list_optional_features
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.association.models import Association, StatuteText
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
-from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.matching_types import BankLineShare
-from secretariat.features.bank.service import BankService
 from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import CommitteeKind, MandateFunction
+from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
     SaveGrantAnswers,
-    SaveGrantExpense,
     SaveGrantInstalment,
     SetGrantStepDates,
+    ShareExpenses,
 )
 from secretariat.features.grants.dashboard import iter_grant_todos
+from secretariat.features.grants.expense_import import ImportedExpense
 from secretariat.features.grants.queries import load_accounts_votes
 from secretariat.features.grants.routes import GrantsRoute
 from secretariat.features.grants.rules import (
     GAP_KEY_PREFIX,
     AidType,
-    ExpenseCategory,
     GrantDocumentKind,
     GrantStatus,
     GrantStepKind,
@@ -55,7 +52,7 @@ from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.features.members.models import Party
 from tests.helpers.proofreading import extract_pdf_text
-from tests.helpers.services.grants import NOTIFIED, PAID_ON, TODAY, asked, granted, row
+from tests.helpers.services.grants import NOTIFIED, PAID_ON, TODAY, asked, book, category_id, granted, pay, row
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
@@ -84,17 +81,11 @@ def settings(app: Application, **values: object) -> None:
             setattr(unit.get(Association, 1), name, value)
 
 
-def pay(app: Application, id_: int, amount: int | str, **other: Any) -> int:
-    values = {"done_on": PAID_ON} | other
-    return app.service(GrantsService).save_instalment(
-        SaveGrantInstalment(subsidy_id=id_, amount=Decimal(amount), **values)
+def spend(app: Application, id_: int, label: str, paid: int, planned: int = 0, **other: Any) -> Any:
+    line = ImportedExpense(
+        label, other.get("year", 2026), other.get("nature", "64"), Decimal(paid), Decimal(planned) or None
     )
-
-
-def spend(app: Application, id_: int, label: str, paid: int, planned: int = 0, **other: Any) -> int:
-    values = {"nature": ExpenseCategory.STAFF, "year": 2026, "shares": (("Animation", 100),)} | other
-    command = SaveGrantExpense(subsidy_id=id_, label=label, paid=Decimal(paid), planned=Decimal(planned), **values)
-    return app.service(GrantsService).save_expense(command)
+    return app.service(GrantsService).record_expense(id_, line, other.get("shares", (("Animation", 100),)))
 
 
 def render(app: Application, id_: int, on: date | None = TODAY) -> None:
@@ -111,16 +102,6 @@ def cautions(app: Application, id_: int) -> str:
             " ".join(caution[1:]) for caution in grants_text.iter_grant_warnings(app.service(GrantsService).detail(id_))
         )
     )
-
-
-def classed(app: Application, amount: int, day: str = "2026-04-03", text: str = "PAIERIE") -> int:
-    app.service(BankService).import_file(
-        f"Date;Libellé;Débit;Crédit\n{day};VIR {text};;{amount}.00".encode(), file_name="r.csv"
-    )
-    line_id = app.service(BankService).unmatched_lines()[0].id
-    share = BankLineShare(MatchKind.CLASSED, Decimal(amount), heading=BankCategory.GRANT)
-    app.service(BankService).match([MatchLine(line_id=line_id, shares=(share,))])
-    return line_id
 
 
 def assembly(app: Application, held_on: date, *documents: str) -> int:
@@ -204,17 +185,16 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "no amount": (lambda _app, id_: SaveGrantInstalment(subsidy_id=id_), "amount"),
     "two balances": (lambda app, id_: pay(app, id_, 1, kind=GrantStepKind.BALANCE), "kind"),
     "no payment": (lambda app, id_: pay(app, id_, 1, kind=GrantStepKind.REPORT), "kind"),
-    "no grant": (lambda app, id_: pay(app, id_, 1, line_id=9), "line_id"),
+    "no such income": (lambda app, id_: pay(app, id_, 1, transaction_id=99), ""),
     "a minus": (lambda app, id_: spend(app, id_, "Loyer", -1), "paid"),
     "another year": (lambda app, id_: spend(app, id_, "Loyer", 1, year=2027), "year"),
-    "typed twice": (lambda app, id_: spend(app, id_, "salaires", 1), "label"),
     "no share": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=()), "shares"),
     "a share of 0": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("Animation", 0),)), "shares"),
     "one action twice": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("a", 1), ("A", 1))), "shares"),
     "not its own": (lambda app, id_: spend(app, id_, "Loyer", 1, shares=(("Salon", 5),)), "shares"),
     "a novel": (lambda _app, id_: SaveGrantAnswers(subsidy_id=id_, answers={"story": "x" * 20_001}), "story"),
     "deleted with payments": (lambda app, id_: app.service(GrantsService).remove_grant(id_), ""),
-    "nothing to carry": (lambda app, id_: app.service(GrantsService).copy_last_year_expenses(id_), ""),
+    "nothing to carry": (lambda app, id_: app.service(GrantsService).copy_last_year_budget(id_), ""),
     "a payment that is gone": (lambda app, id_: pay(app, id_, 1, id=99), ""),
     "two conventions": (
         lambda app, id_: app.service(GrantsService).attach_contents(
@@ -234,7 +214,8 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
 def test_what_cannot_be_is_refused_at_its_field_and_changes_nothing(app: Application) -> None:
     id_ = granted(app)
     spend(app, id_, "Salaires", 10)
-    pay(app, id_, 1, kind=GrantStepKind.BALANCE)
+    pay(app, id_, 2)
+    pay(app, id_, 3, kind=GrantStepKind.BALANCE)
     before = dump_tables(app.store)
     for name, (do, field) in _REFUSED.items():
         with pytest.raises(UserError) as refused:
@@ -271,9 +252,10 @@ def test_francs_have_no_decimals(app: Application) -> None:
 def test_a_colleague_is_not_overwritten(app: Application) -> None:
     spend(app, id_ := granted(app), "Salaires", 10)
     shown, cost = row(app, id_), app.service(GrantsService).detail(id_).costs[0]
+    sharing = ShareExpenses(subsidy_id=id_, expense_ids=(cost.id,), version=cost.version, shares=(("Animation", 90),))
     with other_workstation(app) as other:
         render(other, id_)
-        spend(other, id_, "Salaires", 10, id=cost.id, shares=(("Animation", 50),))
+        other.service(GrantsService).share_expenses(replace(sharing, shares=(("Animation", 50),)))
     for late in (
         lambda: app.service(GrantsService).set_step_dates(
             SetGrantStepDates(subsidy_id=id_, version=shown.version, kind=GrantStepKind.REPORT)
@@ -281,45 +263,10 @@ def test_a_colleague_is_not_overwritten(app: Application) -> None:
         lambda: app.service(GrantsService).save_answers(
             SaveGrantAnswers(subsidy_id=id_, version=shown.version, answers={})
         ),
-        lambda: spend(app, id_, "Salaires", 10, id=cost.id, version=cost.version),
+        lambda: app.service(GrantsService).share_expenses(sharing),
     ):
         with pytest.raises(StaleRecordError):
             late()
-
-
-def test_a_line_classed_as_a_grant_pays_the_instalment_of_its_amount_as_long_as_it_is_one(app: Application) -> None:
-    id_ = granted(app)
-    pay(app, id_, 72_000, done_on=None)
-    line_id = classed(app, 72_000)
-    assert (row(app, id_).received, row(app, id_).advances[0].done_on) == (72_000, PAID_ON)
-    app.undo()
-    assert row(app, id_).received == 0
-    app.redo()
-    classed(app, 48_000, "2027-05-20")
-    assert (row(app, id_).awaited, row(app, id_).step(GrantStepKind.BALANCE).amount) == (0, 48_000)
-    app.service(BankService).unmatch(line_id)
-    assert row(app, id_).received == 48_000
-
-
-def test_a_payment_that_was_typed_is_not_counted_again_with_its_line(app: Application) -> None:
-    id_ = granted(app)
-    pay(app, id_, 60_000, done_on=date(2026, 4, 1))
-    classed(app, 60_000)
-    assert (row(app, id_).received, app.service(GrantsService).overview().unlinked_lines) == (60_000, ())
-
-
-def test_a_line_that_fits_two_grants_waits_to_be_tied_and_pays_one(app: Application) -> None:
-    one, other = granted(app, 5000), granted(app, 5000, funder="État")
-    line_id = classed(app, 5000)
-    assert [line.id for line in app.service(GrantsService).overview().unlinked_lines] == [line_id]
-    step_id = app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=one, line_id=line_id))
-    with pytest.raises(ValidationError):
-        app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=other, line_id=line_id))
-    assert [
-        (receipt.funder, receipt.amount) for receipt in app.service(GrantsService).received_in(PAID_ON, PAID_ON)
-    ] == [("Région", 5000)]
-    assert_undoable(app, lambda: app.service(GrantsService).remove_instalment(step_id))
-    assert app.service(GrantsService).overview().unlinked_lines
 
 
 def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> None:
@@ -330,7 +277,7 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
         assert cautions(app, grant_id).startswith(
             "3 050 € sont demandés deux fois Salles : 3 050 € de trop (Animation 60 %"
         )
-    spend(app, id_, "Salles", 30_500, id=cost_id, shares=(*shares[:2], ("Siège", 10)))
+    spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
     assert (
         cautions(app, id_),
         app.service(GrantsService).detail(id_).actual_cost,
@@ -354,11 +301,8 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
         "Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1", "utf-8"
     )
     assert assert_undoable(app, lambda: app.service(GrantsService).import_expenses(id_, file)) == 2
-    costs = [
-        (cost.label, cost.nature, cost.own.kept, cost.own.planned)
-        for cost in app.service(GrantsService).detail(id_).costs
-    ]
-    assert costs == [("Salaires", "64", Decimal("600.30"), 7), ("Loyer", "61", 300, 0)]
+    lines = [(line.ledger_number, line.kept, line.planned) for line in app.service(GrantsService).detail(id_).lines]
+    assert lines == [("613000", 300, 0), ("641000", Decimal("600.30"), 7)]
     assert "Salaires (payé : 1,00 € → 1 000,50 €)" in plain(" ".join(entry.label for entry in app.history(limit=3)))
     before = dump_tables(app.store)
     for text, message in (
@@ -388,11 +332,13 @@ def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
 def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
     id_ = granted(app)
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
-    cost_id = spend(app, id_, "Salaires", 166_600)
+    spend(app, id_, "Salaires", 166_600)
     message = plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
     assert (message, cautions(app, id_)) == ("Région : 72 %, pour un plafond de 75 %", "")
-    spend(app, id_, "Salaires", 150_000, id=cost_id)
-    assert cautions(app, id_).startswith("7 500 € seraient à rendre")
+    spend(app, id_, "Salaires", 150_000)
+    assert cautions(app, id_).startswith("Ce qui reste à recevoir tombe à 112 500 €")
+    pay(app, id_, 115_000)
+    assert cautions(app, id_).startswith("2 500 € seraient à rendre")
 
 
 def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: Application) -> None:
@@ -400,8 +346,8 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 150_000)
     detail = app.service(GrantsService).detail(id_)
-    cost = replace(detail.costs[0], own=replace(detail.costs[0].own, planned=Decimal(170_000)))
-    detail = replace(detail, row=replace(detail.row, today=PAID_ON), costs=(cost,))
+    line = replace(detail.lines[0], budgets={2026: Decimal(170_000)})
+    detail = replace(detail, row=replace(detail.row, today=PAID_ON), lines=(line,))
     assert plain(grants_text.format_funder_share(detail)) == "Région : 71 %, pour un plafond de 75 % (sur la prévision)"
 
 
@@ -443,7 +389,7 @@ def test_the_account_gives_its_gaps_and_the_share_of_the_grant_tv_net_04(app: Ap
     dossier = app.service(GrantsService).dossier(id_)
     text = plain(extract_pdf_text(app.service(GrantsService).collect_dossier_files(dossier)[0].content))
     for line in (
-        "61 · Locations 3 000 € 3 000 € 100 % 0 € · 0 %",
+        "61 · Loyers et salles 3 000 € 3 000 € 100 % 0 € · 0 %",
         "9 000 € 7 200 € 80 % −1 800 € · −20 %",
         "18 000 € 19 350 € 108 % +1 350 € · +7,5 %",
         "3 000 € 3 150 € 105 % +150 € · +5 %",
@@ -452,7 +398,7 @@ def test_the_account_gives_its_gaps_and_the_share_of_the_grant_tv_net_04(app: Ap
         "15 000 € représente 44,2 % du total",
     ):
         assert line in text
-    assert [gap.label for gap in dossier.detail.costs_to_explain] == ["Honoraires"]
+    assert [gap.label for gap in dossier.detail.lines_to_explain] == ["Honoraires"]
 
 
 def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Application) -> None:
@@ -468,7 +414,7 @@ def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Applicati
     assert tones == [[], ["warn"], ["warn"], ["bad"]]
 
 
-def test_asking_again_keeps_the_key_and_the_answers_but_nothing_that_was_paid(app: Application) -> None:
+def test_asking_again_keeps_the_budget_and_the_answers_but_nothing_that_was_paid(app: Application) -> None:
     id_ = granted(app)
     spend(app, id_, "Salaires", 900, 500, shares=(("Animation", 60), ("Salon", 40)))
     app.service(GrantsService).save_answers(
@@ -482,11 +428,7 @@ def test_asking_again_keeps_the_key_and_the_answers_but_nothing_that_was_paid(ap
         None,
         {"aims": "Aider", "staff": "3"},
     )
-    assert ([share.percent for share in detail.costs[0].shares], detail.actual_cost, detail.planned) == (
-        [60, 40],
-        0,
-        500,
-    )
+    assert (detail.costs, detail.planned) == ((), 500)
     with pytest.raises(UserError, match="2027"):
         app.service(GrantsService).renew_grant(id_)
 
@@ -586,15 +528,15 @@ def test_what_an_account_told_is_not_changed_from_another_grant(app: Application
     (file := tmp_path / "balance.csv").write_text("Libellé;Payé;Année\nSalles;9000;2026", "utf-8")
     before, same = dump_tables(app.store), (("Animation", 60), ("Salon", 40))
     for change in (
-        lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Animation", 30), ("Salon", 70))),
-        lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Salon", 100),)),
-        lambda: spend(app, fair, "Salles", 10_000, id=cost_id, shares=same, year=2027),
+        lambda: spend(app, fair, "Salles", 10_000, shares=(("Animation", 30), ("Salon", 70))),
+        lambda: spend(app, fair, "Salles", 10_000, shares=(("Salon", 100),)),
+        lambda: spend(app, fair, "Salles", 9000, shares=same),
         lambda: app.service(GrantsService).import_expenses(fair, file),
     ):
         with pytest.raises(GrantSettledError, match="Animation 2026"):
             change()
     assert dump_tables(app.store) == before
-    spend(app, fair, "Salles", 10_000, id=cost_id, shares=(("Animation", 60), ("Salon", 70)))
+    spend(app, fair, "Salles", 10_000, shares=(("Animation", 60), ("Salon", 70)))
     assert app.service(GrantsService).detail(fair).claimed_twice == 3000
     with pytest.raises(GrantSettledError):
         app.service(GrantsService).remove_expense(granted(app, 1, funder="Ville"), cost_id)
@@ -632,18 +574,8 @@ def test_an_account_counts_no_money_that_is_only_asked_for(app: Application) -> 
     assert "74 · Ville 3 000 €" in request
 
 
-def test_a_line_is_not_guessed_to_be_the_rest_where_it_may_be_what_was_typed(app: Application) -> None:
-    id_ = granted(app)
-    pay(app, id_, 60_000, done_on=date(2026, 3, 12))
-    line_id = classed(app, 60_000)
-    assert (row(app, id_).received, [line.id for line in app.service(GrantsService).overview().unlinked_lines]) == (
-        60_000,
-        [line_id],
-    )
-
-
-def test_grants_of_the_bank_that_no_grant_has_are_told_beside_the_total(app: Application) -> None:
-    classed(app, 160_000)
+def test_grants_of_the_book_that_no_grant_has_are_told_beside_the_total(app: Application) -> None:
+    book(app, 160_000, CategoryKey.GRANTS)
     overview = app.service(GrantsService).overview()
     sentences = [plain(" ".join(grants_text.format_year_total(total, overview.currency))) for total in overview.totals]
     assert ["160 000 €" in sentence for sentence in sentences] == [True, False]
@@ -678,17 +610,18 @@ def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app
     id_, target = granted(app, 12_000, year_from=2027), tmp_path / "d.zip"
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=20))
     spend(app, id_, "Salaires", 58_000, 63_000, year=2027)
-    hall = spend(app, id_, "Salle", 1000, 1100, year=2027, shares=(("Animation", 50), ("Salon", 60)))
+    hall = category_id(app, CategoryKey.RENT)
+    spend(app, id_, "Salle", 1000, 1100, nature="61", year=2027, shares=(("Animation", 50), ("Salon", 60)))
     assert "à rendre" not in cautions(app, id_)
     twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
     assert twice.startswith("À vérifier : 100 € sont demandés deux fois (Salle")
-    assert over.startswith("À vérifier : 300 € seraient à rendre")
+    assert over.startswith("À vérifier : Ce qui reste à recevoir tombe à 11 700 €")
     assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
-    assert "Écart de « Salle »" in form
+    assert "Écart de « Loyers et salles »" in form
     app.service(GrantsService).save_answers(
         SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"})
     )
-    assert "Salle" not in " ".join(app.service(GrantsService).dossier(id_).documents[0].lacks)
+    assert "salles" not in " ".join(app.service(GrantsService).dossier(id_).documents[0].lacks)
 
 
 def test_the_search_finds_a_grant_by_its_funder_and_its_action_by_its_name(app: Application) -> None:
@@ -717,10 +650,10 @@ def test_a_paper_of_the_association_serves_every_request_of_its_year(app: Applic
 
 def test_a_request_names_the_line_that_has_no_forecast(app: Application) -> None:
     id_ = asked(app)
-    spend(app, id_, "Salles", 0, 900)
+    spend(app, id_, "Salles", 0, 900, nature="61")
     spend(app, id_, "Salaires", 7700)
     dossier = app.service(GrantsService).dossier(id_)
-    assert plain(dossier.documents[0].lacks[-1]) == "Prévision de « Salaires », dans les dépenses"
+    assert plain(dossier.documents[0].lacks[-1]) == "Prévision de « Salaires », dans le budget"
     assert "Salaires 0 €" not in plain(
         extract_pdf_text(app.service(GrantsService).collect_dossier_files(dossier)[0].content)
     )
@@ -755,7 +688,7 @@ def test_once_its_account_is_sent_a_grant_is_judged_by_what_was_paid(app: Applic
         "info"
     ]
     render(app, id_)
-    assert cautions(app, id_).startswith("1 500 € seraient à rendre")
+    assert cautions(app, id_).startswith("Ce qui reste à recevoir tombe à 10 500 €")
 
 
 def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Application) -> None:
@@ -804,7 +737,7 @@ def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
     spend(app, id_, "Salles", 10_000)
     pay(app, id_, 5000)
-    assert "1 000 € seraient à rendre" in cautions(app, id_)
+    assert "tombe à 3 000 €" in cautions(app, id_)
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     assert cautions(app, id_) == cautions(app, other) == ""
     assert (
@@ -827,7 +760,7 @@ def test_an_account_in_francs_has_each_charge_on_one_line(app: Application) -> N
             app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
         ).splitlines(),
     )
-    assert "64 · Paies 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in list(lines)
+    assert "64 · Salaires 12 000 000 FCFP 10 500 000 FCFP 88 % −1 500 000 FCFP · −12,5 %" in list(lines)
 
 
 def test_a_pdf_that_does_not_open_is_no_paper(app: Application, tmp_path: Path) -> None:
@@ -853,10 +786,10 @@ def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path
 
 
 @pytest.mark.parametrize("is_cut", [False, True])
-def test_a_balance_without_its_advance_is_asked_about_and_lowers_nothing(app: Application, is_cut: bool) -> None:
+def test_a_balance_without_its_advance_lowers_nothing(app: Application, is_cut: bool) -> None:
     spend(app, id_ := granted(app, 9000), "Salles", 10_000)
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
-    assert "6 000 € accordés ne sont pas notés" in cautions(app, id_)
+    assert row(app, id_).awaited == 6000
     assert "74 · Région 9 000 €" in plain(
         extract_pdf_text(
             app.service(GrantsService).collect_dossier_files(app.service(GrantsService).dossier(id_))[0].content
@@ -876,8 +809,9 @@ def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Appli
     notices: list[str] = []
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
     pay(app, id_, 4000)
-    balance = pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
-    pay(app, id_, 2500, kind=GrantStepKind.BALANCE, id=balance)
+    pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
+    balance = row(app, id_).step(GrantStepKind.BALANCE)
+    pay(app, id_, 2500, kind=GrantStepKind.BALANCE, id=balance.id, transaction_id=balance.transaction_id)
     assert [plain(notice).partition(" accordés ne sont plus")[0] for notice in notices] == ["2 000,00 €", "2 500,00 €"]
 
 
@@ -903,20 +837,14 @@ def test_a_request_is_judged_by_the_budget_that_it_prints(app: Application) -> N
 def test_a_payment_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: Application) -> None:
     id_ = granted(app)
     pay(app, id_, 5000)
-    awaited = pay(app, id_, 5000, done_on=None)
+    pay(app, id_, 5000, done_on=None)
+    awaited = row(app, id_).advances[1].id
     same: dict[str, Any]
-    for same in ({}, {"id": awaited}, {"line_id": classed(app, 5000, "2026-05-20")}):
+    for same in ({}, {"id": awaited}, {"transaction_id": book(app, 5000, CategoryKey.GRANTS, date(2026, 5, 20))}):
         with pytest.raises(DuplicatePaymentError, match="Région"):
             pay(app, id_, 5000, **same)
     pay(app, id_, 5000, id=awaited, is_another=True)
-    pay(app, id_, 5000, id=awaited, due_on=PAID_ON)  # it was said once
+    second = row(app, id_).advances[1]
+    pay(app, id_, 5000, id=awaited, transaction_id=second.transaction_id, due_on=PAID_ON)  # it was said once
     pay(app, id_, 5000, done_on=TODAY)
     assert row(app, id_).received == 15_000
-
-
-def test_a_line_that_names_another_funder_is_not_tied_by_its_amount(app: Application) -> None:
-    id_ = granted(app, 48_000)
-    asked(app, funder="Ademe")
-    for text, received in (("DEPARTEMENT DES DEUX-SEVRES", 0), ("ADEME", 0), ("PAIERIE REGIONALE", 48_000)):
-        classed(app, 48_000, f"2026-04-{len(text):02}", text)
-        assert row(app, id_).received == received

@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 from collections.abc import Iterator, Sequence
 from datetime import UTC, date, datetime, time
-from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
@@ -22,9 +21,7 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.association.rules import MeetingKind, MembershipYearKind
 from secretariat.features.events.commands import BulkEvent, BulkRegistration, EventFields
 from secretariat.features.events.rules import EventKind, EventState, RegistrationState
-from secretariat.features.grants.models import Expense
 from secretariat.features.grants.report_figures import load_grant_year_figures
-from secretariat.features.grants.rules import ExpenseCategory
 from secretariat.features.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import parse_report_year
@@ -531,14 +528,6 @@ def test_a_firm_is_accompanied_once_whatever_its_appointments(app: Application, 
 
 
 @pytest.mark.usefixtures("firms")
-def test_the_budget_is_told_of_a_whole_year_only(app: Application) -> None:
-    with app.store.write("Sample") as unit:
-        for year in (2026, 2026, 2027):
-            unit.add(Expense(label="Loyer", year=year, nature=ExpenseCategory.RENTS, paid=Decimal(600)))
-    assert (app.reports.report(2026).value("budget"), app.reports.report(2027).get("budget")) == (120_000, None)
-
-
-@pytest.mark.parametrize("joined_on", [None, LONG_AGO])
 def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on: date | None, tmp_path: Path) -> None:
     create_with_members(app, {"joined_on": joined_on, "headcount": 12, "headcount_on": TODAY}, entered_on=TODAY)
     report = app.reports.report(2026)

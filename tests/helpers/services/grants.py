@@ -7,7 +7,10 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant
+from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.rules import CategoryKey
+from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant, SaveGrantInstalment
 from secretariat.features.grants.rows import GrantRow
 from secretariat.features.grants.service import GrantsService
 
@@ -29,3 +32,18 @@ def granted(app: Application, amount: int = 120_000, **other: Any) -> int:
 
 def row(app: Application, id_: int) -> GrantRow:
     return app.service(GrantsService).detail(id_).row
+
+
+def pay(app: Application, id_: int, amount: int | str, **other: Any) -> None:
+    values = {"done_on": PAID_ON} | other
+    app.service(GrantsService).save_instalment(SaveGrantInstalment(subsidy_id=id_, amount=Decimal(amount), **values))
+
+
+def category_id(app: Application, key: CategoryKey) -> int:
+    return next(category.id for category in app.finance.categories() if category.key is key)
+
+
+def book(app: Application, amount: int, key: CategoryKey, on: date = PAID_ON, **other: Any) -> int:
+    """Record an income, or an expense if the amount is negative, outside any grant."""
+    split = SplitDraft(Decimal(amount), category_id=category_id(app, key))
+    return app.finance.save_transaction(SaveTransaction(paid_on=on, splits=(split,), **other))

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, time
 from decimal import Decimal
+from pathlib import Path
 from typing import Any
 
 from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton, QWidget
@@ -41,7 +42,9 @@ from secretariat.features.events.ui.registration_and_ticket_forms import (
     open_ticket_types_form,
 )
 from secretariat.features.grants.ui.forms import (
-    open_expense_form,
+    open_action_budget_form,
+    open_expense_import_form,
+    open_expense_shares_form,
     open_grant_answers_form,
     open_grant_form,
     open_grant_step_form,
@@ -457,7 +460,12 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, subsidies": [
         (open_grant_form, lambda window: grants(window).new_record()),
         (open_grant_step_form, lambda window: grants(window, 5).open_sent_date_form()),
-        (open_expense_form, lambda window: grants(window, 5).edit_expense(None)),
+        (open_expense_shares_form, lambda window: grants(window, 1).edit_expense(None)),
+        (open_action_budget_form, lambda window: grants(window, 5).edit_budget()),
+        (
+            open_expense_import_form,
+            lambda window: open_expense_import_form(view := grants(window, 5), view.overview, view.row, Path("a.csv")),
+        ),
         (open_grant_answers_form, lambda window: grants(window, 5).dossier_card.entries.lines()[0].click()),
     ],
     "dues, instalments": [(build_instalments_form, instalments)],

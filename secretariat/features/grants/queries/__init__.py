@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
@@ -14,26 +15,33 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, get_currency, round_half_up
 from secretariat.core.text_normalization import normalize
-from secretariat.features.association.queries import load_association
+from secretariat.features.association.queries import load_association, load_first_unlocked_date
 from secretariat.features.association.rules import ASSEMBLIES, MembershipPeriod, compute_membership_period
+from secretariat.features.finance.queries.accounts import load_account_rows, load_category_rows
 from secretariat.features.grants import rules as shares_and_funding_limits
-from secretariat.features.grants.models import Expense, ExpenseShare, Funder, Grant, GrantFile, GrantStep
+from secretariat.features.grants.models import ActionBudget, ExpenseShare, Funder, Grant, GrantFile, GrantStep
+from secretariat.features.grants.queries import book
 from secretariat.features.grants.rows import (
     AccountsVote,
-    ExpenseShareRow,
-    GrantBankLine,
     GrantDeadline,
     GrantDetail,
-    GrantExpenseRow,
     GrantFileRow,
+    GrantIncomeRow,
     GrantRow,
     GrantsOverview,
     GrantStepRow,
     GrantYearTotal,
-    ReceivedInstalmentRow,
     sum_optional_amounts,
 )
-from secretariat.features.grants.rules import AHEAD_DAYS, QUESTIONS, ZERO, AidType, GrantStatus
+from secretariat.features.grants.rules import (
+    AHEAD_DAYS,
+    PAYMENT_STEPS,
+    QUESTIONS,
+    ZERO,
+    AidType,
+    GrantStatus,
+    GrantStepKind,
+)
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import MeetingState, MinutesState
 from secretariat.features.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, parse_report_year
@@ -44,7 +52,8 @@ from secretariat.features.tasks.models import Task
 from secretariat.features.tasks.queries import IS_PLANNED
 
 IS_FUNDABLE = Task.party_id.is_(None) & (
-    IS_PLANNED | Task.id.in_(select(Grant.action_id).union(select(ExpenseShare.action_id)))
+    IS_PLANNED
+    | Task.id.in_(select(Grant.action_id).union(select(ExpenseShare.action_id), select(ActionBudget.action_id)))
 )
 """Selects the tasks that a grant may fund. A task about a member is left out, because it is erased with the member."""
 
@@ -70,10 +79,15 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
     query = select(Grant, Funder.name, Task.text).select_from(Grant).join(Funder).join(Task)
     if not (records := session.execute(query).all()):
         return ()
-    steps, grant_currency = _load_steps(session), load_grant_currency(session)
+    steps, grant_currency = defaultdict(list), load_grant_currency(session)
+    for step in session.scalars(select(GrantStep).order_by(GrantStep.id)):
+        steps[step.subsidy_id].append(step)
+    awards, payments = book.load_awards(session), book.load_grant_payments(session)
     rows = []
     for grant, funder, action in records:
         first, last = (load_financial_year(session, year) for year in (grant.year_from, grant.year_to))
+        granted, given_up = awards.get(grant.id, (grant.granted_in_kind, ZERO))
+        is_paid = sum_optional_amounts(payment.amount for payment in payments[grant.id]) + given_up == granted
         rows.append(
             copy_fields(
                 GrantRow,
@@ -84,19 +98,46 @@ def load_grants(session: Session, today: date) -> tuple[GrantRow, ...]:
                 currency=grant_currency,
                 today=today,
                 years=first.label if first == last else f"{first.year}-{last.ends_on.year}",
-                steps=tuple(steps[grant.id]),
+                granted=granted,
+                given_up=given_up,
+                steps=tuple(_iter_steps(steps[grant.id], payments[grant.id], is_paid=is_paid)),
                 needs_convention=False,
             )
         )
     return tuple(sorted((replace(row, needs_convention=_needs_agreement(row, rows)) for row in rows), key=_sort_key))
 
 
-def _load_steps(session: Session) -> dict[int, list[GrantStepRow]]:
-    records = session.scalars(select(GrantStep).order_by(GrantStep.id)).all()
-    steps = defaultdict(list)
-    for step in records:
-        steps[step.subsidy_id].append(copy_fields(GrantStepRow, step, line_id=None))
-    return steps
+def _iter_steps(
+    steps: Sequence[GrantStep], payments: Sequence[GrantIncomeRow], *, is_paid: bool
+) -> Iterator[GrantStepRow]:
+    """Yield a grant's payments, each with the step that planned it, then its other steps.
+
+    A payment is the planned advance of its amount, else the balance if it is the last of a grant that is paid. What
+    is still planned for such a grant is left out.
+    """
+    pending = sorted(steps, key=lambda step: step.due_on or date.max)
+    for payment in payments:
+        advances = (
+            step
+            for step in pending
+            if (step.kind, step.amount) == (GrantStepKind.ADVANCE, payment.amount)
+            and step.last_transaction_id < payment.id
+        )
+        is_last = is_paid and payment is payments[-1]
+        balance = next((step for step in pending if is_last and step.kind is GrantStepKind.BALANCE), None)
+        plan = balance or next(advances, None)
+        row = GrantStepRow(kind=GrantStepKind.BALANCE if is_last and len(payments) > 1 else GrantStepKind.ADVANCE)
+        if plan is not None:
+            pending.remove(plan)
+            row = _build_step_row(plan)
+        yield replace(
+            row, done_on=payment.on, amount=payment.amount, transaction_id=payment.id, account_id=payment.account_id
+        )
+    yield from (_build_step_row(step) for step in pending if not (is_paid and step.kind in PAYMENT_STEPS))
+
+
+def _build_step_row(step: GrantStep) -> GrantStepRow:
+    return copy_fields(GrantStepRow, step, transaction_id=None, account_id=None)
 
 
 def _needs_agreement(row: GrantRow, rows: list[GrantRow]) -> bool:
@@ -127,47 +168,18 @@ def load_grant_deadlines(session: Session, today: date, days: int = AHEAD_DAYS) 
     return tuple(sorted(upcoming, key=lambda deadline: deadline.due_on))
 
 
-def load_received_instalments(session: Session, first_on: date, last_on: date) -> tuple[ReceivedInstalmentRow, ...]:
-    """Load the grant instalments received between two dates inclusive, oldest first."""
-    return _collect_received(load_grants(session, last_on), first_on, last_on)
-
-
-def _collect_received(rows: tuple[GrantRow, ...], first_on: date, last_on: date) -> tuple[ReceivedInstalmentRow, ...]:
-    payments = (
-        copy_fields(
-            ReceivedInstalmentRow,
-            row,
-            id=instalment.id,
-            subsidy_id=row.id,
-            on=instalment.done_on,
-            amount=instalment.amount,
-        )
-        for row in rows
-        for instalment in row.instalments
-        if instalment.done_on and first_on <= instalment.done_on <= last_on
-    )
-    return tuple(sorted(payments, key=lambda payment: (payment.on, payment.id)))
-
-
 def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], year: int) -> GrantYearTotal:
-    """Compute the public money received in a financial year and the legal thresholds that it exceeds.
-
-    The year's budget is estimated from the recorded expenses.
-    """
+    """Compute the public money received in a financial year and the legal thresholds that it exceeds."""
     period, grant_currency = load_financial_year(session, year), load_grant_currency(session)
-    received = sum_optional_amounts(
-        payment.amount
-        for payment in _collect_received(rows, period.starts_on, period.ends_on)
-        if payment.aid.is_counted
-    )
-    budget = max(received, session.scalar(select(func.sum(Expense.paid)).where(Expense.year == year)) or 0)
+    income = [income for income in book.load_grant_income(session) if period.starts_on <= income.on <= period.ends_on]
+    counted_ids = {row.id for row in rows if row.aid.is_counted}
+    received = sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id in counted_ids)
+    budget = max(received, book.load_year_expenses(session, year))
     return GrantYearTotal(
         year=year,
         label=period.label,
         received=received,
-        loose=sum_optional_amounts(
-            line.amount for line in load_unlinked_grant_lines(session) if period.starts_on <= line.on <= period.ends_on
-        ),
+        loose=sum_optional_amounts(payment.amount for payment in income if payment.subsidy_id is None),
         needs_auditor=received
         > shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, grant_currency),
         tells_salaries=received
@@ -179,18 +191,23 @@ def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], year:
     )
 
 
-def load_unlinked_grant_lines(session: Session) -> tuple[GrantBankLine, ...]:
-    """Load the bank lines categorised as grants but linked to none; empty while bank statements are off."""
-    return ()
+def load_unlinked_income(session: Session) -> tuple[GrantIncomeRow, ...]:
+    """Load the income of the category of grants that can still be tied to one, oldest first."""
+    open_on = load_first_unlocked_date(session)
+    return tuple(
+        income for income in book.load_grant_payments(session)[None] if income.amount > 0 and income.on >= open_on
+    )
 
 
 def load_grants_overview(session: Session, today: date) -> GrantsOverview:
-    """Load all grants with the yearly totals, unlinked bank lines, and names of funders and actions."""
+    """Load all grants with the yearly totals, and what their forms offer."""
     rows, year = load_grants(session, today), load_financial_year_containing(session, today).year
     return GrantsOverview(
         rows=rows,
         totals=tuple(compute_grant_year_total(session, rows, total_year) for total_year in (year - 1, year)),
-        unlinked_lines=load_unlinked_grant_lines(session),
+        unlinked_income=load_unlinked_income(session),
+        accounts=tuple(load_account_rows(session)),
+        categories=tuple(load_category_rows(session)),
         funders=tuple(sorted({row.funder for row in rows}, key=normalize)),
         actions=tuple(sorted(set(session.scalars(select(Task.text).where(IS_FUNDABLE))), key=normalize)),
         year=year,
@@ -221,9 +238,10 @@ def load_grant_detail(session: Session, subsidy_id: int, today: date) -> GrantDe
         for other in not_refused
         if other.action_id == row.action_id and other is not row and other.aid is not AidType.IN_KIND
     )
-    costs, other_costs = _load_costs(session, row)
+    costs, other_costs = book.load_costs(session, row)
+    lines = book.load_statement_lines(session, row, costs)
     files = session.scalars(select(GrantFile).where(GrantFile.subsidy_id == row.id).order_by(GrantFile.id))
-    action_expenses = select(Expense.id).join(ExpenseShare).where(ExpenseShare.action_id == row.action_id)
+    last_budget = select(ActionBudget.id).filter_by(action_id=row.action_id, year=row.year_from - 1)
     de_minimis_amounts = (
         other.amount
         for other in not_refused
@@ -233,6 +251,8 @@ def load_grant_detail(session: Session, subsidy_id: int, today: date) -> GrantDe
         row=row,
         costs=costs,
         other_costs=other_costs,
+        lines=lines,
+        receipts=book.load_receipts(session, row),
         co_funding=tuple(contribution for contribution in contributions if contribution[1]),
         unreported=tuple(
             other
@@ -243,35 +263,9 @@ def load_grant_detail(session: Session, subsidy_id: int, today: date) -> GrantDe
         files=tuple(copy_fields(GrantFileRow, file) for file in files),
         answers=_load_answers(session, row.id),
         vote=next((vote for vote in load_accounts_votes(session) if vote.year == row.year_to), None),
-        can_carry=not costs
-        and session.scalar(action_expenses.where(Expense.year == row.year_from - 1).limit(1)) is not None,
+        can_carry=not any(line.planned for line in lines) and session.scalar(last_budget.limit(1)) is not None,
         party_id=session.scalar(select(Party.id).join(Membership).where(Party.folded_name == row.funder).limit(1)),
     )
-
-
-def _load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, ...], tuple[GrantExpenseRow, ...]]:
-    """Load the expenses of a grant's years as (those that its action has a share of, the others)."""
-    within = Expense.year.between(row.year_from, row.year_to)
-    query = select(ExpenseShare, Task.text).select_from(ExpenseShare).join(Task).join(Expense).where(within)
-    by_expense = defaultdict(list)
-    for share, name in session.execute(query.order_by(ExpenseShare.id)):
-        by_expense[share.expense_id].append((share, name))
-    empty_share = ExpenseShareRow(action_id=row.action_id, action=row.action, percent=0, kept=ZERO, planned=ZERO)
-    costs: list[GrantExpenseRow] = []
-    other_costs: list[GrantExpenseRow] = []
-    for expense in session.scalars(select(Expense).where(within).order_by(Expense.year, Expense.id)):
-        percents = [share.percent for share, _name in by_expense[expense.id]]
-        amounts = shares_and_funding_limits.split_expense(expense.paid, percents, row.currency)
-        shares = tuple(
-            copy_fields(ExpenseShareRow, share, action=name, kept=amount, planned=share.planned or ZERO)
-            for (share, name), amount in zip(by_expense[expense.id], amounts, strict=True)
-        )
-        own = next((share_row for share_row in shares if share_row.action_id == row.action_id), empty_share)
-        excess = shares_and_funding_limits.compute_overclaimed_amount(expense.paid, percents, row.currency)
-        (other_costs if own is empty_share else costs).append(
-            copy_fields(GrantExpenseRow, expense, number=len(costs) + 1, shares=shares, own=own, twice=excess)
-        )
-    return tuple(costs), tuple(other_costs)
 
 
 def _load_answers(session: Session, subsidy_id: int) -> dict[str, str]:

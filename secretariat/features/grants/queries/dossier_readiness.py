@@ -115,7 +115,7 @@ class _DossierDocumentFinder:
                 file for file in self._grant_detail.files if file.step is self._step and file.paper is document_kind
             ]
             row: DossierDocumentRow | None = getattr(self, f"_build_{document_kind.value}_row")()
-            if document_kind is GrantDocumentKind.VOUCHERS and attached:
+            if document_kind is GrantDocumentKind.VOUCHERS and (attached or self._grant_detail.receipts):
                 yield self._describe_vouchers()
             elif attached:
                 yield DossierDocumentRow(
@@ -184,11 +184,11 @@ class _DossierDocumentFinder:
             if (grant_detail.planned if self._is_request else grant_detail.actual_cost)
             else "",
         }
-        for cost in grant_detail.costs if self._is_request and grant_detail.planned else ():
-            if not cost.own.planned:
-                answers[_("Forecast of “{label}”, in the expenses", label=cost.label)] = ""
-        for cost in () if self._is_request else grant_detail.costs_to_explain:
-            answers[_("Gap of “{label}”", label=cost.label)] = grant_detail.answers.get(f"{GAP_KEY_PREFIX}{cost.id}")
+        for line in grant_detail.lines if self._is_request and grant_detail.planned else ():
+            if not line.planned:
+                answers[_("Forecast of “{label}”, in the budget", label=line.label)] = ""
+        for line in () if self._is_request else grant_detail.lines_to_explain:
+            answers[_("Gap of “{label}”", label=line.label)] = grant_detail.answers.get(f"{GAP_KEY_PREFIX}{line.id}")
         missing = tuple(label for label, answer in answers.items() if not answer)
         detail = _(
             "cerfa {number}, {count} answers of {all}",
@@ -342,15 +342,20 @@ class _DossierDocumentFinder:
     def _describe_vouchers(self) -> DossierDocumentRow:
         """Build the row of expense receipts, numbered like the expense table; unassigned ones come last."""
         numbers = {cost.id: cost.number for cost in self._grant_detail.costs}
-        files = [file for file in self._grant_detail.files if file.paper is GrantDocumentKind.VOUCHERS]
-        files.sort(key=lambda file: numbers.get(file.expense_id or 0, len(numbers) + 1))
-        expense_ids = {file.expense_id for file in files}
+        files: list[tuple[int | None, str, str]] = [(id_, *file) for id_, file in self._grant_detail.receipts.items()]
+        files += (
+            (file.expense_id, file.name, file.digest)
+            for file in self._grant_detail.files
+            if file.paper is GrantDocumentKind.VOUCHERS
+        )
+        files.sort(key=lambda file: numbers.get(file[0] or 0, len(numbers) + 1))
+        expense_ids = {id_ for id_, _name, _digest in files}
         without_voucher = [
             cost.label for cost in self._grant_detail.costs if cost.own.kept and cost.id not in expense_ids
         ]
         missing = tuple(without_voucher) if expense_ids <= numbers.keys() else ()
         numbered_files = tuple(
-            (f"{numbers.get(file.expense_id or 0, len(numbers) + 1):02}-{file.name}", file.digest) for file in files
+            (f"{numbers.get(id_ or 0, len(numbers) + 1):02}-{name}", digest) for id_, name, digest in files
         )
         return self._build_row(
             GrantDocumentKind.VOUCHERS,
@@ -370,9 +375,9 @@ class _DossierDocumentFinder:
                 GrantDocumentKind.STORY, _("the expenses have changed since"), DocumentReadiness.TO_READ
             )
         if unexplained := tuple(
-            cost.label
-            for cost in grant_detail.costs_to_explain
-            if not grant_detail.answers.get(f"{GAP_KEY_PREFIX}{cost.id}")
+            line.label
+            for line in grant_detail.lines_to_explain
+            if not grant_detail.answers.get(f"{GAP_KEY_PREFIX}{line.id}")
         ):
             detail = _("gap to explain: {lines}", lines=", ".join(unexplained))
             return self._build_row(GrantDocumentKind.STORY, detail, DocumentReadiness.TO_COMPLETE, lacks=unexplained)

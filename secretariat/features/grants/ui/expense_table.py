@@ -1,18 +1,20 @@
-"""Show a grant's expenses, with their shares as bars and a fixed total row."""
+"""Show the budget of a grant's action, and its expenses with their shares as bars."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from datetime import date
 from decimal import Decimal
+from typing import Any
 
 from PySide6.QtCore import QModelIndex, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import NOTHING
+from secretariat.core.locale_formatting import NOTHING, format_short_date
 from secretariat.features.grants import text as grants_text
-from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow
+from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow, StatementLine
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
@@ -65,117 +67,156 @@ class _ExpenseTotalRow(QWidget):
         painter.end()
 
 
-class GrantExpensesCard(CardPanel):
-    """Show a grant's expenses. ``edit_requested`` emits the expense on Enter, F2 or a click on its bar."""
+class _AmountsCard(CardPanel):
+    """Show a titled table of amounts with its totals. ``edit_requested`` emits the row on Enter or F2."""
 
     edit_requested = Signal(object)
+    _detail: GrantDetail | None = None
 
-    def __init__(
-        self, on_add: Callable[[], object], on_copy_last_year: Callable[[], object], on_import: Callable[[], object]
-    ) -> None:
+    def __init__(self, title: str, hint: str, *buttons: QWidget) -> None:
         super().__init__(margins=(1, 8, 1, 6), spacing=0)
-        self._detail: GrantDetail | None = None
-        self._tokens: dict[int, str] = {}
-        self.title, self.legend = label("", "sub"), Legend()
-        self.add_button = button(_("Expense"), "link", icon="plus", on=on_add, compact=True, tip=_("Add an expense"))
-        self.import_button = button(_("Import…"), "link", icon="upload", on=on_import, compact=True)
-        self.carry_button = button("", "link", icon="copy", on=on_copy_last_year, compact=True)
-        self.hint = label(_("Each expense is typed once, then shared between the actions."), "small", wrap=True)
+        self.title, self.hint = label(title, "sub"), label(hint, "small", wrap=True)
         self.hint.setContentsMargins(_LEAD, 4, _LEAD, 8)
         self.model = RowTableModel(self._build_columns(), parent=self)
-        self.table = RowTableView(self.model, row_height=_ROW_HEIGHT, lead=_LEAD, name=_("Expenses of the action"))
+        self.table = RowTableView(self.model, row_height=_ROW_HEIGHT, lead=_LEAD, name=title)
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.total = _ExpenseTotalRow(self.table)
-        self.add(
-            row(self.title, None, self.carry_button, self.import_button, self.add_button, margins=(_LEAD, 0, 8, 0)),
-            self.hint,
-            self.table,
-            self.total,
-            row(self.legend, margins=(_LEAD, 0, 8, 2)),
-        )
+        self.add(row(self.title, None, *buttons, margins=(_LEAD, 0, 8, 0)), self.hint, self.table, self.total)
         self.table.activated_row.connect(self.edit_requested)
         self.table.edit_requested.connect(self.edit_requested)
-        self.table.clicked.connect(self._on_clicked)
+
+    def _build_columns(self) -> list[TableColumn]:
+        raise NotImplementedError
 
     def _format_amount(self, amount: Decimal) -> str:
         return (
             grants_text.format_grant_amount(amount, self._detail.row.currency) if self._detail and amount else NOTHING
         )
 
-    def _format_label(self, cost: GrantExpenseRow) -> str:
-        is_multi_year = self._detail is not None and self._detail.row.year_from != self._detail.row.year_to
-        return f"{cost.year} · {cost.label}" if is_multi_year else cost.label
-
-    def _format_variance(self, cost: GrantExpenseRow) -> str:
-        detail = self._detail
-        is_gap = detail is not None and detail.uses_actual_cost and cost in detail.costs_to_explain
-        return (
-            grants_text.format_budget_variance(cost.own.planned, cost.own.kept, detail.row.currency)
-            if detail and is_gap
-            else ""
-        )
-
-    def _compute_amount_width(self) -> int:
-        """Return the column width for the longest amount, in pixels at 100 % zoom."""
+    def _build_amount_column(
+        self, key: str, title: Callable[[], str], get_amount: Callable[[Any], Decimal], **more: Any
+    ) -> TableColumn:
+        """Build a column that is wide enough for the longest amount."""
         detail, look = self._detail, theme.current()
-        amounts = [detail.actual_cost, detail.planned] if detail else []
-        for cost in detail.costs if detail else ():
-            amounts += (cost.paid, cost.own.kept, cost.own.planned)
+        amounts = [detail.actual_cost, detail.planned, *(cost.paid for cost in detail.costs)] if detail else []
         metrics = QFontMetrics(theme.with_tabular_figures(look.font("bodym")))
         longest = max((metrics.horizontalAdvance(self._format_amount(amount)) for amount in amounts), default=0)
-        return max(_AMOUNT_WIDTH, (longest + 2 * PADDING) * 100 // look.px(100) + 2)
+        return TableColumn(
+            key=key,
+            title=title,
+            text=lambda line: self._format_amount(get_amount(line)),
+            value=get_amount,
+            align="right",
+            width=max(_AMOUNT_WIDTH, (longest + 2 * PADDING) * 100 // look.px(100) + 2),
+            min_width=104,
+            **more,
+        )
+
+    def _show_rows(self, detail: GrantDetail, rows: Sequence[Any], **totals: Decimal) -> None:
+        self._detail, look = detail, theme.current()
+        self.model.replace(rows)
+        self.table.column_layout.set_columns(self._build_columns())
+        self.table.column_layout.fit()
+        self.table.setFixedHeight(
+            look.px(_HEADER_HEIGHT) + look.px(_ROW_HEIGHT) * min(len(rows), _MAX_VISIBLE_ROWS) + 1
+        )
+        self.total.setFixedHeight(look.px(_ROW_HEIGHT))
+        self.total.texts = {"label": _("Total")} | {key: self._format_amount(total) for key, total in totals.items()}
+        self.total.setAccessibleName(", ".join(self.total.texts.values()))
+        self.total.update()
+        for widget in (self.table, self.total):
+            widget.setVisible(bool(rows))
+        self.hint.setVisible(not rows)
+
+
+class ActionBudgetCard(_AmountsCard):
+    """Show the budget of a grant's action beside what it spent, by category."""
+
+    def __init__(self, on_copy_last_year: Callable[[], object]) -> None:
+        carry_button = button("", "link", icon="copy", on=on_copy_last_year, compact=True)
+        edit_button = button(_("Type the budget"), "link", icon="edit", on=self._request_edit, compact=True)
+        super().__init__(
+            _("Budget of the action"), _("Type what you plan to spend in each category."), carry_button, edit_button
+        )
+        self.carry_button, self.edit_button = carry_button, edit_button
+
+    def _request_edit(self) -> None:
+        self.edit_requested.emit(None)
+
+    def _format_variance(self, line: StatementLine) -> str:
+        detail = self._detail
+        if detail is None or not detail.uses_actual_cost or line not in detail.lines_to_explain:
+            return ""
+        return grants_text.format_budget_variance(line.planned, line.kept, detail.row.currency)
 
     def _build_columns(self) -> list[TableColumn]:
-        def build_amount_column(
-            key: str, title: Callable[[], str], get_amount: Callable[[GrantExpenseRow], Decimal], **more: object
-        ) -> TableColumn:
-            return TableColumn(
-                key=key,
-                title=title,
-                text=lambda cost: self._format_amount(get_amount(cost)),
-                value=get_amount,
-                align="right",
-                width=self._compute_amount_width(),
-                min_width=104,
-                **more,  # type: ignore[arg-type]
-            )
-
         return [
-            TableColumn(
-                key="label",
-                title=lambda: _("Expense"),
-                text=self._format_label,
-                kind="strong",
-                stretch=2,
-                min_width=150,
-                width=160,
+            TableColumn(key="label", title=lambda: _("Category"), kind="strong", stretch=1, min_width=150, width=160),
+            self._build_amount_column(
+                "planned",
+                lambda: _("Forecast"),
+                lambda line: line.planned,
+                kind="muted",
+                tip=self._format_variance,
+                tone=lambda line: "warn" if self._format_variance(line) else "",
             ),
-            build_amount_column("paid", lambda: _("Paid in all"), lambda cost: cost.paid, kind="muted"),
+            self._build_amount_column("kept", lambda: _("Spent in fact"), lambda line: line.kept, kind="strong"),
+        ]
+
+    def show_detail(self, detail: GrantDetail, *, can_write: bool) -> None:
+        """Show the budget of a grant."""
+        self._show_rows(detail, detail.lines, planned=detail.planned, kept=detail.actual_cost)
+        self.edit_button.setVisible(can_write)
+        self.carry_button.setText(_("Take over {year}", year=str(detail.row.year_from - 1)))
+        self.carry_button.setVisible(can_write and detail.can_carry)
+
+
+def build_day_column() -> TableColumn:
+    """Build the column of an expense's date, or of its year if it has none."""
+    return TableColumn(
+        key="on",
+        title=lambda: _("Day"),
+        text=lambda cost: format_short_date(cost.on) if cost.on else str(cost.year),
+        sort=lambda cost: (cost.year, cost.on or date.min),
+        width=112,
+    )
+
+
+class GrantExpensesCard(_AmountsCard):
+    """Show the expenses charged to a grant's action; a click on a bar emits ``edit_requested`` too."""
+
+    def __init__(self, on_add: Callable[[], object], on_import: Callable[[], object]) -> None:
+        add_button = button(_("Choose expenses"), "link", icon="plus", on=on_add, compact=True)
+        import_button = button(_("Import…"), "link", icon="upload", on=on_import, compact=True)
+        hint = _("Choose them among your transactions: nothing is typed twice.")
+        super().__init__(_("Expenses of the action"), hint, import_button, add_button)
+        self.add_button, self.import_button, self.legend = add_button, import_button, Legend()
+        self._tokens: dict[int, str] = {}
+        self.add(row(self.legend, margins=(_LEAD, 0, 8, 2)))
+        self.table.clicked.connect(self._on_clicked)
+
+    def _build_columns(self) -> list[TableColumn]:
+        return [
+            TableColumn(key="label", title=lambda: _("Expense"), kind="strong", stretch=3, min_width=130, width=140),
+            build_day_column(),
+            self._build_amount_column("paid", lambda: _("Paid in all"), lambda cost: cost.paid, kind="muted"),
             TableColumn(
                 key="shares",
-                title=lambda: _("Shared between the actions"),
-                text=_format_shares,
-                tip=_format_shares,
+                title=lambda: _("Share of the action"),
+                text=format_shares,
+                tip=format_shares,
                 paint=self._paint_bar,
-                stretch=3,
+                stretch=1,
                 min_width=110,
-                width=180,
+                width=130,
                 sort=lambda cost: cost.own.percent,
             ),
-            build_amount_column(
+            self._build_amount_column(
                 "kept",
                 lambda: _("Kept here"),
                 lambda cost: cost.own.kept,
                 kind="strong",
                 tone=lambda cost: "bad" if cost.twice else "",
-            ),
-            build_amount_column(
-                "planned",
-                lambda: _("Forecast"),
-                lambda cost: cost.own.planned,
-                kind="muted",
-                tip=self._format_variance,
-                tone=lambda cost: "warn" if self._format_variance(cost) else "",
             ),
         ]
 
@@ -207,7 +248,6 @@ class GrantExpensesCard(CardPanel):
 
     def show_detail(self, detail: GrantDetail, *, can_write: bool) -> None:
         """Show the expenses of a grant."""
-        self._detail, look = detail, theme.current()
         names = {
             share.action_id: share.action for cost in detail.costs for share in cost.shares if share is not cost.own
         }
@@ -218,32 +258,13 @@ class GrantExpensesCard(CardPanel):
         if any(sum(share.percent for share in cost.shares) < 100 for cost in detail.costs):
             parts.append(_build_bar_part(1, "neutral_fill", _("no action")))
         self.legend.set_parts(parts)
-        self.title.setText(_("What the action cost") if detail.uses_actual_cost else _("What the action will cost"))
-        self.model.replace(detail.costs)
-        self.table.column_layout.set_columns(self._build_columns())
-        self.table.column_layout.fit()
-        self.table.setFixedHeight(
-            look.px(_HEADER_HEIGHT) + look.px(_ROW_HEIGHT) * min(len(detail.costs), _MAX_VISIBLE_ROWS) + 1
-        )
-        self.total.setFixedHeight(look.px(_ROW_HEIGHT))
-        self.total.texts = {
-            "label": _("Total"),
-            "kept": self._format_amount(detail.actual_cost),
-            "planned": self._format_amount(detail.planned),
-        }
-        self.total.setAccessibleName(", ".join(self.total.texts.values()))
-        self.total.update()
-        for widget in (self.table, self.total):
-            widget.setVisible(bool(detail.costs))
+        self._show_rows(detail, detail.costs, kept=detail.actual_cost)
         self.legend.setVisible(len(parts) > 1)
-        self.hint.setVisible(not detail.costs)
         self.add_button.setVisible(can_write)
         self.import_button.setVisible(can_write)
-        self.carry_button.setText(_("Take over {year}", year=str(detail.row.year_from - 1)))
-        self.carry_button.setVisible(can_write and detail.can_carry)
 
 
-def _format_shares(cost: GrantExpenseRow) -> str:
+def format_shares(cost: GrantExpenseRow) -> str:
     return ", ".join(f"{share.action} {grants_text.format_whole_percent(share.percent)}" for share in cost.shares)
 
 

@@ -1,10 +1,10 @@
-"""Open the forms of a grant: application, steps, payments, expenses, questionnaire and narrative."""
+"""Open the forms of a grant: application, steps, payments, budget, shares, questionnaire and narrative."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict
 from decimal import Decimal
+from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -14,21 +14,22 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
-from secretariat.core.locale_formatting import NOTHING, format_date, format_number, format_short_date
-from secretariat.core.text_normalization import name_key
-from secretariat.features.grants import rules as shares_and_funding_limits
-from secretariat.features.grants import text as grants_text
+from secretariat.core.locale_formatting import format_date, format_money, format_number, format_short_date
+from secretariat.core.text_normalization import name_key, search_key
+from secretariat.features.finance.routes import NewTransactionRoute
+from secretariat.features.finance.rules import CategoryKey, CategoryKind
+from secretariat.features.finance.ui.shared.pickers import AccountComboBox
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,
     RecordGrantDecision,
+    SaveActionBudget,
     SaveGrant,
     SaveGrantAnswers,
-    SaveGrantExpense,
     SaveGrantInstalment,
     SetGrantStepDates,
+    ShareExpenses,
 )
 from secretariat.features.grants.rows import (
-    GrantBankLine,
     GrantDetail,
     GrantDossier,
     GrantExpenseRow,
@@ -42,15 +43,16 @@ from secretariat.features.grants.rules import (
     QUESTIONS,
     STORY_KEY,
     AidType,
-    ExpenseCategory,
     GrantStepKind,
     compute_grant_payment_due_date,
     compute_report_due_date,
     get_cerfa_number,
     parse_full_time_equivalent,
+    split_expense,
 )
 from secretariat.features.grants.service import GrantsService
-from secretariat.features.grants.text import format_budget_variance, format_grant_amount
+from secretariat.features.grants.text import format_budget_variance, format_grant_amount, format_whole_percent
+from secretariat.features.grants.ui.expense_table import build_day_column, format_shares
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
@@ -59,9 +61,13 @@ from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-from secretariat.ui.widgets.validated_form_grid import FieldValidator, FormWidget, set_control_value
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.validated_form_grid import FieldValidator, FormWidget
 
 _YEAR_ERROR, PERCENT_ERROR = N_("Type a year in four figures."), N_("Type a whole percentage, from 1 to 100.")
 
@@ -221,32 +227,17 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
     return dialog
 
 
+def _build_account_field(overview: GrantsOverview, account_id: int | None = None) -> AccountComboBox:
+    field = AccountComboBox([])
+    field.set_accounts(overview.accounts, account_id)
+    return field
+
+
 def open_grant_instalment_form(
-    page: Page, row: GrantRow, step: GrantStepRow, unlinked_lines: Sequence[GrantBankLine], line_id: int | None = None
+    page: Page, overview: GrantsOverview, detail: GrantDetail, step: GrantStepRow
 ) -> FormDialog:
-    """Open the form of an expected or received payment. Choosing a bank line sets its date and amount."""
-    service, lines = (
-        page.context.opened.service(GrantsService),
-        {bank_line.id: bank_line for bank_line in unlinked_lines},
-    )
-    if step.line_id and step.done_on and step.amount:
-        lines[step.line_id] = GrantBankLine(id=step.line_id, on=step.done_on, amount=step.amount, text="")
-    choices = [
-        (
-            bank_line.id,
-            " · ".join(
-                filter(
-                    None,
-                    (
-                        format_short_date(bank_line.on),
-                        format_grant_amount(bank_line.amount, row.currency),
-                        bank_line.text,
-                    ),
-                )
-            ),
-        )
-        for bank_line in lines.values()
-    ]
+    """Open the form of a payment, which is only planned until it has a date of receipt."""
+    service, row = page.context.opened.service(GrantsService), detail.row
     notified_on = row.step(GrantStepKind.DECISION).done_on
     legal_hint = ""
     if notified_on and not row.instalments:
@@ -259,186 +250,191 @@ def open_grant_instalment_form(
         _("Amount"),
         MoneyEdit(currency=row.currency),
         6,
-        help=_("{amount} to come", amount=format_grant_amount(row.awaited, row.currency)),
+        help=_("{amount} to come", amount=format_grant_amount(row.awaited - detail.withheld, row.currency)),
     )
     form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in PAYMENT_STEPS]), 6)
     form.add("due_on", _("Payment expected on"), _build_date_field(row, DateTense.COMING), 6, help=legal_hint)
     form.add("done_on", _("Money came on"), _build_date_field(row, DateTense.PAST), 6)
-    form.add(
-        "line_id",
-        _("Line of the bank"),
-        ComboField([(None, NOTHING), *choices]),
-        help=_("Class the line as a grant in “Bank”: it finds the payment of its amount by itself."),
-    )
-
-    if "bank" not in page.context.features:
-        form.fields["line_id"].hide()  # it still carries the line of an earlier payment
-
-    def fill_from_bank_line(key: str = "line_id") -> None:
-        line = lines.get(form.value("line_id"))
-        for name, attribute in (("amount", "amount"), ("done_on", "on")) if key == "line_id" else ():
-            form.fields[name].control.setEnabled(line is None)
-            if line is not None:
-                set_control_value(form.fields[name].control, getattr(line, attribute))
-
-    form.changed.connect(fill_from_bank_line)
+    if row.aid is not AidType.IN_KIND:
+        hint = _("Once the money has come, it is among your transactions: do not type it there again.")
+        form.add("account_id", _("Account"), _build_account_field(overview, step.account_id), help=hint)
     dialog = FormDialog(
         page,
         form,
         title=_("Payment of the subsidy"),
         subtitle=f"{row.title} · {row.funder}",
         verb=_("Save"),
-        make=lambda typed: SaveGrantInstalment(subsidy_id=row.id, id=step.id, version=step.version, **typed),
+        make=lambda typed: SaveGrantInstalment(
+            subsidy_id=row.id, id=step.id, version=step.version, transaction_id=step.transaction_id, **typed
+        ),
         send=service.save_instalment,
         size=QSize(640, 410),
-        draft_name=f"subsidy-payment:{row.id}:{step.id or step.kind}",
+        draft_name=f"subsidy-payment:{row.id}:{step.id or step.kind}:{step.transaction_id or ''}",
     )
-    if (step_id := step.id) is not None:
-        add_remove_button(page, dialog, _("Delete"), lambda: service.remove_instalment(step_id))
-    rest = row.awaited if step.kind is GrantStepKind.BALANCE and row.awaited else None
-    dialog.begin(asdict(step) | {"amount": step.amount or rest, "line_id": line_id or step.line_id})
-    fill_from_bank_line()
+    if step in row.instalments:
+        add_remove_button(page, dialog, _("Delete"), lambda: service.remove_instalment(row.id, step))
+    is_rest = step.kind is GrantStepKind.BALANCE and not step.done_on and (detail.withheld or not step.amount)
+    amount = detail.expected_balance or None if is_rest else step.amount
+    dialog.begin({"amount": amount, "kind": step.kind, "due_on": step.due_on, "done_on": step.done_on})
     return dialog
 
 
-_MIN_OTHER_ACTIONS = 2
+def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantDetail, year: int) -> FormDialog:
+    """Open the form with what a grant's action plans to spend in each category during a year."""
+    row, form = detail.row, FormWidget()
+    amounts = {str(line.id): line.budgets.get(year) for line in detail.lines}
+    for category in overview.categories:
+        is_offered = not category.is_hidden and category.key is not CategoryKey.BAD_DEBTS
+        if str(category.id) in amounts or (category.kind is CategoryKind.EXPENSE and is_offered):
+            form.add(str(category.id), category.name, MoneyEdit(currency=row.currency), 4)
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Budget of the action"),
+        subtitle=row.title if row.year_from == row.year_to else f"{row.action} · {year}",
+        verb=_("Save"),
+        make=lambda typed: SaveActionBudget(
+            subsidy_id=row.id, version=row.version, year=year, amounts={int(key): typed[key] for key in typed}
+        ),
+        send=page.context.opened.service(GrantsService).save_budget,
+        size=QSize(820, 640),
+        draft_name=f"subsidy-budget:{row.id}:{year}",
+    )
+    dialog.begin(amounts)
+    return dialog
 
 
-def _build_share_values(cost: GrantExpenseRow | None, count: int) -> dict[str, Any]:
-    """Return an expense's shares by form field name, with ``count`` slots for other actions."""
-    others = [candidate for candidate in cost.shares if candidate is not cost.own] if cost else []
-    values: dict[str, Any] = {"percent": (cost.own.percent or None) if cost else 100}
-    for index in range(count):
-        share = others[index] if index < len(others) else None
-        values |= {f"action{index}": share.action if share else "", f"percent{index}": share.percent if share else None}
-    return values
+def open_expense_import_form(page: Page, overview: GrantsOverview, row: GrantRow, file: Path) -> FormDialog:
+    """Ask from which account the expenses of a table were paid, then import it."""
+    service, form = page.context.opened.service(GrantsService), FormWidget()
+    hint = _("Expenses that are not yet among your transactions are added there. The others are not counted twice.")
+    form.add("account_id", _("Paid from the account"), _build_account_field(overview), help=hint)
+    dialog = FormDialog(
+        page,
+        form,
+        title=_("Expenses of the action"),
+        subtitle=file.name,
+        verb=_("Import"),
+        make=lambda typed: typed["account_id"],
+        send=lambda account_id: service.import_expenses(row.id, file, account_id=account_id),
+        size=QSize(560, 320),
+        draft_name=f"subsidy-import:{row.id}",
+    )
+    dialog.begin({})
+    return dialog
 
 
-def open_expense_form(
+def _add_expense_picker(page: Page, dialog: FormDialog, detail: GrantDetail, ticked: list[GrantExpenseRow]) -> None:
+    """Put the expenses that an action could share above a form; ``ticked`` follows the user's choice."""
+    columns = [
+        checkbox_column(ticked.__contains__),
+        build_day_column(),
+        TableColumn(key="label", title=lambda: _("Expense"), kind="strong", stretch=2, width=160),
+        TableColumn(key="category", title=lambda: _("Category"), stretch=1, width=140),
+        TableColumn(key="shares", title=lambda: _("Other actions"), text=format_shares, tip=format_shares, stretch=1),
+        TableColumn(
+            key="paid",
+            title=lambda: _("Paid in all"),
+            text=lambda cost: format_money(cost.paid, detail.row.currency),
+            value=lambda cost: cost.paid,
+            kind="amount",
+        ),
+    ]
+    model = RowTableModel(columns, search=lambda cost: search_key(cost.label, cost.category), parent=dialog)
+    model.replace(detail.other_costs)
+    table = CheckableTableView(model, ticked.__contains__, row_height=32, name=_("Choose expenses"))
+    search = SearchField(_("Label, category…"))
+    search.connect_table(table)
+
+    def tick(costs: Sequence[GrantExpenseRow], is_ticked: bool) -> None:
+        ticked[:] = [cost for cost in ticked if cost not in costs] + [*costs] * is_ticked
+        dialog.form.changed.emit("percent")
+
+    def type_new_expense() -> None:
+        dialog.reject()
+        page.context.go_to(NewTransactionRoute())
+
+    table.ticked.connect(tick)
+    dialog.body.insertWidget(0, search)
+    dialog.body.insertWidget(1, wrap_in_card(table), 2)
+    if "bookkeeping" in page.context.features:
+        dialog.footer.insertWidget(0, button(_("A new expense…"), icon="plus", on=type_new_expense))
+
+
+def open_expense_shares_form(
     page: Page, detail: GrantDetail, actions: Sequence[str], cost: GrantExpenseRow | None
 ) -> FormDialog:
-    """Open the form to add or edit an expense, or to give the grant's action a share of one."""
-    service, row = page.context.opened.service(GrantsService), detail.row
-    salaries = next(
-        (expense for expense in detail.costs if expense.nature is ExpenseCategory.STAFF and expense is not cost), None
-    )
-    count = max([_MIN_OTHER_ACTIONS, *(len(expense.shares) for expense in (cost, salaries) if expense)])
-    others, years = [action for action in actions if action != row.action], range(row.year_from, row.year_to + 1)
-    form = FormWidget()
-    form.add("label", _("Expense"), QLineEdit(), 6, required=True, missing=_("Type what the expense is."))
-    natures = [
-        (
-            category,
-            _(category.label) if category is ExpenseCategory.INDIRECT else f"{category.value} · {_(category.label)}",
-        )
-        for category in ExpenseCategory
-    ]
-    form.add("nature", _("Account of charges"), ComboField(natures), 6)
-    if len(years) > 1:
-        form.add("year", _("For the year"), ComboField([(year, str(year)) for year in years]))
-    form.add("paid", _("Paid in all"), MoneyEdit(currency=row.currency), 4)
-    form.add("planned", _("Forecast for this action"), MoneyEdit(currency=row.currency), 4)
+    """Open the form that changes the shares of an expense or, without one, charges several to a grant's action."""
+    service, row, ticked = page.context.opened.service(GrantsService), detail.row, [cost] if cost else []
+    shares = [share for share in cost.shares if share is not cost.own] if cost else []
+    count, others = max(2, len(shares) + 1), [action for action in actions if action != row.action]
+    form, summary = FormWidget(), ResultStrip()
     form.add(
-        "percent", _("Share of this action, in %"), CountEdit(PERCENT_ERROR), 4, required=True, missing=_(PERCENT_ERROR)
+        "percent", _("Share of this action, in %"), CountEdit(PERCENT_ERROR), required=True, missing=_(PERCENT_ERROR)
     )
     for index in range(count):
         form.add(
             f"action{index}",
             _("Other action"),
             build_name_completion_field(others, _("Other action"), takes_match=True),
-            8,
+            4,
             check=build_new_name_check(actions, _("A new action")),
         )
-        form.add(f"percent{index}", _("Its share, in %"), CountEdit(PERCENT_ERROR), 4)
-    summary = ResultStrip()
+        form.add(f"percent{index}", _("Its share, in %"), CountEdit(PERCENT_ERROR), 2)
 
     def update_summary(_key: str = "") -> None:
         percents = [form.value("percent") or 0, *(form.value(f"percent{index}") or 0 for index in range(count))]
-        paid, total_percent = form.value("paid") or Decimal(0), sum(percents)
-        share_text = _(
-            "Kept here: {amount}",
-            amount=grants_text.format_grant_amount(
-                shares_and_funding_limits.split_expense(paid, percents, row.currency)[0], row.currency
-            ),
-        )
-        if total_percent > 100:
-            excess = grants_text.format_grant_amount(
-                shares_and_funding_limits.compute_overclaimed_amount(paid, percents, row.currency), row.currency
-            )
-            summary.set_result(
-                "bad",
-                _(
-                    "{share} in all: {amount} are asked for twice",
-                    share=grants_text.format_whole_percent(total_percent),
-                    amount=excess,
-                ),
-            )
+        paid = sum((expense.paid for expense in ticked), Decimal(0))
+        parts = split_expense(paid, percents, row.currency)
+        if not ticked:
+            empty = _("No other expense of {years} is among your transactions.", years=row.years)
+            summary.set_result("neutral", _("Tick the expenses of this action.") if detail.other_costs else empty)
+        elif sum(percents) > 100:
+            excess = format_grant_amount(sum(parts, -paid), row.currency)
+            message = N_("{share} in all: {amount} are asked for twice")
+            summary.set_result("bad", _(message, share=format_whole_percent(sum(percents)), amount=excess))
         else:
-            rest = (
-                _("{share} are left to no action", share=grants_text.format_whole_percent(100 - total_percent))
-                if total_percent < 100
-                else ""
-            )
-            summary.set_result("neutral", " · ".join(filter(None, (share_text, rest))))
+            summary.set_result("neutral", _("Kept here: {amount}", amount=format_grant_amount(parts[0], row.currency)))
 
-    def copy_salary_shares() -> None:
-        for key, value in _build_share_values(salaries, count).items():
-            set_control_value(form.fields[key].control, value)
-        form.changed.emit("percent")
-
-    def build_command(values: dict[str, Any]) -> SaveGrantExpense:
-        shares = [(row.action, values["percent"])]
+    def build_command(values: dict[str, Any]) -> ShareExpenses:
+        percents = [(row.action, values["percent"])]
         for index in range(count):
             name, percent = values[f"action{index}"], values[f"percent{index}"]
             if bool(name) != bool(percent):
                 error = UserError(N_("Give each action its name, and a share from 1 to 100."))
                 raise ValidationError({f"percent{index}" if name else f"action{index}": error})
-            shares += [(name, percent)] * bool(name)
-        return SaveGrantExpense(
+            percents += [(name, percent)] * bool(name)
+        return ShareExpenses(
             subsidy_id=row.id,
-            id=cost.id if cost else None,
+            expense_ids=tuple(expense.id for expense in ticked),
             version=cost.version if cost else None,
-            year=values.get("year", row.year_from),
-            shares=tuple(shares),
-            label=values["label"],
-            nature=values["nature"],
-            paid=values["paid"],
-            planned=values["planned"],
+            shares=tuple(percents),
+            replaces=cost is not None,
         )
 
     form.changed.connect(update_summary)
     dialog = FormDialog(
         page,
         form,
-        title=_("Change the expense") if cost else _("Add an expense"),
-        subtitle=row.title,
+        title=_("Shared between the actions") if cost else _("Choose expenses"),
+        subtitle=f"{cost.label} · {format_grant_amount(cost.paid, row.currency)}" if cost else row.title,
         verb=_("Save"),
         make=build_command,
-        send=service.save_expense,
-        size=QSize(720, 350 + 84 * (count + (len(years) > 1))),
-        draft_name=f"subsidy-expense:{row.id}:{cost.id if cost else 'new'}",
+        send=service.share_expenses,
+        size=QSize(860, 350 + 84 * (count // 3) if cost else 680),
+        draft_name=f"subsidy-shares:{row.id}:{cost.id if cost else 'new'}",
     )
     dialog.body.insertWidget(1, summary)
-    if salaries is not None:
-        summary.add_action(button(_("Take the key of the salaries"), "link", on=copy_salary_shares, compact=True))
-    if cost is not None and cost.own.percent:
+    values: dict[str, Any] = {"percent": cost.own.percent if cost else 100}
+    for index, share in enumerate(shares):
+        values |= {f"action{index}": share.action, f"percent{index}": share.percent}
+    if cost is None:
+        _add_expense_picker(page, dialog, detail, ticked)
+    else:
         add_remove_button(page, dialog, _("Take off this action"), lambda: service.remove_expense(row.id, cost.id))
-    dialog.begin(
-        _build_share_values(cost, count)
-        | (
-            {"nature": ExpenseCategory.PURCHASES, "year": row.year_from}
-            if cost is None
-            else {
-                "label": cost.label,
-                "nature": cost.nature,
-                "year": cost.year,
-                "paid": cost.paid or None,
-                "planned": cost.own.planned or None,
-            }
-        )
-    )
+    dialog.begin(values)
     update_summary()
-    form.focus("label" if cost is None else "percent" if cost.paid else "paid")
+    form.focus("percent")
     return dialog
 
 
@@ -481,9 +477,9 @@ def _open_dialog(
 
 
 def _add_variance_fields(form: FormWidget, dossier: GrantDossier) -> None:
-    for cost in dossier.detail.costs_to_explain:
-        gap = format_budget_variance(cost.own.planned, cost.own.kept, dossier.detail.row.currency)
-        form.add(f"{GAP_KEY_PREFIX}{cost.id}", _("{label}: why {gap}?", label=cost.label, gap=gap), QLineEdit())
+    for line in dossier.detail.lines_to_explain:
+        gap = format_budget_variance(line.planned, line.kept, dossier.detail.row.currency)
+        form.add(f"{GAP_KEY_PREFIX}{line.id}", _("{label}: why {gap}?", label=line.label, gap=gap), QLineEdit())
 
 
 def open_grant_answers_form(page: Page, dossier: GrantDossier, over: ModalDialog | None = None) -> FormDialog:

@@ -30,10 +30,10 @@ from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
 _MARGINS = (16, 10, 16, 12)
 
 
-def build_grant_progress_steps(grant: GrantRow) -> list[ProgressStep]:
+def build_grant_progress_steps(detail: GrantDetail) -> list[ProgressStep]:
     """Build the six steps of a grant's progress rail, each with its date or amount."""
     return [
-        _build_payment_step(grant, kind) if kind in PAYMENT_STEPS else _build_dated_step(grant, kind)
+        _build_payment_step(detail, kind) if kind in PAYMENT_STEPS else _build_dated_step(detail.row, kind)
         for kind in GrantStepKind
     ]
 
@@ -55,19 +55,18 @@ def _build_dated_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
     )
 
 
-def _build_payment_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
+def _build_payment_step(grant_detail: GrantDetail, kind: GrantStepKind) -> ProgressStep:
+    grant = grant_detail.row
     instalments = [instalment for instalment in grant.instalments if instalment.kind is kind]
     received = [instalment.amount for instalment in instalments if instalment.done_on and instalment.amount]
     name, awaited = _(kind.label), sum(instalment.amount or 0 for instalment in instalments)
     if len(instalments) > 1:
         name = _("Advances {count} of {all}", count=len(received), all=len(instalments))
-    if kind is GrantStepKind.BALANCE and not instalments:
-        awaited = max(0, grant.awaited - sum(advance.amount or 0 for advance in grant.advances if not advance.done_on))
+    if kind is GrantStepKind.BALANCE and (grant_detail.withheld or not instalments):
+        awaited = grant_detail.expected_balance
     amount = sum(received) or awaited
     detail = grants_text.format_grant_amount(amount, grant.currency) if amount else ""
-    is_done = len(received) == len(instalments) and bool(
-        received or (grant.received and not grant.awaited + grant.unrecorded_amount)
-    )
+    is_done = len(received) == len(instalments) and bool(received or (grant.received and not grant.awaited))
     return ProgressStep(
         key=kind,
         name=name,
@@ -108,7 +107,7 @@ class FundingSourcesCard(CardPanel):
     def show_detail(self, detail: GrantDetail) -> None:
         """Show how the cost is split between the grant, other funders and the association's own funds."""
         grant = detail.row
-        grant_amount = grant.received + grant.awaited + grant.unrecorded_amount if grant.granted else grant.asked
+        grant_amount = grant.received + grant.awaited - detail.withheld if grant.granted else grant.asked
         parts = [
             badge_and_gauge_painting.BarPart(
                 value=float(amount),
@@ -117,9 +116,8 @@ class FundingSourcesCard(CardPanel):
             )
             for amount, token, template in (
                 (grant.received, "ok_fill", _("{amount} came")),
-                (grant.unrecorded_amount, "warn_fill", _("{amount} not noted")),
                 (
-                    grant_amount - grant.received - grant.unrecorded_amount,
+                    grant_amount - grant.received,
                     "info_fill",
                     _("{amount} to come") if grant.granted else _("{amount} asked for"),
                 ),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -12,15 +13,15 @@ from PySide6.QtGui import QFontMetrics, QKeySequence, QPainter, QResizeEvent, QS
 from PySide6.QtWidgets import QApplication, QFrame, QMenu, QWidget
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_date, format_money, format_short_date
+from secretariat.core.locale_formatting import format_date, format_money, format_short_date, join_details
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.core.text_normalization import search_key
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.routes import GrantsRoute, NewGrantRoute
 from secretariat.features.grants.rows import (
-    GrantBankLine,
     GrantDossier,
     GrantExpenseRow,
+    GrantIncomeRow,
     GrantRow,
     GrantsOverview,
     GrantStepRow,
@@ -30,8 +31,14 @@ from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui import forms as application_and_step_forms
 from secretariat.features.grants.ui import grant_detail_cards
 from secretariat.features.grants.ui.dossier_dialog import GrantFilesDialog, get_position_below, show_document_kind_menu
-from secretariat.features.grants.ui.expense_table import GrantExpensesCard
-from secretariat.features.grants.ui.forms import open_expense_form, open_grant_answers_form, open_grant_narrative_form
+from secretariat.features.grants.ui.expense_table import ActionBudgetCard, GrantExpensesCard
+from secretariat.features.grants.ui.forms import (
+    open_action_budget_form,
+    open_expense_import_form,
+    open_expense_shares_form,
+    open_grant_answers_form,
+    open_grant_narrative_form,
+)
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -254,6 +261,7 @@ class GrantsView(Page):
         self.list.model.shown_changed.connect(self._ensure_selection)
         self.steps.chosen.connect(self.open_step)
         self.costs.edit_requested.connect(self.edit_expense)
+        self.budget.edit_requested.connect(self.edit_budget)
         self.dossier_card.chosen.connect(self._open_document)
         for keys in ("Ctrl+Return", "Ctrl+Enter"):
             QShortcut(
@@ -286,13 +294,14 @@ class GrantsView(Page):
     def _build_body(self) -> QWidget:
         self.strips: list[ResultStrip] = []
         self._warnings_layout, self.unlinked_strip = column(), ResultStrip("info")
-        self.link_button = button(_("Tie it to this subsidy"), "link", on=self._link_bank_line, compact=True)
+        self.link_button = button(_("Tie it to this subsidy"), "link", on=self._link_income, compact=True)
         self.unlinked_strip.add_action(self.link_button)
         self.renew_button = button("", icon="copy", on=self.repeat_record)
         self.costs, self.payers = (
-            GrantExpensesCard(self.add_expense, self._copy_last_year_expenses, self.import_expenses),
+            GrantExpensesCard(self.edit_expense, self.import_expenses),
             grant_detail_cards.FundingSourcesCard(),
         )
+        self.budget = ActionBudgetCard(self._copy_last_year_budget)
         self.story, self.deadline = (
             grant_detail_cards.GrantNarrativeCard(lambda: self._open_document(GrantDocumentKind.STORY)),
             grant_detail_cards.GrantDeadlineCard(),
@@ -304,6 +313,7 @@ class GrantsView(Page):
             self._warnings_layout,
             self.unlinked_strip,
             row(self.renew_button, None),
+            self.budget,
             self.costs,
             self.payers,
             self.story,
@@ -353,7 +363,7 @@ class GrantsView(Page):
             self._pending_id = None
             self.open_selected()
         self._ensure_selection()
-        self._show_unlinked_line()
+        self._show_unlinked_income()
 
     def _ensure_selection(self) -> None:
         if self.list.table.current_row() is None and (visible_rows := self.list.table.shown_rows()):
@@ -392,7 +402,7 @@ class GrantsView(Page):
             status_text[:1].upper() + status_text[1:], tone, {"ok": "done", "neutral": ""}.get(tone, "act")
         )
         self.files.setText(_("Files {count}", count=len(detail.files) or "").strip())
-        self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(grant))
+        self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(detail))
         warnings = list(grants_text.iter_grant_warnings(detail))
         while len(self.strips) < len(warnings):
             self.strips.append(ResultStrip())
@@ -401,6 +411,7 @@ class GrantsView(Page):
             strip.set_result(*(warnings[index] if index < len(warnings) else ("info", "")))
         self.renew_button.setText(_("Ask again for {year}", year=str(grant.year_to + 1)))
         self.renew_button.setVisible(self._can_write and bool(grant.refusal))
+        self.budget.show_detail(detail, can_write=self._is_editable)
         self.costs.show_detail(detail, can_write=self._is_editable)
         self.payers.show_detail(detail)
         self.story.show_dossier(dossier, can_write=self._is_editable)
@@ -409,39 +420,39 @@ class GrantsView(Page):
         self.payers.setVisible(not grant.refusal)
         self.story.setVisible(bool(grant.granted))
         self.deadline.setVisible(bool(grant.granted) and not grant.step(GrantStepKind.REPORT).done_on)
-        self._show_unlinked_line()
+        self._show_unlinked_income()
         self._right.setCurrentIndex(1)
 
     @property
     def _is_editable(self) -> bool:
         return self._can_write and self.row is not None and self.row.standing is not GrantStatus.SETTLED
 
-    def _find_unlinked_line(self) -> GrantBankLine | None:
-        """Return the latest unlinked bank line that could be a payment of this grant, or None."""
+    def _find_unlinked_income(self) -> GrantIncomeRow | None:
+        """Return the latest unlinked income that could be a payment of this grant, or None."""
         if (grant := self.row) is None or self.overview is None or not self._can_write:
             return None
         since = grant.step(GrantStepKind.DECISION).done_on or grant.today
         return next(
             (
-                bank_line
-                for bank_line in self.overview.unlinked_lines[::-1]
-                if bank_line.amount <= grant.awaited and bank_line.on >= since
+                income
+                for income in self.overview.unlinked_income[::-1]
+                if income.amount <= grant.awaited and income.on >= since
             ),
             None,
         )
 
-    def _show_unlinked_line(self) -> None:
-        if (bank_line := self._find_unlinked_line()) is None or self.row is None:
+    def _show_unlinked_income(self) -> None:
+        if (income := self._find_unlinked_income()) is None or self.row is None:
             self.unlinked_strip.set_result("info", "")
         else:
             message = _(
-                "{amount} came to the bank on {day}, for no subsidy yet",
-                day=format_date(bank_line.on),
-                amount=grants_text.format_grant_amount(bank_line.amount, self.row.currency),
+                "{amount} came on {day}, for no subsidy yet",
+                day=format_date(income.on),
+                amount=grants_text.format_grant_amount(income.amount, self.row.currency),
             )
-            self.unlinked_strip.set_result("info", message, bank_line.text)
+            self.unlinked_strip.set_result("info", message, join_details(income.name, income.description))
 
-    # Called by the dues page
+    # Called by the window
 
     def activate(self) -> None:
         """Focus the list, the steps if the list is hidden, or the add button if there is no grant."""
@@ -481,7 +492,11 @@ class GrantsView(Page):
         self.activate()
 
     def focus_areas(self) -> list[QWidget]:
-        return [widget for widget in (self.list.table, self.steps, self.costs, self.dossier_card) if widget.isVisible()]
+        return [
+            widget
+            for widget in (self.list.table, self.steps, self.budget, self.costs, self.dossier_card)
+            if widget.isVisible()
+        ]
 
     def new_record(self) -> None:
         """Open the form for a new grant, if the user may write."""
@@ -489,9 +504,11 @@ class GrantsView(Page):
             application_and_step_forms.open_grant_form(self, self.overview, None, self.show_grant)
 
     def edit_record(self) -> None:
-        """Edit the selected expense if the costs table has focus, otherwise the grant."""
+        """Edit the budget or the selected expense if its table has focus, otherwise the grant."""
         if self.costs.table.hasFocus():
             self.edit_expense(self.costs.table.current_row())
+        elif self.budget.table.hasFocus():
+            self.edit_budget()
         elif self.overview is not None and self._is_editable:
             application_and_step_forms.open_grant_form(self, self.overview, self.row, self.show_grant)
 
@@ -505,14 +522,15 @@ class GrantsView(Page):
             service = self.context.opened.service(GrantsService)
             act(self.context, lambda _progress: call(service, grant.id), on_done=on_done, owner=self)
 
-    def _copy_last_year_expenses(self) -> None:
-        self._run_on_grant(lambda service, id_: service.copy_last_year_expenses(id_))
+    def _copy_last_year_budget(self) -> None:
+        self._run_on_grant(lambda service, id_: service.copy_last_year_budget(id_))
 
     def import_expenses(self) -> None:
         """Ask for a spreadsheet and import its expenses into the selected grant."""
         kinds = [(_("Tables of expenses"), "*.xlsx *.ods *.csv")]
-        if self._is_editable and (file := self.context.ask_open(self, _("Expenses of the action"), kinds)):
-            self._run_on_grant(lambda service, id_: service.import_expenses(id_, file))
+        file = self.context.ask_open(self, _("Expenses of the action"), kinds) if self._is_editable else None
+        if file and self.overview and self.row:
+            open_expense_import_form(self, self.overview, self.row, file)
 
     def _show_menu(self, position: QPoint, actions: Sequence[tuple[str, Callable[[], object]]]) -> QMenu:
         menu = PlainMenu(self)
@@ -556,43 +574,50 @@ class GrantsView(Page):
             actions.append((_("Another advance…"), partial(self._open_instalment, GrantStepRow(kind=kind))))
             self._show_menu(get_position_below(self.steps) + QPoint(self.steps.width() // 2, 0), actions)
 
-    def _open_instalment(self, step: GrantStepRow, line_id: int | None = None) -> None:
-        if self.row is not None and self.overview is not None:
-            application_and_step_forms.open_grant_instalment_form(
-                self, self.row, step, self.overview.unlinked_lines, line_id
-            )
+    def _open_instalment(self, step: GrantStepRow) -> None:
+        if self.row is not None and self.dossier is not None and self.overview is not None:
+            application_and_step_forms.open_grant_instalment_form(self, self.overview, self.dossier.detail, step)
 
-    def _link_bank_line(self) -> None:
-        if (grant := self.row) is not None and (bank_line := self._find_unlinked_line()) is not None:
-            is_last = bank_line.amount == grant.awaited or grant.current is GrantStepKind.BALANCE
+    def _link_income(self) -> None:
+        if (grant := self.row) is not None and (income := self._find_unlinked_income()) is not None:
+            is_last = income.amount == grant.awaited or grant.current is GrantStepKind.BALANCE
             awaited = next(
                 (advance for advance in grant.advances if not advance.done_on), GrantStepRow(kind=GrantStepKind.ADVANCE)
             )
-            self._open_instalment(grant.step(GrantStepKind.BALANCE) if is_last else awaited, bank_line.id)
+            step = grant.step(GrantStepKind.BALANCE) if is_last else awaited
+            self._open_instalment(
+                replace(
+                    step,
+                    amount=income.amount,
+                    done_on=income.on,
+                    transaction_id=income.id,
+                    account_id=income.account_id,
+                )
+            )
 
     def open_sent_date_form(self) -> None:
         """Open the form that records when the dossier was sent, which alone completes the step."""
         if self.row is not None:
             application_and_step_forms.open_grant_step_form(self, self.row, self.row.dossier_step, is_sent=True)
 
-    def add_expense(self) -> None:
-        """Open the form for a new expense, or first offer a share of another action's expense."""
-        if self.dossier is None or not self.dossier.detail.other_costs:
-            self.edit_expense(None)
+    def edit_budget(self, _line: object = None) -> None:
+        """Open the form of the action's budget. For a grant over several years, first ask for which."""
+        if not (self._is_editable and self.dossier and self.overview) or QApplication.activeModalWidget():
             return
-        actions = [
-            (_("A share of “{label}”, {year}", label=cost.label, year=str(cost.year)), partial(self.edit_expense, cost))
-            for cost in self.dossier.detail.other_costs
-        ]
-        self._show_menu(
-            get_position_below(self.costs.add_button),
-            [(_("A new expense…"), partial(self.edit_expense, None)), *actions],
+        grant, open_form = (
+            self.dossier.detail.row,
+            partial(open_action_budget_form, self, self.overview, self.dossier.detail),
         )
+        if grant.year_from == grant.year_to:
+            open_form(grant.year_from)
+        else:
+            actions = [(str(year), partial(open_form, year)) for year in range(grant.year_from, grant.year_to + 1)]
+            self._show_menu(get_position_below(self.budget.edit_button), actions)
 
-    def edit_expense(self, cost: GrantExpenseRow | None) -> None:
-        """Open the form of an expense, unless a dialog is already open (after a double click)."""
+    def edit_expense(self, cost: GrantExpenseRow | None = None) -> None:
+        """Open the shares of an expense, or else the choice of expenses; a double click opens only one form."""
         if self._is_editable and self.dossier and self.overview and not QApplication.activeModalWidget():
-            open_expense_form(self, self.dossier.detail, self.overview.actions, cost)
+            open_expense_shares_form(self, self.dossier.detail, self.overview.actions, cost)
 
     def _open_document(self, document_kind: GrantDocumentKind) -> None:
         if self.dossier is not None and self._is_editable and document_kind is GrantDocumentKind.STORY:

@@ -1,7 +1,8 @@
-"""« Financements » in the real window."""
+"""« Subventions » in the real window."""
 
 from __future__ import annotations
 
+from datetime import date
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -9,8 +10,7 @@ import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QPushButton
 
-from secretariat.core.routes import BankLinesRoute
-from secretariat.features.bank.service import BankService
+from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants.commands import SaveGrantAnswers
 from secretariat.features.grants.rules import GrantDocumentKind, GrantStatus
 from secretariat.features.grants.service import GrantsService
@@ -18,6 +18,8 @@ from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog
 from secretariat.features.grants.ui.forms import build_new_name_check
 from secretariat.features.grants.ui.view import GrantsView
 from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from tests.helpers.services.grants import book, category_id
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.grants import grants
@@ -74,23 +76,21 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     fill(opened, hands, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
     assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à finir")
 
+    app = opened.context.opened
+    book(app, -61_000, CategoryKey.SALARIES, date(year, 5, 4), description="Paies")
+    settle(opened)
+    hands.click(view.budget.edit_button)
+    fill(opened, hands, **{str(category_id(app, CategoryKey.SALARIES)): "30000"})
     hands.click(view.costs.add_button)
-    fill(
-        opened,
-        hands,
-        label="Paies",
-        paid="61000",
-        planned="30000",
-        percent="60",
-        action0="Forum",
-        percent0="30",
-        action1="Prix",
-        percent1="15",
-    )
+    picker = QApplication.activeModalWidget().findChild(CheckableTableView)
+    line = next(line for line, cost in enumerate(picker.shown_rows()) if cost.label == "Paies")
+    picker.scrollTo(index := picker.rows_model().index(line, 0))
+    hands.click(picker.viewport(), picker.visualRect(index).center())
+    fill(opened, hands, percent="60", action0="Forum", percent0="30", action1="Prix", percent1="15")
     assert cautions(view) == ["3 050 € sont demandés deux fois"]
     assert "Paies" in view.strips[0].detail.text()
     table = view.costs.table
-    hands.click(table.viewport(), table.visualRect(view.costs.model.index(0, 2)).center())
+    hands.click(table.viewport(), table.visualRect(view.costs.model.index(0, 3)).center())
     fill(opened, hands, percent1="10")
     assert (cautions(view), view.costs.total.texts["kept"]) == ([], "36\u202f600\xa0€")
 
@@ -111,13 +111,10 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     step(view, hands, 3)
     fill(opened, hands, amount="14400")
 
-    opened.context.opened.service(BankService).import_file(
-        f"Date;Libellé;Débit;Crédit\n03/04/{year};PAIERIE;;14400,00".encode(), file_name="r.csv"
-    )
-    opened.go_to(BankLinesRoute())
+    book(app, 14_400, CategoryKey.GRANTS, date(year, 4, 3))
     settle(opened)
-    hands.click(opened.current_page().line.category_buttons["grant"])  # type: ignore[union-attr]
-    grants(opened)
+    hands.click(view.link_button)
+    fill(opened, hands)
     assert "14\u202f400\xa0€ reçus" in view.steps.accessibleDescription()
 
     hands.click(view.story.edit_button)

@@ -1,0 +1,192 @@
+"""Find the lines of a table of expenses in the book, and record those that are not there."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from datetime import date
+from hashlib import sha256
+
+from sqlalchemy import select
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.text_normalization import name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_first_unlocked_date, load_year_starting_in
+from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.models import FinanceCategory, MemoTransaction, Transaction
+from secretariat.features.finance.mutations import SplitDraft, replace_splits
+from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.rules import CategoryKey, CategoryKind
+from secretariat.features.finance.service import record_transaction
+from secretariat.features.grants.expense_import import ImportedExpense
+from secretariat.features.grants.mutations import add_notice, check_changeable
+from secretariat.features.grants.queries.book import load_costs
+from secretariat.features.grants.rows import GrantExpenseRow, GrantRow
+from secretariat.features.grants.rules import ZERO
+
+_SAME_EXPENSE_DAYS = 45  # between the date of a bill and its payment
+_CLASS_LENGTH = len("60")
+_KEY_PREFIX = "expense:"  # of the idempotency key of a transaction that a table added
+
+
+def get_or_create_category(unit: WriteUnit, line: ImportedExpense) -> int | None:
+    """Return the id of the category closest to a line's account number, or None if it has no such number.
+
+    A class of accounts without any category, such as 68, gets one named after the line.
+    """
+    if not (match := re.match(r"6\d{1,11}", line.ledger_number, re.ASCII)):
+        return None
+    number = match[0].ljust(6, "0")
+    categories = unit.session.scalars(select(FinanceCategory).filter_by(kind=CategoryKind.EXPENSE)).all()
+
+    def rank(category: FinanceCategory) -> tuple[int, bool, int]:
+        common = max(size for size in range(len(number) + 1) if category.ledger_number.startswith(number[:size]))
+        return common, category.key is not CategoryKey.BAD_DEBTS, -category.id
+
+    if rank(closest := max(categories, key=rank))[0] >= _CLASS_LENGTH:
+        return closest.id
+    return unit.add(FinanceCategory(name=line.label, kind=CategoryKind.EXPENSE, ledger_number=number)).id
+
+
+class ExpenseMatcher:
+    """Turn the lines of one table into transactions, so that nothing is in the book twice.
+
+    ``replaced`` describes the amounts that were changed.
+    """
+
+    def __init__(
+        self, unit: WriteUnit, row: GrantRow, lines: Sequence[ImportedExpense], account_id: int | None
+    ) -> None:
+        self._unit, self._row, self._account_id = unit, row, account_id
+        self._free = [cost for costs in load_costs(unit.session, row) for cost in costs]
+        self._categories = {line: get_or_create_category(unit, line) for line in lines}
+        self._matches: dict[ImportedExpense, list[GrantExpenseRow]] = {}
+        self._earlier = {line: self._load_earlier_entry(line) for line in lines}
+        self.replaced: list[str] = []
+        self._is_lock_told = False
+        for line, earlier in self._earlier.items():
+            self._take(line, [cost for cost in self._free if earlier and cost.id == earlier.id])
+        for find in (self._find_by_label, self._find_by_amount, self._find_by_category):  # the surest first
+            for line in lines:
+                if not self._matches[line]:
+                    self._take(line, find(line))
+
+    def get_matches(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        """Return the expenses of the book that a line stands for."""
+        return self._matches[line]
+
+    def get_category_id(self, line: ImportedExpense) -> int:
+        """Return the category of a line: that of its transactions, else of its account number, else sundry expenses."""
+        booked = [category_id for cost in self._matches[line] for category_id in cost.parts]
+        category_id = booked[0] if booked else self._categories[line]
+        return category_id or load_category_id(self._unit.session, CategoryKey.OTHER_EXPENSES)
+
+    def record(self, line: ImportedExpense) -> list[int]:
+        """Return the ids of a line's transactions, after adding it to the book or updating what an earlier table added.
+
+        Raises ``UserError`` if the line may include expenses that the book already has.
+        """
+        matches, earlier, currency = self._matches[line], self._earlier[line], self._row.currency
+        split = SplitDraft(-(line.paid or ZERO), category_id=self.get_category_id(line))
+        if matches and earlier and line.paid and line.paid != matches[0].paid:
+            self._check_not_in_book(line)
+            check_changeable(earlier, is_shared=len(matches[0].parts) > 1 or earlier.amount != -matches[0].paid)
+            old, new = (format_money(amount, currency) for amount in (matches[0].paid, line.paid))
+            self.replaced.append(_("{label} (paid: {old} → {new})", label=matches[0].label, old=old, new=new))
+            earlier.amount = split.amount
+            replace_splits(self._unit, earlier, [split])
+        if matches or not line.paid:
+            return [cost.id for cost in matches]
+        self._check_not_in_book(line)
+        period, open_on = (
+            load_year_starting_in(self._unit.session, line.year),
+            load_first_unlocked_date(self._unit.session),
+        )
+        on = line.on or max(period.starts_on, min(period.ends_on, self._row.today))
+        if on < open_on and not self._is_lock_told:
+            self._is_lock_told = True
+            message = N_("The accounts of that year are locked: the new expenses count in them on {date}.")
+            add_notice(self._unit, _(message, date=format_short_date(open_on)))
+        command = SaveTransaction(
+            paid_on=max(on, open_on), splits=(split,), account_id=self._account_id, description=line.label
+        )
+        try:
+            transaction = record_transaction(self._unit, command)
+        except ValidationError as error:
+            raise UserError(N_("“{label}”: {why}"), label=line.label, why=str(error)) from error
+        transaction.operation = None if earlier else _build_key(line)
+        return [transaction.id]
+
+    def _load_earlier_entry(self, line: ImportedExpense) -> Transaction | None:
+        """Load what an earlier table, or an earlier version, recorded under a line's label and year."""
+        session = self._unit.session
+        namesakes = [cost.id for cost in self._list_namesakes(line)]
+        memo = session.scalar(select(MemoTransaction).where(MemoTransaction.id.in_(namesakes)).limit(1))
+        return memo or session.scalar(select(Transaction).filter_by(operation=_build_key(line)))
+
+    def _take(self, line: ImportedExpense, costs: list[GrantExpenseRow]) -> None:
+        self._matches[line], self._free = costs, [cost for cost in self._free if cost not in costs]
+
+    def _list_candidates(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        """List the free expenses near a line's date, else those of its year."""
+        return [
+            cost
+            for cost in self._free
+            if (
+                abs((cost.on - line.on).days) <= _SAME_EXPENSE_DAYS
+                if line.on and cost.on
+                else cost.year == line.year and (cost.shares or (cost.on or date.min) <= self._row.closed_on)
+            )
+        ]
+
+    def _list_namesakes(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        return [cost for cost in self._list_candidates(line) if name_key(cost.label) == name_key(line.label)]
+
+    def _list_of_category(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        return [cost for cost in self._list_candidates(line) if self._categories[line] in cost.parts]
+
+    def _find_by_label(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        namesakes = self._list_namesakes(line)
+        return namesakes if line.paid in (None, sum(cost.paid for cost in namesakes)) else []
+
+    def _find_by_amount(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        equal = [cost for cost in self._list_candidates(line) if cost.paid == line.paid]
+        choices = (
+            [cost for cost in equal if cost.on == line.on],
+            [cost for cost in equal if self._categories[line] in cost.parts],
+            equal,
+        )
+        return next((costs for costs in choices if len(costs) == 1), [])
+
+    def _find_by_category(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        costs = self._list_of_category(line)
+        return costs if sum(cost.paid for cost in costs) == line.paid else []
+
+    def _check_not_in_book(self, line: ImportedExpense) -> None:
+        """Raise ``UserError`` if a free expense has a line's amount or label, or may be part of an undated total."""
+        doubtful = [cost for cost in self._list_candidates(line) if cost.paid == line.paid] + self._list_namesakes(line)
+        if line.on is None:
+            of_tables = select(Transaction.id).where(Transaction.operation.startswith(_KEY_PREFIX))
+            table_ids = set(self._unit.session.scalars(of_tables))
+            doubtful += (
+                cost
+                for cost in self._list_of_category(line)
+                if cost.on and cost.id not in table_ids and cost.paid < (line.paid or 0)
+            )
+        if doubtful:
+            raise UserError(
+                N_(
+                    "“{label}” may be in the accounts already, as “{other}” ({amount}). So that nothing counts twice, "
+                    "remove its line and use “Choose expenses”."
+                ),
+                label=line.label,
+                other=doubtful[0].label,
+                amount=format_money(doubtful[0].paid, self._row.currency),
+            )
+
+
+def _build_key(line: ImportedExpense) -> str:
+    return f"{_KEY_PREFIX}{line.year}:{sha256(f'{name_key(line.label)} {line.on}'.encode()).hexdigest()[:24]}"

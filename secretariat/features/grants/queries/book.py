@@ -1,0 +1,194 @@
+"""Read from the book what was granted, what was received and what an action cost."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from itertools import accumulate, pairwise
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.money import round_half_up
+from secretariat.db.column_types import Cents
+from secretariat.features.association.queries import load_year_starting_in
+from secretariat.features.finance.models import (
+    FinanceCategory,
+    GrantReceivable,
+    MemoTransaction,
+    Receivable,
+    ReceivableAdjustment,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.queries.allocations import is_booked, select_splits
+from secretariat.features.finance.queries.transactions import load_transaction_rows
+from secretariat.features.finance.rows import TransactionFilter, TransactionRow
+from secretariat.features.finance.rules import CategoryKey, CategoryKind, TransactionKind
+from secretariat.features.grants.models import ActionBudget, ExpenseShare
+from secretariat.features.grants.rows import ExpenseShareRow, GrantExpenseRow, GrantIncomeRow, GrantRow, StatementLine
+from secretariat.features.grants.rules import ZERO, compute_overclaimed_amount, split_expense
+from secretariat.features.members.models import Party
+from secretariat.features.tasks.models import Task
+
+_LATE_PAYMENT_MONTHS = 6  # a bill of the last year may be paid until the financial report is due
+
+
+def load_awards(session: Session) -> dict[int, tuple[Decimal, Decimal]]:
+    """Load (amount granted, part given up) by grant id. An automatic adjustment is a part given up."""
+    granted: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+    given_up = granted.copy()
+    for grant_id, amount in session.execute(select(GrantReceivable.grant_id, GrantReceivable.amount)):
+        granted[grant_id or 0] += amount
+    for grant_id, change in session.execute(
+        select(GrantReceivable.grant_id, ReceivableAdjustment).join_from(ReceivableAdjustment, GrantReceivable)
+    ):
+        (given_up if change.is_automatic else granted)[grant_id or 0] += change.amount
+    return {grant_id: (amount, ZERO - given_up[grant_id]) for grant_id, amount in granted.items() if amount}
+
+
+def load_grant_income(session: Session) -> list[GrantIncomeRow]:
+    """Load what settles a grant or is in the category of grants, oldest first; a bounced cheque is negative."""
+    columns = (
+        Transaction.id,
+        Transaction.payment_id,
+        Receivable.grant_id.label("subsidy_id"),
+        Transaction.account_id,
+        Transaction.booked_on.label("on"),
+        Transaction.description,
+        func.coalesce(Party.name, Transaction.payer).label("name"),
+    )
+    of_grants = select(GrantReceivable.id).correlate(None)
+    query = (
+        select_splits(*columns, func.sum(Split.amount, type_=Cents).label("amount"))
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .outerjoin(Party, Party.id == Transaction.party_id)
+        .where(
+            Split.receivable_id.in_(of_grants) | (Split.category_id == load_category_id(session, CategoryKey.GRANTS))
+        )
+        .where(is_booked())
+        .group_by(*columns)
+        .order_by(Transaction.booked_on, Transaction.id)
+    )
+    return [copy_fields(GrantIncomeRow, row) for row in session.execute(query)]
+
+
+def load_grant_payments(session: Session) -> dict[int | None, list[GrantIncomeRow]]:
+    """Load the payments that stand, less their refunds, by grant id; those tied to no grant are under None."""
+    totals: dict[tuple[int | None, int], GrantIncomeRow] = {}
+    for income in load_grant_income(session):
+        first = totals.get(key := (income.subsidy_id, income.payment_id or income.id))
+        totals[key] = replace(first, amount=first.amount + income.amount) if first else income
+    payments = defaultdict(list)
+    for payment in totals.values():
+        if payment.amount:
+            payments[payment.subsidy_id].append(payment)
+    return payments
+
+
+def load_year_expenses(session: Session, year: int) -> Decimal:
+    """Load the total paid for expenses in a financial year, those of an earlier version included."""
+    period = load_year_starting_in(session, year)
+    query = (
+        select_splits(func.sum(Split.amount, type_=Cents))
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .join(FinanceCategory, FinanceCategory.id == func.coalesce(Split.category_id, Receivable.finance_category_id))
+        .where(FinanceCategory.kind == CategoryKind.EXPENSE)
+        .where(Transaction.booked_on.between(period.starts_on, period.ends_on))
+    )
+    return ZERO - (session.scalar(query) or ZERO)
+
+
+def load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow, ...], tuple[GrantExpenseRow, ...]]:
+    """Load, oldest first, the expenses charged to a grant's action for its years, then those that could be."""
+    of_years = select(ExpenseShare.expense_id).where(ExpenseShare.year.between(row.year_from, row.year_to))
+    by_expense = defaultdict(list)
+    for share, name in session.execute(select(ExpenseShare, Task.text).join(Task).order_by(ExpenseShare.id)):
+        by_expense[share.expense_id].append((share, name))
+    starts_on = load_year_starting_in(session, row.year_from).starts_on
+    expense_ids = set(session.scalars(select(FinanceCategory.id).filter_by(kind=CategoryKind.EXPENSE)))
+    empty_share = ExpenseShareRow(action_id=row.action_id, action=row.action, percent=0, kept=ZERO)
+    costs: list[GrantExpenseRow] = []
+    other_costs: list[GrantExpenseRow] = []
+    for expense in _load_expenses(session, starts_on, row.closed_on, set(session.scalars(of_years))):
+        records, paid = by_expense[expense.id], -expense.share
+        percents = [share.percent for share, _name in records]
+        shares = tuple(
+            copy_fields(ExpenseShareRow, share, action=name, kept=amount)
+            for (share, name), amount in zip(records, split_expense(paid, percents, row.currency), strict=True)
+        )
+        own = next((share for share in shares if share.action_id == row.action_id), empty_share)
+        year = expense.booked_on.year - (expense.booked_on.month < starts_on.month)
+        year = records[0][0].year if records else min(year, row.year_to)
+        if not row.year_from <= year <= row.year_to:
+            continue
+        parts: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+        for split in expense.splits:
+            if split.category_id is not None and split.category_id in expense_ids:
+                parts[split.category_id] -= split.amount
+        (other_costs if own is empty_share else costs).append(
+            GrantExpenseRow(
+                id=expense.id,
+                version=expense.version,
+                number=len(costs) + 1,
+                label=expense.description or expense.destinations,
+                year=year,
+                on=None if expense.kind is TransactionKind.MEMO else expense.booked_on,
+                category=expense.destinations,
+                paid=paid,
+                parts=dict(parts),
+                shares=shares,
+                own=own,
+                twice=compute_overclaimed_amount(paid, percents, row.currency),
+            )
+        )
+    return tuple(costs), tuple(other_costs)
+
+
+def _load_expenses(session: Session, first_on: date, closed_on: date, shared_ids: set[int]) -> list[TransactionRow]:
+    last_on = add_months(closed_on, _LATE_PAYMENT_MONTHS)
+    chosen = TransactionFilter(category_kind=CategoryKind.EXPENSE)
+    rows = load_transaction_rows(session, replace(chosen, first_on=first_on, last_on=last_on))
+    memos = select(MemoTransaction.id).where(MemoTransaction.booked_on.between(first_on, closed_on))
+    if ids := shared_ids.union(session.scalars(memos)).difference(row.id for row in rows):
+        rows += load_transaction_rows(session, replace(chosen, ids=tuple(ids)))
+    return sorted((row for row in rows if row.share), key=lambda row: (row.booked_on, row.id))
+
+
+def load_statement_lines(
+    session: Session, row: GrantRow, costs: Sequence[GrantExpenseRow]
+) -> tuple[StatementLine, ...]:
+    """Load the budget of a grant's action beside its costs, by category, in the order of account numbers."""
+    budgets: defaultdict[int, dict[int, Decimal]] = defaultdict(dict)
+    query = select(ActionBudget).where(ActionBudget.year.between(row.year_from, row.year_to))
+    for budget in session.scalars(query.filter_by(action_id=row.action_id)):
+        budgets[budget.category_id][budget.year] = budget.amount
+    kept: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
+    for cost in costs:
+        running = accumulate(cost.parts.values(), initial=ZERO)  # rounding running totals loses no cent
+        totals = (round_half_up(total * cost.own.kept / cost.paid, row.currency) for total in running)
+        for category_id, (before, after) in zip(cost.parts, pairwise(totals), strict=True):
+            kept[category_id] += after - before
+    used = select(FinanceCategory).where(FinanceCategory.id.in_([*budgets, *kept]))
+    return tuple(
+        copy_fields(
+            StatementLine, category, label=category.display_name, budgets=budgets[category.id], kept=kept[category.id]
+        )
+        for category in session.scalars(used.order_by(FinanceCategory.ledger_number, FinanceCategory.id))
+    )
+
+
+def load_receipts(session: Session, row: GrantRow) -> Mapping[int, tuple[str, str]]:
+    """Load (file name, digest) of the receipts of the expenses charged to a grant's action, by transaction id."""
+    query = (
+        select(Transaction.id, Transaction.receipt_name, Transaction.receipt_digest)
+        .join(ExpenseShare, ExpenseShare.expense_id == Transaction.id)
+        .where(ExpenseShare.action_id == row.action_id, ExpenseShare.year.between(row.year_from, row.year_to))
+    )
+    return {id_: (name, digest) for id_, name, digest in session.execute(query) if digest}

@@ -1,0 +1,163 @@
+"""A grant keeps no money of its own: what it was granted, received and cost is read from the book."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
+from secretariat.core.registry import list_optional_features
+from secretariat.features.association.models import Association, PeriodLock
+from secretariat.features.finance.commands import ReceiptFile, SaveTransaction
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
+from secretariat.features.finance.rules import AccountKind, CategoryKey
+from secretariat.features.grants.commands import RecordGrantAgreement, RecordGrantDecision, ShareExpenses
+from secretariat.features.grants.rules import AidType, GrantDocumentKind, GrantStepKind
+from secretariat.features.grants.service import GrantsService
+from secretariat.features.grants.ui.grant_detail_cards import build_grant_progress_steps
+from tests.helpers.services.grants import NOTIFIED, PAID_ON, TODAY, asked, book, granted, pay, row
+from tests.helpers.tables import assert_undoable
+
+pytestmark = pytest.mark.both_databases
+YEAR_END = date(2026, 12, 31)
+
+
+@pytest.fixture(autouse=True)
+def _association(app: Application) -> None:
+    with app.store.write("Sample") as unit:
+        features = [feature.name for feature in list_optional_features()]
+        unit.add(Association(id=1, name="Arvenne Numérique", enabled_features=features))
+
+
+def lock(app: Application) -> None:
+    with app.store.write("Sample") as unit:
+        unit.add(PeriodLock(until=YEAR_END, locked_on=TODAY, locked_by="Inès", last_line_id=0))
+
+
+def owed(app: Application, on: date | None = None) -> list[Decimal]:
+    return sorted(receivable.balance for receivable in app.finance.receivables(ReceivableFilter(on=on)))
+
+
+def amounts(app: Application) -> list[Decimal]:
+    return sorted(transaction.amount for transaction in app.finance.transactions(TransactionFilter()))
+
+
+def decide(app: Application, id_: int, amount: int) -> None:
+    decision = RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(amount))
+    app.service(GrantsService).record_decision(decision)
+
+
+def share(app: Application, id_: int, percent: int, *expense_ids: int) -> None:
+    command = ShareExpenses(subsidy_id=id_, expense_ids=expense_ids, shares=((row(app, id_).action, percent),))
+    app.service(GrantsService).share_expenses(command)
+
+
+def test_a_grant_is_owed_until_paid_and_the_lock_covers_it(app: Application) -> None:
+    """TRE-09"""
+    pay(app, id_ := granted(app, 5000), 3000)
+    lock(app)
+    with pytest.raises(ValidationError, match="errouill"):
+        pay(app, id_, 2000, kind=GrantStepKind.BALANCE, done_on=date(2026, 12, 20))
+    with pytest.raises(UserError, match="errouill"):
+        app.service(GrantsService).remove_instalment(id_, row(app, id_).advances[0])
+    decide(app, id_, 4500)
+    assert (owed(app, YEAR_END), owed(app), row(app, id_).granted) == ([2000], [1500], 4500)
+    pay(app, id_, 1000, kind=GrantStepKind.BALANCE, done_on=TODAY)
+    assert (owed(app, YEAR_END), owed(app), amounts(app)) == ([2000], [], [1000, 3000])
+    app.service(GrantsService).remove_instalment(id_, row(app, id_).step(GrantStepKind.BALANCE))
+    assert (owed(app), row(app, id_).awaited) == ([1500], 1500)
+
+
+def test_a_decision_of_a_locked_day_counts_from_the_first_open_one(app: Application) -> None:
+    lock(app)
+    granted(app, 5000, year_from=2027)
+    assert (owed(app, YEAR_END), owed(app)) == ([], [5000])
+
+
+def test_each_year_is_owed_its_part_and_the_oldest_is_paid_first(app: Application) -> None:
+    pay(app, id_ := granted(app, 9000, year_to=2028), 4000)
+    assert (owed(app), len(row(app, id_).advances)) == ([2000, 3000], 1)
+    decide(app, id_, 6000)
+    assert owed(app) == [1000, 1000]
+
+
+def test_aid_in_kind_and_a_deleted_grant_are_owed_nothing(app: Application) -> None:
+    id_ = granted(app, 900, aid=AidType.IN_KIND)
+    assert (owed(app), row(app, id_).granted) == ([], 900)
+    asked(app, 900, id=id_)
+    assert (owed(app), row(app, id_).granted) == ([900], 900)
+    assert_undoable(app, lambda: app.service(GrantsService).remove_grant(id_))
+    assert owed(app) == []
+
+
+def test_a_payment_typed_in_the_book_is_the_planned_advance_while_it_exists(app: Application) -> None:
+    pay(app, id_ := granted(app, 5000), 3000, done_on=None, due_on=PAID_ON)
+    (receivable,) = app.finance.receivables(ReceivableFilter(grant_id=id_))
+    income = app.finance.save_transaction(
+        SaveTransaction(paid_on=PAID_ON, splits=(SplitDraft(Decimal(3000), receivable.id),))
+    )
+    assert [(step.due_on, step.done_on) for step in row(app, id_).advances] == [(PAID_ON, PAID_ON)]
+    app.finance.delete_transactions([income])
+    assert [step.done_on for step in row(app, id_).advances] == [None]
+
+
+def test_income_tied_to_no_grant_is_reported_and_is_tied_rather_than_typed_again(app: Application) -> None:
+    id_, income = granted(app, 5000), book(app, 3000, CategoryKey.GRANTS)
+    assert app.reports.report(2026).value("subsidies") == 300_000
+    with pytest.raises(DuplicatePaymentError):
+        pay(app, id_, 3000)
+    assert_undoable(app, lambda: pay(app, id_, 3000, transaction_id=income))
+    assert (amounts(app), owed(app), app.reports.report(2026).value("subsidies")) == ([3000], [2000], 300_000)
+
+
+def test_picked_expenses_follow_their_transactions_and_bring_their_receipts(app: Application) -> None:
+    service, id_, fair = app.service(GrantsService), granted(app), granted(app, action="Salon")
+    rent = book(app, -600, CategoryKey.RENT, receipt=ReceiptFile(name="bail.jpg", content=b"jpeg"))
+    insurance, late = book(app, -100, CategoryKey.INSURANCE), book(app, -50, CategoryKey.RENT, date(2027, 1, 5))
+    share(app, fair, 30, rent)
+    lock(app)
+    assert_undoable(app, lambda: share(app, id_, 50, rent, insurance, late))
+    assert ([line.kept for line in service.detail(id_).lines], service.detail(fair).actual_cost) == ([325, 50], 180)
+    (proofs,) = (paper for paper in service.dossier(id_).documents if paper.kind is GrantDocumentKind.VOUCHERS)
+    assert [name for name, _digest in proofs.files] == ["01-bail.jpg"]
+    app.finance.delete_transactions([late])
+    assert service.detail(id_).actual_cost == 350
+
+
+def test_nothing_is_given_back_of_money_that_never_came(app: Application) -> None:
+    """EVT-11"""
+    service, id_ = app.service(GrantsService), granted(app, 45_000)
+    service.record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=50))
+    share(app, id_, 100, book(app, -77_000, CategoryKey.SALARIES))
+    pay(app, id_, 22_500)
+    assert build_grant_progress_steps(service.detail(id_))[-1].detail.split() == ["16", "000", "€"]
+
+
+def test_an_import_adds_to_the_book_only_what_is_not_there(app: Application, tmp_path: Path) -> None:
+    service, id_, file = app.service(GrantsService), granted(app), tmp_path / "balance.csv"
+    cash = next(account.id for account in app.finance.accounts() if account.kind is AccountKind.CASH)
+    for amount, key in ((-600, CategoryKey.RENT), (-700, CategoryKey.RENT), (-420, CategoryKey.OTHER_EXPENSES)):
+        book(app, amount, key)
+    file.write_text("Compte;Libellé;Payé\n613;Loyers;2000", "utf-8")
+    with pytest.raises(UserError, match="deux fois"):
+        service.import_expenses(id_, file)
+    file.write_text("Compte;Libellé;Payé\n613;Loyers;1300\n;Traiteur;420\n623;Affiches;90", "utf-8")
+    service.import_expenses(id_, file, account_id=cash)
+    assert (amounts(app), service.detail(id_).actual_cost) == ([-700, -600, -420, -90], 1810)
+    assert [expense.amount for expense in app.finance.transactions(TransactionFilter(account_id=cash))] == [-90]
+
+
+def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app: Application, tmp_path: Path) -> None:
+    service, id_, file, notices = app.service(GrantsService), granted(app), tmp_path / "balance.csv", list[str]()
+    lock(app)
+    app.changes.subscribe(lambda changes: notices.extend(changes.notices))
+    file.write_text("Libellé;Payé\nAffiches;90", "utf-8")
+    service.import_expenses(id_, file)
+    assert ([cost.on for cost in service.detail(id_).costs], "01/01/2027" in notices[0]) == ([date(2027, 1, 1)], True)
+    with pytest.raises(UserError, match="déjà là"):
+        service.import_expenses(id_, file)
