@@ -14,6 +14,8 @@ RETIRED_MESSAGES = (
     N_("Domain {name} removed"),
     N_("Domain {name} renamed"),
     N_("Event “{title}” named"),
+    N_("Expense “{label}” taken off “{title}”"),
+    N_("Expenses of the year before taken over"),
     N_("First month of the season changed"),
     N_("Objective “{title}” recorded"),
     N_("Resolution {number} withdrawn"),

@@ -76,7 +76,7 @@ def load_grant_income(session: Session) -> list[GrantIncomeRow]:
         .group_by(*columns)
         .order_by(Transaction.booked_on, Transaction.id)
     )
-    return [copy_fields(GrantIncomeRow, row) for row in session.execute(query)]
+    return [GrantIncomeRow(**row._mapping) for row in session.execute(query)]
 
 
 def load_grant_payments(session: Session) -> dict[int | None, list[GrantIncomeRow]]:
