@@ -65,6 +65,9 @@ class ExpenseMatcher:
         self._categories = {line: get_or_create_category(unit, line) for line in lines}
         self._matches: dict[ImportedExpense, list[GrantExpenseRow]] = {}
         self._earlier = {line: self._load_earlier_entry(line) for line in lines}
+        of_tables = select(Transaction.id).where(Transaction.operation.startswith(_KEY_PREFIX))
+        self._table_ids = set(unit.session.scalars(of_tables))
+        self._sundry_id = load_category_id(unit.session, CategoryKey.OTHER_EXPENSES)
         self.replaced: list[str] = []
         self._is_lock_told = False
         for line, earlier in self._earlier.items():
@@ -82,7 +85,7 @@ class ExpenseMatcher:
         """Return the category of a line: that of its transactions, else of its account number, else sundry expenses."""
         booked = [category_id for cost in self._matches[line] for category_id in cost.parts]
         category_id = booked[0] if booked else self._categories[line]
-        return category_id or load_category_id(self._unit.session, CategoryKey.OTHER_EXPENSES)
+        return category_id or self._sundry_id
 
     def record(self, line: ImportedExpense) -> list[int]:
         """Return the ids of a line's transactions, after adding it to the book or updating what an earlier table added.
@@ -146,18 +149,28 @@ class ExpenseMatcher:
         return [cost for cost in self._list_candidates(line) if name_key(cost.label) == name_key(line.label)]
 
     def _list_of_category(self, line: ImportedExpense) -> list[GrantExpenseRow]:
-        return [cost for cost in self._list_candidates(line) if self._categories[line] in cost.parts]
+        return [
+            cost
+            for cost in self._list_candidates(line)
+            if self._categories[line] in cost.parts and cost.id not in self._table_ids
+        ]
+
+    def _list_of_amount(self, line: ImportedExpense) -> list[GrantExpenseRow]:
+        """List the expenses of a line's amount, but for those that a table gave under another label."""
+        return [
+            cost for cost in self._list_candidates(line) if cost.paid == line.paid and cost.id not in self._table_ids
+        ]
 
     def _find_by_label(self, line: ImportedExpense) -> list[GrantExpenseRow]:
         namesakes = self._list_namesakes(line)
         return namesakes if line.paid in (None, sum(cost.paid for cost in namesakes)) else []
 
     def _find_by_amount(self, line: ImportedExpense) -> list[GrantExpenseRow]:
-        equal = [cost for cost in self._list_candidates(line) if cost.paid == line.paid]
+        equal, category_id = self._list_of_amount(line), self._categories[line]
         choices = (
-            [cost for cost in equal if cost.on == line.on],
-            [cost for cost in equal if self._categories[line] in cost.parts],
-            equal,
+            [cost for cost in equal if line.on and cost.on == line.on],
+            [cost for cost in equal if category_id in cost.parts],
+            [cost for cost in equal if category_id is None or self._sundry_id in cost.parts],
         )
         return next((costs for costs in choices if len(costs) == 1), [])
 
@@ -167,15 +180,9 @@ class ExpenseMatcher:
 
     def _check_not_in_book(self, line: ImportedExpense) -> None:
         """Raise ``UserError`` if a free expense has a line's amount or label, or may be part of an undated total."""
-        doubtful = [cost for cost in self._list_candidates(line) if cost.paid == line.paid] + self._list_namesakes(line)
+        doubtful = self._list_of_amount(line) + self._list_namesakes(line)
         if line.on is None:
-            of_tables = select(Transaction.id).where(Transaction.operation.startswith(_KEY_PREFIX))
-            table_ids = set(self._unit.session.scalars(of_tables))
-            doubtful += (
-                cost
-                for cost in self._list_of_category(line)
-                if cost.on and cost.id not in table_ids and cost.paid < (line.paid or 0)
-            )
+            doubtful += (cost for cost in self._list_of_category(line) if cost.on and cost.paid < (line.paid or 0))
         if doubtful:
             raise UserError(
                 N_(
