@@ -11,22 +11,25 @@ from itertools import count, product
 from random import Random
 
 from secretariat.core.text_normalization import normalize
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_types import (
     BankLineShare,
     BankMatchProposal,
     BankMovement,
+    Counterpart,
     MatchableDue,
     MatchableMember,
     MatchablePayment,
     MatchingContext,
+    MatchKind,
     PastMatch,
     UnmatchedDeposit,
     build_category_share,
 )
+from secretariat.features.finance.rules import CategoryKey
 
 YEAR = 2027
+CATEGORIES = {key: Counterpart(key.label, id_, key) for id_, key in enumerate(CategoryKey, 1)}
 _STEMS = [
     "".join(syllables)
     for syllables in product(
@@ -53,9 +56,9 @@ _TRADES = (
 _FIRST_NAMES = ("Agathe", "Karim", "Léa", "Hugo", "Inès", "Marc", "Sophie", "Paul", "Yasmine", "Thomas")
 _AMOUNTS = (300, 300, 300, 600, 600, 900, 1200)
 _MONTHLY = (
-    ("PRLV SEPA SCI DES ATELIERS LOYER", -820, BankCategory.OTHER),
-    ("FRAIS DE TENUE DE COMPTE", -13, BankCategory.FEES),
-    ("PRLV SEPA HEBERGEUR CLAIR FACT", -48, BankCategory.OTHER),
+    ("PRLV SEPA SCI DES ATELIERS LOYER", -820, CATEGORIES[CategoryKey.RENT]),
+    ("FRAIS DE TENUE DE COMPTE", -13, CATEGORIES[CategoryKey.BANK_FEES]),
+    ("PRLV SEPA HEBERGEUR CLAIR FACT", -48, CATEGORIES[CategoryKey.OTHER_EXPENSES]),
 )
 _MAX_NAME_LENGTH = 27
 _IMPORT_DELAY = timedelta(days=3)  # until the statement of a month is imported
@@ -74,7 +77,12 @@ class ExpectedMatch:
         return self.shares[0].kind is not MatchKind.CLASSED
 
     def agrees_with(self, proposal: BankMatchProposal) -> bool:
-        return {share[:7] for share in proposal.shares} == {share[:7] for share in self.shares}
+        return set(map(_get_essentials, proposal.shares)) == set(map(_get_essentials, self.shares))
+
+
+def _get_essentials(share: BankLineShare) -> tuple[object, ...]:
+    is_gift = share.category_key is CategoryKey.GIFTS
+    return share._replace(party_id=share.party_id if is_gift or not share.counterpart else None)[:7]
 
 
 class SimulatedBankYear:
@@ -99,6 +107,8 @@ class SimulatedBankYear:
             if member.id not in grouped:
                 self._pay(member)
         self._deposit()
+        self.receivables: list[MatchableDue] = []
+        self._add_places_and_sponsors()
         self._add_other_lines(lines)
 
     def build_matching_context(self) -> MatchingContext:
@@ -109,11 +119,13 @@ class SimulatedBankYear:
             payments=self.typed,
             deposit_slips=self.deposit_slips,
             lessons=self.lessons,
+            receivables=self.receivables,
+            categories=CATEGORIES,
         )
 
     def iter_proposals(self) -> Iterator[tuple[ExpectedMatch, tuple[BankMatchProposal, ...]]]:
         """Yield each expected match with its proposals, month by month, earlier months being matched already."""
-        dues, lessons = {due.id: due for due in self.dues}, list(self.lessons)
+        dues, lessons = {due.id: due for due in (*self.dues, *self.receivables)}, list(self.lessons)
         payments, deposit_slips = (
             {payment.id: payment for payment in self.typed},
             {deposit.id: deposit for deposit in self.deposit_slips},
@@ -125,7 +137,11 @@ class SimulatedBankYear:
             owed = [due._replace(left=Decimal(0)) if due.id in paid else due for due in dues.values()]
             context = MatchingContext(
                 members=self.members,
-                dues=owed,
+                dues=[due for due in owed if due.category is CategoryKey.DUES],
+                receivables=[
+                    due for due in owed if due.category is not CategoryKey.DUES and due.called_on.month <= month
+                ],
+                categories=CATEGORIES,
                 payments=typed,
                 deposit_slips=[*deposit_slips.values()],
                 lessons=lessons,
@@ -134,20 +150,22 @@ class SimulatedBankYear:
             for truth in truths:
                 yield truth, proposals[truth.line.id]
                 line, first = truth.line, truth.shares[0]
-                parties = tuple(share.party_id for share in truth.shares if share.party_id)
+                parties = tuple(share.party_id for share in truth.shares if share.party_id and not share.counterpart)
                 for share in truth.shares:
-                    if share.due_id:
-                        dues[share.due_id] = dues[share.due_id]._replace(left=dues[share.due_id].left - share.amount)
+                    if share.receivable_id:
+                        dues[share.receivable_id] = dues[share.receivable_id]._replace(
+                            left=dues[share.receivable_id].left - share.amount
+                        )
                 if parties:
                     new_payment = MatchablePayment(
                         line.id, "", "", line.booked_on, line.amount, parties, is_awaited=False
                     )
-                    payments[line.id] = new_payment._replace(is_spare=not first.due_id)
-                if first.payment_id in payments:
-                    back = payments.pop(first.payment_id)
-                    payments |= {back.id: back._replace(is_awaited=False)} if first.kind is MatchKind.PAYMENT else {}
-                deposit_slips.pop(first.slip_id or 0, None)
-                lessons.append(PastMatch(line, parties, first.heading))
+                    payments[line.id] = new_payment._replace(is_spare=not first.receivable_id)
+                payments.pop(first.payment_id or 0, None)
+                if first.transaction_id in payments:
+                    payments[first.transaction_id] = payments[first.transaction_id]._replace(is_awaited=False)
+                deposit_slips.pop(first.transaction_id or 0, None)
+                lessons.append(PastMatch(line, parties, first.counterpart))
 
     def _create_members(self, members: int) -> list[tuple[MatchableMember, list[MatchableMember]]]:
         """Create members and their dues in name order; return ``(payer, members)`` for each group."""
@@ -254,12 +272,12 @@ class SimulatedBankYear:
                 member,
                 "ADHESION+REPAS",
                 _full_share(due),
-                build_category_share(Decimal(48), BankCategory.EVENT),
+                build_category_share(Decimal(48), CATEGORIES[CategoryKey.EVENTS]),
             )
         elif draw < 0.34:
             paid = self._record_payment(day + timedelta(days=random.randint(-3, 3)), member, due)
             self._add(
-                "typed before", day, member, label, BankLineShare(MatchKind.PAYMENT, due.left, payment_id=paid.id)
+                "typed before", day, member, label, BankLineShare(MatchKind.PAYMENT, due.left, transaction_id=paid.id)
             )
         else:
             self._add(habit, day, member, label, _full_share(due))
@@ -297,11 +315,33 @@ class SimulatedBankYear:
                 day + timedelta(days=2),
                 None,
                 label,
-                BankLineShare(MatchKind.SLIP, total, slip_id=self.deposit_slips[-1].id),
+                BankLineShare(MatchKind.SLIP, total, transaction_id=self.deposit_slips[-1].id),
             )
             if random.random() < 0.2:
                 back = BankLineShare(MatchKind.BOUNCE, -paid[0].amount, payment_id=paid[0].id)
                 self._add("bounce", day + timedelta(days=9), None, f"CHQ IMPAYE {paid[0].cheque_number}", back)
+
+    def _add_places_and_sponsors(self) -> None:
+        """Add places and sponsors' invoices, many of them for the very amount of the payer's dues."""
+        random = self._random
+        for rank, member in enumerate(random.sample(self.members, len(self.members) // 5), 1):
+            day, is_place = self._random_date(), rank % 3 > 0
+            amount = random.choice((self._open_dues[member.id][-1].left, Decimal(35 if is_place else 1500)))
+            invoice, key = ("", CategoryKey.EVENTS) if is_place else (f"FAC-{YEAR}-{rank:04d}", CategoryKey.SPONSORING)
+            owed = MatchableDue(
+                next(self._ids),
+                member.id,
+                f"REC-{YEAR}-{rank:04d}",
+                YEAR,
+                day,
+                amount,
+                invoice,
+                label="Gala",
+                category=key,
+            )
+            self.receivables.append(owed)
+            label = random.choice(("SOIREE", "BILLET GALA", "") if is_place else (invoice, "SPONSORING", "PARTENARIAT"))
+            self._add("place" if is_place else "sponsor", day, member, label, _full_share(owed))
 
     def _add_other_lines(self, lines: int) -> None:
         """Add lines other than dues, some from members and for the same amounts as dues."""
@@ -319,20 +359,24 @@ class SimulatedBankYear:
             if draw < 0.45:
                 label, amount, heading = random.choice(
                     (
-                        ("REPAS AG", 48, BankCategory.EVENT),
-                        ("", 48, BankCategory.EVENT),
-                        ("STAND SALON", 300, BankCategory.EVENT),
-                        ("DON", 300, BankCategory.GIFT),
-                        ("FACTURE 118", 600, BankCategory.OTHER),
+                        ("REPAS AG", 48, CATEGORIES[CategoryKey.EVENTS]),
+                        ("", 48, CATEGORIES[CategoryKey.EVENTS]),
+                        ("STAND SALON", 300, CATEGORIES[CategoryKey.EVENTS]),
+                        ("DON", 300, CATEGORIES[CategoryKey.GIFTS]),
+                        ("FACTURE 118", 600, CATEGORIES[CategoryKey.SALES]),
+                        ("SPONSORING", 600, CATEGORIES[CategoryKey.SPONSORING]),
+                        ("FORMATION", 300, CATEGORIES[CategoryKey.SERVICES]),
                     )
                 )
-                self._add("no dues", self._random_date(), member, label, build_category_share(Decimal(amount), heading))
+                share = build_category_share(Decimal(amount), heading)._replace(party_id=member.id)
+                self._add("no dues", self._random_date(), member, label, share)
             elif draw < 0.5:
-                grant = build_category_share(Decimal(random.randint(1, 9) * 1000), BankCategory.GRANT)
+                grant = build_category_share(Decimal(random.randint(1, 9) * 1000), CATEGORIES[CategoryKey.GRANTS])
                 self._add("grant", self._random_date(), None, "VIR REGION ARVENNE SUBV", grant)
             else:
                 spent = build_category_share(
-                    -Decimal(random.randint(500, 40_000)) / 100, random.choice((BankCategory.OTHER, BankCategory.EVENT))
+                    -Decimal(random.randint(500, 40_000)) / 100,
+                    random.choice((CATEGORIES[CategoryKey.OTHER_EXPENSES], CATEGORIES[CategoryKey.EVENTS])),
                 )
                 self._add(
                     "purchase", self._random_date(), None, f"CB {random.choice(_STEMS[:30]).upper()}MARCHE", spent

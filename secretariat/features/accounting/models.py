@@ -1,6 +1,6 @@
 """Define the ORM models of account numbers, accountant exports and bank statements; entries are not stored.
 
-The bank tables belong here because the accounts are computed from them, even while their import is switched off.
+The bank tables belong here because their matches must stay right even while their import is switched off.
 """
 
 from datetime import date
@@ -21,7 +21,6 @@ from secretariat.db.personal_data import (
     ownerless_tables,
     pseudonym_column,
 )
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 
 
@@ -116,35 +115,22 @@ class BankLayout(Record):
 
 
 class BankMatch(Record):
-    """Link all or part of a bank line to a record or a category. A line's matches add up to its signed amount.
+    """Link a bank line to a transaction that it confirms or, if ``is_recorded``, created; an ignored line has none.
 
-    Payments, bounces and refunds refer to a payment; ``is_recorded`` is true if the match created or ended it. Repaid
-    credit refers to a refund only. Categorised amounts have a ``heading``, an optional ``label`` and, for tickets, a
-    registration. ``is_remembered`` lets the match inform later proposals. ``counts_on`` is the first unlocked date if
-    the line's date was locked. ``typed_on`` is the date originally entered, if the match replaced it with the bank's
-    date.
+    A line's transactions move its account by its amount. ``is_remembered`` lets the match inform later proposals.
+    ``typed_on`` is the date originally entered, if the match replaced it with the bank's date.
     """
 
     __tablename__ = "bank_match"
-    __extra__ = (
-        UniqueConstraint("line_id", "rank"),
-        UniqueConstraint("payment_id", "kind"),
-    )
+    __extra__ = (UniqueConstraint("line_id", "rank"),)
 
     line_id: Mapped[int] = mapped_column(ForeignKey("bank_line.id"))
     transaction_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), index=True, default=None)
     rank: Mapped[int] = mapped_column(default=0)
-    kind: Mapped[MatchKind] = mapped_column(EnumType(MatchKind))
-    amount: Mapped[Decimal] = mapped_column(Cents)
-    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"), default=None)
-    registration_id: Mapped[int | None] = mapped_column(ForeignKey("registration.id"), index=True, default=None)
-    heading: Mapped[BankCategory | None] = mapped_column(EnumType(BankCategory), default=None)
-    label: Mapped[str] = mapped_column(default="")
     is_recorded: Mapped[bool] = mapped_column(default=False)
     is_remembered: Mapped[bool] = mapped_column(default=True)
     matched_by: Mapped[str] = mapped_column(default="")
     matched_on: Mapped[date]
-    counts_on: Mapped[date | None] = mapped_column(default=None)
     typed_on: Mapped[date | None] = mapped_column(default=None)
 
 
@@ -152,8 +138,8 @@ PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         BankMatch,
         "",
-        (kept_column(BankMatch.label), kept_column(BankMatch.matched_by)),
-        whose=(BankMatch.transaction_id, BankMatch.payment_id, BankMatch.registration_id),
+        (kept_column(BankMatch.matched_by),),
+        whose=(BankMatch.transaction_id,),
     ),
     PersonalDataSpec(
         BankLine,

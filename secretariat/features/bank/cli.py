@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -16,16 +17,24 @@ from secretariat.cli.command_context import (
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, SecretariatError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.text_normalization import normalize
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, build_category_share
+from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
+from secretariat.features.bank.rules.matching_types import (
+    BankLineShare,
+    BankMatchProposal,
+    Counterpart,
+    MatchKind,
+    attribute_to_payer,
+    build_category_share,
+)
 from secretariat.features.bank.text import (
     QUESTIONS,
     format_accepted_lines,
     format_bank_amount,
     format_bank_import_result,
+    format_late_booking,
     format_match_clue,
     format_match_confirmation,
     format_match_proof,
@@ -34,11 +43,20 @@ from secretariat.features.bank.text import (
     format_statement_issue,
 )
 from secretariat.features.dues.cli.dues import find_due_by_reference
+from secretariat.features.finance.rules import AccountKind, CategoryKey
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.features.bank.rows import BankImportResult, ReconciliationLineRow, StatementImportResult
     from secretariat.features.bank.service import BankService
+
+
+_HEADINGS = {
+    "fees": CategoryKey.BANK_FEES,
+    "gift": CategoryKey.GIFTS,
+    "grant": CategoryKey.GRANTS,
+    "event": CategoryKey.EVENTS,
+}
 
 
 def add_matching_commands(bank: Any) -> None:
@@ -64,9 +82,9 @@ def add_matching_commands(bank: Any) -> None:
         "--proposal", type=parse_positive_int, default=1, metavar="N", help=_("another than the first one")
     )
     exclusive_group.add_argument("--dues", nargs="+", metavar="COT-…", help=_("these dues, in this order"))
-    headings = [heading.value for heading in BankCategory]
-    match_parser.add_argument("--rest", choices=headings, help=_("what the dues leave over is this, not credit"))
-    class_parser.add_argument("heading", choices=headings)
+    match_parser.add_argument("--rest", metavar=_("NAME"), help=_("what the dues leave over is this, not credit"))
+    heading_help = _("a category, another account, or fees, gift, grant, event, transfer or other")
+    class_parser.add_argument("heading", metavar=_("NAME"), help=heading_help)
     class_parser.add_argument("--label", metavar="TEXT", default="")
     list_parser = add_command(
         bank, "explained", list_matched_lines, _("the lines that were matched, classed or ignored"), has_json=True
@@ -106,7 +124,8 @@ def accept_certain_matches(context: CommandContext, arguments: Any) -> None:
         echo_json({"accepted": [match.line_id for match in certain], "total": total, "waiting": unmatched_count})
     else:
         echo(
-            f"{format_accepted_lines(len(certain), total, app.association.detail().currency)}. "
+            f"{format_accepted_lines(len(certain), total, app.association.detail().currency)}."
+            f"{format_late_booking([(row, row.proposals[0].shares) for row in rows if row.is_certain])} "
             f"{_format_unmatched_count(unmatched_count)}"
         )
 
@@ -120,7 +139,10 @@ def match_bank_line(context: CommandContext, arguments: Any) -> None:
     if not arguments.dues:
         if arguments.proposal > len(row.proposals):
             raise NotFoundError(N_("This line has no such proposal: look at “bank waiting”, or name its dues."))
-        _record_match(context, arguments, row, *row.proposals[arguments.proposal - 1].shares)
+        *shares, last = row.proposals[arguments.proposal - 1].shares
+        if arguments.rest and not (last.receivable_id or last.transaction_id or last.payment_id or last.is_called):
+            last = _build_share(context.app, row, last.amount, arguments.rest)
+        _record_match(context, arguments, row, *shares, last)
         return
     shares, rest = [], row.line.amount
     dues = [find_due_by_reference(context.app, reference) for reference in arguments.dues]
@@ -132,16 +154,46 @@ def match_bank_line(context: CommandContext, arguments: Any) -> None:
             rest -= part
     if rest:
         credit = BankLineShare(MatchKind.PAYMENT, rest, dues[-1].party_id, name=dues[-1].name)
-        shares.append(build_category_share(rest, BankCategory(arguments.rest)) if arguments.rest else credit)
+        shares.append(_build_share(context.app, row, rest, arguments.rest) if arguments.rest else credit)
     _record_match(context, arguments, row, *shares)
 
 
 def classify_bank_line(context: CommandContext, arguments: Any) -> None:
-    """Assign a heading to a bank line that does not pay dues."""
+    """Put a bank line in a category, or record it as a transfer."""
     row = _find_unmatched_line(context.app, arguments.line)
     _record_match(
-        context, arguments, row, build_category_share(row.line.amount, BankCategory(arguments.heading), arguments.label)
+        context, arguments, row, _build_share(context.app, row, row.line.amount, arguments.heading, arguments.label)
     )
+
+
+def _build_share(
+    app: Application, row: ReconciliationLineRow, amount: Decimal, name: str, label: str = ""
+) -> BankLineShare:
+    """Build the share of a category or account named on the command line. Raises ``NotFoundError``.
+
+    ``other`` takes the category that the label names, else a sundry one. ``transfer`` takes the account that is
+    proposed, else the only other one.
+    """
+    offered = [item for item in _get_service(app).counterparts() if item.account_id != row.account_id]
+    by_key = {item.key: item for item in offered}
+    accounts = [item for item in offered if item.account_kind]
+    counterpart: Counterpart | None
+    if name == "transfer":
+        proposed = [share.counterpart for item in row.proposals for share in item.shares if share.account_kind]
+        others = [item for item in accounts if item.account_kind is not AccountKind.CASH] or accounts
+        only = others[0] if len(others) == 1 else None
+        counterpart = find_named_counterpart(accounts, label, amount) or next(iter(proposed), only)
+    elif name == "other":
+        sundry = by_key.get(CategoryKey.OTHER_INCOME if amount > 0 else CategoryKey.OTHER_EXPENSES)
+        counterpart = find_named_counterpart([item for item in offered if item.category_id], label, amount) or sundry
+    else:
+        counterpart = (
+            by_key.get(_HEADINGS[name]) if name in _HEADINGS else find_named_counterpart(offered, name, amount)
+        )
+    if counterpart is None:
+        names = format_list([item.name for item in (accounts if name == "transfer" else offered)])
+        raise NotFoundError(N_("Instead of “{name}”, give one of these names: {names}."), name=name, names=names)
+    return attribute_to_payer(build_category_share(amount, counterpart, label), row.proposals)
 
 
 def ignore_bank_line(context: CommandContext, arguments: Any) -> None:
@@ -199,7 +251,7 @@ def _record_match(context: CommandContext, arguments: Any, row: ReconciliationLi
     if arguments.json:
         echo_json(_serialize_line(row) | {"shares": _serialize_shares(shares)})
     else:
-        echo(format_match_confirmation(row.line, shares, row.currency))
+        echo(format_match_confirmation(row.line, shares, row.currency) + format_late_booking([(row, shares)]))
 
 
 def _format_unmatched_count(count: int) -> str:
@@ -211,7 +263,16 @@ def _serialize_line(row: ReconciliationLineRow) -> dict[str, object]:
 
 
 def _serialize_shares(shares: tuple[BankLineShare, ...]) -> list[dict[str, object]]:
-    return [{key: value for key, value in share._asdict().items() if not key.endswith("_id")} for share in shares]
+    headings: dict[CategoryKey | None, str] = {key: name for name, key in _HEADINGS.items()}
+    return [
+        {key: value for key, value in share._asdict().items() if not key.endswith("_id")}
+        | {
+            "counterpart": share.counterpart and share.counterpart.name,
+            "heading": share.counterpart
+            and ("transfer" if share.account_kind else headings.get(share.category_key, "other")),
+        }
+        for share in shares
+    ]
 
 
 def _format_clues(proposal: BankMatchProposal, row: ReconciliationLineRow) -> list[str]:
@@ -387,7 +448,7 @@ def _find_account_id(app: Application, name_or_number: str | None) -> int | None
     """
     if not name_or_number:
         return None
-    for row in _get_service(app).accounts():
+    for row in _get_service(app).accounts(with_unused=True):
         if normalize(name_or_number) in (normalize(row.name), normalize(row.number)):
             return row.id
     raise NotFoundError(N_("There is no account “{name}”: look at “bank check”."), name=name_or_number)

@@ -6,8 +6,7 @@ from dataclasses import dataclass
 
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.accounting.rules.bank_lines import MatchKind
-from secretariat.features.bank.rules.matching_types import BankLineShare
+from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -24,17 +23,19 @@ class MatchLine:
         check = FieldValidator(self)
         if not self.shares or not all(map(_is_share_complete, self.shares)):
             check.add_error("shares", N_("Say for each amount whose it is, or what it is."))
-        elif any(share.kind is MatchKind.PAYMENT and share.amount <= 0 for share in self.shares):
+        elif any(
+            share.kind is MatchKind.PAYMENT and share.amount <= 0 and not share.receivable_id for share in self.shares
+        ):
             check.add_error("shares", N_("Only money that came in pays dues."))
         check.finish()
 
 
 def _is_share_complete(share: BankLineShare) -> bool:
     target_by_kind = {
-        MatchKind.PAYMENT: share.payment_id or share.party_id,
-        MatchKind.SLIP: share.slip_id,
-        MatchKind.CLASSED: share.heading,
+        MatchKind.PAYMENT: share.receivable_id or share.party_id,
+        MatchKind.SLIP: False,
+        MatchKind.CLASSED: share.counterpart,
         MatchKind.IGNORED: True,
-        MatchKind.CREDIT: share.amount < 0 and (share.payment_id or share.refund_id),
+        MatchKind.CREDIT: share.amount < 0 and share.payment_id,
     }
-    return bool(target_by_kind.get(share.kind, share.payment_id))
+    return bool(share.transaction_id or target_by_kind.get(share.kind, share.payment_id))

@@ -76,13 +76,13 @@ PAGES.add(
     FEATURE,
     PageSpec(
         key="bank",
-        tab=Tab.DUES,
+        tab=Tab.ACCOUNTS,
         label=N_("Bank"),
         routes=(BankLinesRoute,),
         load=_load_page,
         count=_count_unmatched_lines,
     ),
-    order=60,
+    order=30,
 )
 
 

@@ -24,13 +24,15 @@ from secretariat.db.bulk_insert import iter_id_ranges
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.accounting.models import BankLayout, BankLine, BankStatement
 from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.rows import StatementImportResult
-from secretariat.features.bank.rules import is_same_account
+from secretariat.features.bank.rules import find_opening_balance, is_same_account
 from secretariat.features.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
 from secretariat.features.finance.models import Account
-from secretariat.features.finance.rules import AccountKind
+from secretariat.features.finance.mutations import add_account
+from secretariat.features.finance.rules import ZERO, AccountKind
 from secretariat.formats.statements.statement_types import (
     StatementFile,
     StatementLine,
@@ -133,7 +135,7 @@ class DuplicateLineDetector:
     """
 
     def __init__(self, session: Session, account: Account, layout: str) -> None:
-        self._session, self._is_online = session, account.is_online
+        self._session, self._is_online = session, account.kind is AccountKind.ONLINE
         statements = session.scalars(select(BankStatement).filter_by(account_id=account.id)).all()
         self._periods = {(statement.first_on, statement.last_on) for statement in statements}
         self._is_same_layout = {statement.id: statement.layout == layout for statement in statements}
@@ -306,12 +308,14 @@ class StatementImporter:
         unit.session.execute(select(Association.id).with_for_update())
         self._unit, self._file, self._file_name = unit, file, file_name
         self._chosen_account = None if account_id is None else unit.get(Account, account_id)
-        query = (
-            select(Account)
-            .where((Account.kind == AccountKind.ONLINE).label("is_online") == file.is_online)
-            .order_by(Account.id)
-        )
-        self._existing_accounts: Sequence[Account] = list(unit.session.scalars(query))
+        kinds = (AccountKind.ONLINE,) if file.is_online else (AccountKind.BANK, AccountKind.SAVINGS)
+        accounts = unit.session.scalars(select(Account).where(Account.kind.in_(kinds)).order_by(Account.id)).all()
+        used_ids = set(unit.session.scalars(select(BankStatement.account_id)))
+        self._existing_accounts = [account for account in accounts if account.id in used_ids]
+        self._unused_accounts = [
+            account for account in accounts if account.id not in used_ids and not account.is_closed
+        ]
+        self._is_addition_asked = may_add_account
         self._may_add_account = may_add_account or not self._existing_accounts
         self._layout = unit.session.scalar(select(BankLayout).where(BankLayout.layout == file.layout))
         self._new_accounts: list[Account] = []
@@ -344,7 +348,7 @@ class StatementImporter:
         for index, lines in chain(self._first_blocks, self._file.blocks):
             if self._accounts[index].currency == XPF.code and any(line.amount % 100 for line in lines):
                 message = N_("“{file}” has amounts with cents, and “{name}” is kept in francs: check the file.")
-                raise ImplausibleStatementError(message, file=self._file_name, name=self._accounts[index].name)
+                raise ImplausibleStatementError(message, file=self._file_name, name=self._accounts[index].display_name)
             progress.update(done, total, _("Reading the statement"))
             done += len(lines)
             totals_after_closing[index] += sum(
@@ -387,6 +391,8 @@ class StatementImporter:
                         statement.closing + _from_cents(totals_after_closing[index]),
                         statement.last_on,
                     )
+        for account in dict.fromkeys(self._accounts):
+            give_opening_balance(self._unit, account)
         return tuple(self._build_result(index, section) for index, section in enumerate(sections))
 
     def _insert_lines(self, index: int, lines: Sequence[StatementLine]) -> None:
@@ -430,7 +436,7 @@ class StatementImporter:
         candidates = [
             account
             for account in (*self._existing_accounts, *self._new_accounts)
-            if _is_currency_compatible(account, section)
+            if self._is_currency_compatible(account, section)
         ]
         if section.number:
             same = (
@@ -439,11 +445,10 @@ class StatementImporter:
             if (matching_account := next(same, None)) is not None:
                 return matching_account
         if self._chosen_account is not None and len({other.number for other in self._file.sections}) == 1:
-            if not _is_currency_compatible(self._chosen_account, section):
+            if not self._is_currency_compatible(self._chosen_account, section):
                 message = N_("This statement is in {currency}, and “{name}” is not: add its account.")
-                raise AmbiguousAccountError(message, currency=section.currency, name=self._chosen_account.name)
-            self._chosen_account.number = self._chosen_account.number or section.number
-            return self._chosen_account
+                raise AmbiguousAccountError(message, currency=section.currency, name=self._chosen_account.display_name)
+            return self._take_over(self._chosen_account, section)
         if (
             not section.number
             and not self._may_add_account
@@ -451,14 +456,14 @@ class StatementImporter:
         ):
             return matching_account
         if not self._may_add_account:
-            names = format_list([account.name for account in self._existing_accounts[:_MAX_ACCOUNTS_SHOWN]])
+            names = _format_names([*self._existing_accounts, *self._unused_accounts])
             if section.number:
                 raise AmbiguousAccountError(
                     N_("This statement is of another account, {number}. Add it, or say which one it is: {names}."),
                     number=section.number,
                     names=names,
                 )
-            if len(self._existing_accounts) == 1:
+            if len(self._existing_accounts) == 1 and not self._unused_accounts:
                 raise AmbiguousAccountError(
                     N_(
                         "This file does not say its account, and does not go on from the statements of “{name}”. "
@@ -469,8 +474,38 @@ class StatementImporter:
             raise AmbiguousAccountError(
                 N_("This file does not say which account it is of. Choose one: {names}."), names=names
             )
-        self._new_accounts.append(self._unit.add(self._build_account(section)))
+        self._new_accounts.append(
+            self._take_over(self._find_unused_account(section) or self._add_account(section), section)
+        )
         return self._new_accounts[-1]
+
+    def _find_unused_account(self, section: StatementSection) -> Account | None:
+        """Return the account without statements that a section is of: the only bank account, or the only online one.
+
+        Raises ``AmbiguousAccountError`` if the user has named several.
+        """
+        free = [
+            account
+            for account in self._unused_accounts
+            if account.kind is not AccountKind.SAVINGS
+            and account not in self._new_accounts
+            and self._is_currency_compatible(account, section)
+            and not (self._is_addition_asked and account.name)
+        ]
+        if len(free) > 1:
+            message = N_("This file does not say which account it is of. Choose one: {names}.")
+            raise AmbiguousAccountError(message, names=_format_names(free))
+        return free[0] if free else None
+
+    def _take_over(self, account: Account, section: StatementSection) -> Account:
+        account.number = account.number or section.number
+        account.currency = account.currency or section.currency or load_currency(self._unit.session).code
+        if self._file.is_online and account.kind is AccountKind.ONLINE:
+            account.name = account.name or "HelloAsso"
+        return account
+
+    def _is_currency_compatible(self, account: Account, section: StatementSection) -> bool:
+        return section.currency in ("", account.currency or load_currency(self._unit.session).code)
 
     def _infer_account(self, index: int, accounts: Sequence[Account]) -> Account | None:
         """Return the single account that best fits a section without an account number, or None."""
@@ -491,15 +526,15 @@ class StatementImporter:
             ]
         return candidates[0] if len(candidates) == 1 else None
 
-    def _build_account(self, section: StatementSection) -> Account:
-        currency = section.currency or self._unit.session.scalar(select(Association.currency)) or ""
+    def _add_account(self, section: StatementSection) -> Account:
         end = section.number[-4:]
         name = "HelloAsso" if self._file.is_online else _("Account …{end}", end=end) if end else _("Bank account")
-        names = {account.name for account in (*self._existing_accounts, *self._new_accounts)}
-        if name in names:
+        names = set(self._unit.session.scalars(select(Account.name)))
+        numbers = self._unit.session.scalars(select(Account.number)).all()
+        if name in names or (end and any(number.endswith(end) for number in numbers)):
             others = (_("Account {number}", number=suffix) for suffix in chain([section.number] * bool(end), count(2)))
             name = next(candidate for candidate in others if candidate not in names)
-        return Account(name=name, number=section.number, currency=currency, is_online=self._file.is_online)
+        return add_account(self._unit, AccountKind.ONLINE if self._file.is_online else AccountKind.BANK, name)
 
     def _load_ids_by_fingerprint(self, index: int, lines: Sequence[StatementLine]) -> dict[int, int]:
         """Return the ids of those lines that are already stored, by fingerprint."""
@@ -541,7 +576,7 @@ class StatementImporter:
 
     def _build_result(self, index: int, section: StatementSection) -> StatementImportResult:
         return StatementImportResult(
-            account=self._accounts[index].name,
+            account=self._accounts[index].display_name,
             currency=self._accounts[index].currency,
             first_on=section.first_on,
             last_on=section.last_on,
@@ -557,8 +592,30 @@ class StatementImporter:
         )
 
 
-def _is_currency_compatible(account: Account, section: StatementSection) -> bool:
-    return not section.currency or account.currency in ("", section.currency)
+def _format_names(accounts: Sequence[Account]) -> str:
+    return format_list([account.display_name for account in accounts[:_MAX_ACCOUNTS_SHOWN]])
+
+
+def give_opening_balance(unit: WriteUnit, account: Account) -> None:
+    """Give an account that has no opening balance the earliest one that its statements tell.
+
+    A locked period keeps its figures: the balance then shows from the first open date.
+    """
+    session = unit.session
+    if account.opened_on is not None or account.currency not in ("", load_currency(session).code):
+        return
+    statements = session.scalars(select(BankStatement).filter_by(account_id=account.id)).all()
+    if opening := min(filter(None, map(find_opening_balance, statements)), default=None):
+        open_on = load_first_unlocked_date(session)
+        account.opened_on, account.opening_balance = opening
+        account.opening_counts_from = open_on if open_on > date.min else None
+
+
+def take_back_opening_balance(unit: WriteUnit, account: Account, statement: BankStatement) -> None:
+    """Remove the opening balance that a statement gave its account, unless it counts in a locked period."""
+    is_open = (account.opening_counts_from or date.min) >= load_first_unlocked_date(unit.session)
+    if is_open and (account.opened_on, account.opening_balance) == find_opening_balance(statement):
+        account.opened_on, account.opening_balance, account.opening_counts_from = None, ZERO, None
 
 
 def _from_cents(hundredths: int) -> Decimal:

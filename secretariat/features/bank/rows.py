@@ -7,7 +7,8 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.features.bank.rules import StatementFinding
-from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, BankMovement
+from secretariat.features.bank.rules.matching_types import BankLineShare, BankMatchProposal, BankMovement, Counterpart
+from secretariat.features.finance.rules import CategoryKey
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -161,10 +162,26 @@ class BankAccountDetail:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class MatchChoices:
+    """Hold what the user can give a line by hand.
+
+    ``records`` are the receivables other than dues and the unconfirmed transactions, each with its date. ``events``
+    holds ``(id, title)`` pairs, latest first.
+    """
+
+    counterparts: tuple[Counterpart, ...] = ()
+    records: tuple[tuple[BankLineShare, date], ...] = ()
+    events: tuple[tuple[int, str], ...] = ()
+    awaited: frozenset[CategoryKey | None] = frozenset()  # the categories in which something is owed
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class BankOverview:
     """Hold the data of the bank page."""
 
     accounts: tuple[BankAccountDetail, ...]
+    importable: tuple[AccountRow, ...] = ()  # the accounts that a file may be of
+    choices: MatchChoices = MatchChoices()
     is_demonstration: bool = False
 
     @property

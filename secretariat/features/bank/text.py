@@ -15,16 +15,20 @@ from secretariat.core.locale_formatting import (
     format_short_date,
 )
 from secretariat.core.money import EUR, XPF, Currency
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.bank.rows import AccountFinding, BankImportResult, StatementImportResult
+from secretariat.features.bank.rows import (
+    AccountFinding,
+    BankImportResult,
+    ReconciliationLineRow,
+    StatementImportResult,
+)
 from secretariat.features.bank.rules import FindingKind
 from secretariat.features.bank.rules.matching_types import (
     BankLineShare,
     BankMatchProposal,
     BankMovement,
     Clue,
+    MatchKind,
     MatchProof,
-    merge_ticket_shares,
 )
 from secretariat.formats.statements.statement_types import StatementQuestion
 
@@ -175,10 +179,14 @@ def format_match_proof(proposal: BankMatchProposal) -> str:
 
 def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     """Return ``(title, detail)`` for a share of a bank line, e.g. the member's name and the due paid."""
-    if share.heading is not None:
+    if share.kind is MatchKind.CLASSED:
+        name = share.counterpart.name if share.counterpart else ""
+        if share.account_kind is not None:
+            name = _("Transfer from {name}", name=name) if share.amount > 0 else _("Transfer to {name}", name=name)
+        if share.label:
+            return share.label, name
         direction = _("Money in") if share.amount > 0 else _("Expense")
-        shows_category = share.label and share.heading is not BankCategory.OTHER
-        return share.label or _(share.heading.label), _(share.heading.label) if shows_category else direction
+        return name, "" if share.account_kind else share.name or direction
     if share.kind is MatchKind.SLIP:
         return _("Slip {number}", number=share.number), _("Cheques brought to the bank")
     if share.kind is MatchKind.IGNORED:
@@ -188,16 +196,35 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
     if share.kind is not MatchKind.PAYMENT:
         message = _("{number} came back unpaid") if share.kind is MatchKind.BOUNCE else _("{number} refunded")
         return share.name, message.format(number=share.number)
-    if share.payment_id is not None:
+    if share.label:
+        return share.name, share.label
+    if share.transaction_id is not None:
         return share.name, _("Payment {number}", number=share.number)
     if share.is_called:
         return share.name, _("First dues, called now")
-    return share.name, _("Dues {number}", number=share.number) if share.due_id else _("Kept as credit")
+    return share.name, _("Dues {number}", number=share.number) if share.receivable_id else _("Kept as credit")
 
 
 def format_shares_summary(shares: Sequence[BankLineShare]) -> str:
     """Describe all the shares of a bank line on one line."""
-    return " + ".join(" · ".join(filter(None, format_share_labels(share))) for share in merge_ticket_shares(shares))
+    return " + ".join(" · ".join(filter(None, format_share_labels(share))) for share in shares)
+
+
+def format_late_booking(lines: Sequence[tuple[ReconciliationLineRow, Sequence[BankLineShare]]]) -> str:
+    """Say that lines of a locked period were recorded on the first open date, after a space; empty if none was."""
+    days = [
+        row.counts_on
+        for row, shares in lines
+        if row.counts_on and any(not share.transaction_id and share.kind is not MatchKind.IGNORED for share in shares)
+    ]
+    if not days:
+        return ""
+    return " " + ngettext(
+        "This line is dated in a locked period: it is recorded on {day}.",
+        "{count} lines are dated in a locked period: they are recorded on {day}.",
+        len(days),
+        day=format_short_date(days[0]),
+    )
 
 
 def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare], currency: str) -> str:

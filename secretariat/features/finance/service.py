@@ -39,6 +39,7 @@ from secretariat.features.finance.commands import (
     SaveTransaction,
 )
 from secretariat.features.finance.conversion_notes import load_conversion_notes
+from secretariat.features.finance.hookspecs import BEFORE_TRANSACTIONS_DELETED
 from secretariat.features.finance.models import (
     Account,
     Budget,
@@ -175,6 +176,8 @@ class FinanceService(BaseService):
         with self._store.write(N_("Transaction deleted")) as unit:
             if len(transaction_ids) > 1:
                 unit.label(N_("{count} transactions deleted"), count=len(transaction_ids))
+            for release in BEFORE_TRANSACTIONS_DELETED.all():
+                release(unit, transaction_ids)
             for transaction_id in transaction_ids:
                 withdraw_transaction(unit, {"id": transaction_id})
 

@@ -13,11 +13,11 @@ from secretariat.application import Application
 from secretariat.core.errors import OperationCancelledError, UserError
 from secretariat.core.progress import Progress
 from secretariat.features.accounting.models import BankStatement
-from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.rows import BankImportResult
 from secretariat.features.bank.rules import is_same_account
 from secretariat.features.bank.rules.line_text_parsing import are_line_texts_compatible
+from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService, LineStillMatchedError, SharedLinesError
 from secretariat.features.bank.text import format_bank_import_result, format_statement_issue
 from secretariat.formats.sandboxed_readers import open_statement
@@ -160,7 +160,7 @@ def test_credits_alone_need_no_question_where_a_balance_or_an_earlier_file_tells
 def test_the_fees_of_online_payments_are_lines_and_the_transfer_is_what_is_left(bank: Application) -> None:
     take(bank, "Date;Nom;Email;Montant;Frais\n14/04/2026;Aubert;claire@abeille.example;60,00;1,15\n")
     take(bank, "Date;Libellé;Débit;Crédit\n20/04/2026;VIR HELLOASSO;;58,85\n")
-    online, _account = bank.service(BankService).detail().accounts
+    _account, online = bank.service(BankService).detail().accounts
     assert (online.fees, online.paid_out_on) == ((Decimal("-1.15"),), date(2026, 4, 20))
     assert [row.is_certain for row in bank.service(BankService).unmatched_lines()] == [False, True, True]
 
@@ -196,7 +196,7 @@ def test_a_statement_of_another_account_is_added_when_the_user_says_so(bank: App
     assert len(bank.service(BankService).accounts()) == 1
     take(bank, CFONB_FRANCS, adds_account=True)
     assert [(row.name, row.currency) for row in bank.service(BankService).accounts()] == [
-        ("Compte …5678", "EUR"),
+        ("Banque", "EUR"),
         ("Compte …5432", "XPF"),
     ]
     take(bank, CFONB.replace("99999", "99998"), adds_account=True)
@@ -342,7 +342,7 @@ def test_accounts_without_a_number_have_names_of_their_own_and_go_with_their_las
     for text in (WHOLE, KNOWN):
         take(bank, text, adds_account=True)
     first, second = bank.service(BankService).accounts()
-    assert (first.name, second.name) == ("Compte bancaire", "Compte 2")
+    assert (first.name, second.name) == ("Banque", "Compte bancaire")
     assert_undoable(
         bank, lambda: bank.service(BankService).remove_statement(bank.service(BankService).statements(second.id)[0].id)
     )

@@ -53,7 +53,7 @@ def test_two_accounts_of_one_bank_are_told_apart_by_their_balances(bank: Applica
         take(bank, f"{HEADERS}27/05/2026;VIR AUBE;;10,00;{balance}\n").statements[0].account
         for balance in ("20510,00", "2813,78")
     ]
-    assert (names, bank.service(BankService).statement_issues()) == (["Compte 2", "Compte bancaire"], ())
+    assert (names, bank.service(BankService).statement_issues()) == (["Compte bancaire", "Banque"], ())
 
 
 def test_a_line_that_the_bank_lengthens_is_the_same_and_another_name_is_asked(bank: Application) -> None:

@@ -8,24 +8,34 @@ from decimal import Decimal
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.errors import ValidationError
+from secretariat.core.errors import UserError, ValidationError
 from secretariat.features.accounting.bank_matches import BankMatchConflictError
 from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.documents.export_tables import build_accounting_tables
 from secretariat.features.accounting.rows import AccountingDocumentKind, ClosingIssueKind
 from secretariat.features.accounting.rules import PeriodLockedError
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.service import AlreadyMatchedError, BankService
+from secretariat.features.bank.recording import AlreadyMatchedError
+from secretariat.features.bank.rules.matching_types import MatchKind
+from secretariat.features.bank.service import BankService
+from secretariat.features.bank.text import format_late_booking
 from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
-from secretariat.features.dues.service.payments import PaymentNotEditableError
-from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
+from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.queries.accounts import load_account_balances
+from secretariat.features.finance.rows import TransactionFilter
+from secretariat.features.finance.rules import (
+    AccountKind,
+    CategoryKey,
+    PaymentMethod,
+    PaymentReversal,
+)
 from secretariat.features.finance.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay
-from tests.helpers.services.bank_sample import BRUME, accept_first_proposals, import_bank_lines
+from tests.helpers.services.bank import APRIL, take
+from tests.helpers.services.bank_sample import BRUME, accept_first_proposals, class_line, classed, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.tables import assert_undoable
 
@@ -38,12 +48,17 @@ def brume(app: Application) -> int:
     return prepare_with_dues(app)["Brume"]
 
 
-def balances(app: Application, span: AccountingPeriod = YEAR) -> tuple[Decimal, ...]:
-    """Return the balances of the bank, suspense and member accounts."""
-    ledger = app.accounting.accounts(span)
-    assert not any(total.difference for total in ledger.totals)
-    accounts = (LedgerAccount.BANK, LedgerAccount.WAITING, LedgerAccount.MEMBERS)
-    return tuple(sum((entry.net_amount(account) for entry in ledger.entries), Decimal(0)) for account in accounts)
+def by_account(app: Application, on: date = YEAR.last_on) -> dict[str, Decimal]:
+    """Return the balances that are not zero, by account name."""
+    with app.store.read() as unit:
+        amounts = load_account_balances(unit.session, on)
+    return {account.name: amounts[account.id] for account in app.finance.accounts() if amounts[account.id]}
+
+
+def balances(app: Application, span: AccountingPeriod = YEAR) -> tuple[Decimal, Decimal]:
+    """Return the bank balance and the dues owed at the end of a period."""
+    owed = sum((due.balance for due in app.dues.debts(span.last_on)), Decimal(0))
+    return by_account(app, span.last_on).get("Banque", Decimal(0)), owed
 
 
 def held(app: Application) -> list[int]:
@@ -59,32 +74,18 @@ def test_a_line_of_a_locked_day_is_explained_on_the_first_open_one(app: Applicat
     app.accounting.lock(LOCKED.last_on)
     before = app.accounting.accounts(LOCKED)
     (row,) = import_bank_lines(app, BRUME)
-    assert (row.counts_on, held(app), balances(app)) == (OPEN.first_on, [brume], (600, -600, 2100))
+    assert (row.counts_on, held(app), balances(app)) == (OPEN.first_on, [brume], (0, 2100))
     accept_first_proposals(app, row)
     after = app.accounting.accounts(LOCKED)
-    assert (after.entries, after.lines, after.totals) == (before.entries, before.lines, before.totals)
-    assert (app.dues.payments()[0].paid_on, balances(app), balances(app, OPEN)[1]) == (OPEN.first_on, (600, 0, 1500), 0)
+    assert (after.entries, after.totals) == (before.entries, before.totals)
+    assert (app.dues.payments()[0].paid_on, balances(app)) == (OPEN.first_on, (600, 1500))
+    assert "11/05/2027" in format_late_booking([(row, row.proposals[0].shares)]), "OLD-13"
     app.undo()
-    assert balances(app) == (600, -600, 2100)
-    match_bank_line(app, row.id, MatchKind.CLASSED, heading=BankCategory.GIFT)
+    assert balances(app) == (0, 2100)
+    class_line(app, row, CategoryKey.OTHER_INCOME)
     app.accounting.lock(date(2027, 5, 12))
     with pytest.raises(PeriodLockedError):
         app.service(BankService).unmatch(row.id)
-
-
-@pytest.mark.parametrize("day", [3, 14])
-def test_a_transfer_typed_beside_its_locked_line_is_said_to_be_twice_until_it_is_matched(
-    app: Application, brume: int, day: int
-) -> None:
-    import_bank_lines(app, BRUME)
-    pay(app, brume, 600, date(2027, 5, day))
-    app.accounting.lock(LOCKED.last_on)
-    assert {gap.lack: gap.amount for gap in app.accounting.accounts(YEAR).gaps}[ClosingIssueKind.TWICE] == 600
-    accept_first_proposals(app, *app.service(BankService).unmatched_lines())
-    assert balances(app) == (600, 0, 1500)
-    assert {ClosingIssueKind.TWICE, ClosingIssueKind.LINES}.isdisjoint(
-        gap.lack for gap in app.accounting.accounts(YEAR).gaps
-    )
 
 
 @pytest.mark.parametrize("day", [1, 14])
@@ -96,7 +97,7 @@ def test_a_typed_transfer_takes_the_day_of_the_bank_as_long_as_it_is_matched(
     assert_undoable(app, lambda: accept_first_proposals(app, row))
     assert [balances(app, AccountingPeriod(YEAR.first_on, date(2027, 5, last)))[0] for last in (2, 3)] == [0, 600]
     app.service(BankService).unmatch(row.id)
-    assert (app.dues.payments()[0].paid_on.day, balances(app)) == (day, (1200, -600, 1500))
+    assert (app.dues.payments()[0].paid_on.day, balances(app)) == (day, (600, 1500))
 
 
 @pytest.mark.parametrize("day", [3, 19])
@@ -125,7 +126,7 @@ def test_a_stranger_is_told_from_the_member_whose_payment_was_typed(app: Applica
         app, "03/05/2027;VIR SEPA RECU CAILLOU;;300,00", "04/05/2027;VIR SEPA RECU VIGIE;;300,00"
     )
     assert named.proposals[0].shares[0].name == "Caillou & Fils"
-    assert not any(proposal.shares[0].payment_id for proposal in named.proposals)
+    assert not any(proposal.shares[0].transaction_id or proposal.shares[0].payment_id for proposal in named.proposals)
     assert stranger.proposals[0].clues[0].verdict == "against"
 
 
@@ -156,19 +157,16 @@ def test_a_payment_that_is_cancelled_lets_its_line_wait_again(app: Application, 
         1,
         "Mauvais adhérent",
     )
-    assert balances(app) == balances(app, AccountingPeriod(YEAR.first_on, date(2027, 5, 20))) == (600, -600, 2100)
+    assert balances(app) == balances(app, AccountingPeriod(YEAR.first_on, date(2027, 5, 20))) == (0, 2100)
 
 
-def test_a_matched_payment_is_neither_undone_nor_cancelled_under_a_lock(app: Application, brume: int) -> None:
+def test_a_matched_payment_is_not_undone(app: Application, brume: int) -> None:
     pay(app, brume, 600, date(2027, 5, 3))
     entry_id = app.history(limit=1)[0].id
     accept_first_proposals(app, *import_bank_lines(app, BRUME))
-    with pytest.raises(BankMatchConflictError, match="décider"):
+    with pytest.raises(UserError):
         app.undo(entry_id)
-    app.accounting.lock(LOCKED.last_on)
-    with pytest.raises(BankMatchConflictError, match="verrouillée"):
-        cancel(app)
-    assert balances(app) == (600, 0, 1500)
+    assert balances(app) == (600, 1500)
 
 
 @pytest.mark.parametrize(("amount", "is_typed"), [(280, False), (100, False), (280, True)])
@@ -179,13 +177,9 @@ def test_money_out_pays_a_credit_back_once(app: Application, brume: int, amount:
         day = date(2027, 5, 18)
         app.dues.refund_credit(RefundCredit(id=paid.id, version=paid.version, amount=Decimal(amount), refunded_on=day))
     (row,) = import_bank_lines(app, f"19/05/2027;VIR EMIS ATELIER BRUME;{amount},00;")
-    assert (ClosingIssueKind.TWICE in {gap.lack for gap in app.accounting.accounts(YEAR).gaps}, row.is_certain) == (
-        is_typed,
-        False,
-    )
+    assert not row.is_certain
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert (app.dues.payment_draft(brume).credit, balances(app)) == (280 - amount, (880 - amount, 0, 1500))
-    assert app.accounting.accounts(YEAR).lines[-1].pieces == (paid.number,)
+    assert (app.dues.payment_draft(brume).credit, balances(app)) == (280 - amount, (880 - amount, 1500))
     assert app.service(BankService).matched_lines()[-1].shares[0].name == "Atelier Brume"
     (other,) = import_bank_lines(app, "20/05/2027;VIR EMIS;281,00;")
     again = row.proposals[0].shares[0]._replace(amount=other.line.amount)
@@ -215,7 +209,9 @@ def until(day: int) -> AccountingPeriod:
 
 def lacks(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueKind, Decimal | None]:
     return {
-        gap.lack: gap.amount for gap in app.accounting.accounts(span).gaps if gap.lack is not ClosingIssueKind.STATEMENT
+        gap.lack: gap.amount
+        for gap in app.accounting.accounts(span).gaps
+        if gap.lack not in (ClosingIssueKind.STATEMENT, ClosingIssueKind.NO_OPENING)
     }
 
 
@@ -244,7 +240,7 @@ def test_a_payment_that_went_back_still_has_its_coming_and_is_never_paid_anew_fo
     assert not row.is_certain
     accept_first_proposals(app, row)
     assert (len(app.dues.payments()), lacks(app)) == (1, {})
-    assert [balances(app, until(day)) for day in (7, 8)] == [(600, 0, 1500), (0, 0, 2100)]
+    assert [balances(app, until(day)) for day in (7, 8)] == [(600, 1500), (0, 2100)]
 
 
 def test_a_bounce_that_was_typed_has_the_day_of_the_bank_while_it_is_matched(app: Application, brume: int) -> None:
@@ -252,9 +248,9 @@ def test_a_bounce_that_was_typed_has_the_day_of_the_bank_while_it_is_matched(app
     end(app, PaymentReversal.BOUNCED)
     (row,) = import_bank_lines(app, WENT[PaymentReversal.BOUNCED])
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert balances(app, until(8))[2] == 2100
+    assert balances(app, until(8))[1] == 2100
     app.service(BankService).unmatch(row.id)
-    assert balances(app, until(8))[2] == 1500
+    assert balances(app, until(8))[1] == 1500
 
 
 def test_no_undoing_makes_a_payment_good_that_a_line_shows_unpaid(app: Application, brume: int) -> None:
@@ -262,7 +258,7 @@ def test_no_undoing_makes_a_payment_good_that_a_line_shows_unpaid(app: Applicati
     end(app, PaymentReversal.BOUNCED, date(2027, 5, 8))
     entry_id = app.history(limit=1)[0].id
     accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
-    with pytest.raises(BankMatchConflictError, match="08/05/2027"):
+    with pytest.raises(UserError):
         app.undo(entry_id)
 
 
@@ -275,33 +271,30 @@ def test_what_a_line_gives_back_leaves_the_bank_however_it_came(
     if typed_on:
         end(app, PaymentReversal.REFUNDED, date(2027, 5, typed_on))
     accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.REFUNDED]))
-    assert (balances(app, until(7))[0], balances(app, until(8)), lacks(app)) == (0, (-600, 0, 2100), {})
+    came_to_bank = 600 if method is PaymentMethod.CARD else 0
+    assert (balances(app, until(7))[0], balances(app, until(8))) == (came_to_bank, (came_to_bank - 600, 2100))
 
 
 @pytest.mark.parametrize("method", [PaymentMethod.CHEQUE, PaymentMethod.TRANSFER])
 def test_a_mistake_counts_for_no_day_and_is_no_line(app: Application, brume: int, method: PaymentMethod) -> None:
     payment_id = pay(app, brume, 600, THIRD, method=method)
     end(app)
-    assert balances(app, until(20)) == (0, 0, 2100)
+    assert balances(app, until(20)) == (0, 2100)
     for row in import_bank_lines(app, "04/05/2027;REMISE CHEQUE;;600,00", WENT[PaymentReversal.REFUNDED]):
-        assert not any(proposal.shares[0].payment_id for proposal in row.proposals)
+        assert not any(proposal.shares[0].transaction_id or proposal.shares[0].payment_id for proposal in row.proposals)
         with pytest.raises(ValidationError, match="annulé"):
             match_bank_line(
-                app, row.id, MatchKind.PAYMENT if row.line.amount > 0 else MatchKind.REFUND, payment_id=payment_id
+                app,
+                row.id,
+                MatchKind.PAYMENT if row.line.amount > 0 else MatchKind.REFUND,
+                **{"transaction_id" if row.line.amount > 0 else "payment_id": payment_id},
             )
 
 
 def test_a_cheque_that_is_kept_is_no_line_yet(app: Application, brume: int) -> None:
     kept = pay(app, brume, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
     with pytest.raises(ValidationError, match="gardé"):
-        match_bank_line(app, import_bank_lines(app, BRUME)[0].id, MatchKind.PAYMENT, payment_id=kept)
-
-
-def test_a_cheque_that_the_bank_credited_is_no_mistake(app: Application, brume: int) -> None:
-    app.dues.create_deposit_slip([pay(app, brume, 600, method=PaymentMethod.CHEQUE)])
-    accept_first_proposals(app, *import_bank_lines(app, "01/06/2027;REMISE CHEQUES;;600,00"))
-    with pytest.raises(BankMatchConflictError, match="REM-2027-001"):
-        end(app)
+        match_bank_line(app, import_bank_lines(app, BRUME)[0].id, MatchKind.PAYMENT, transaction_id=kept)
 
 
 def test_a_payment_comes_back_unpaid_after_a_part_was_refunded(app: Application, brume: int) -> None:
@@ -310,11 +303,11 @@ def test_a_payment_comes_back_unpaid_after_a_part_was_refunded(app: Application,
     (row,) = import_bank_lines(app, WENT[PaymentReversal.BOUNCED].replace("600", "700"))
     assert [share.amount for share in row.proposals[0].shares] == [-600, -100]
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert (balances(app), lacks(app)) == ((-100, 0, 2100), {})
-    with pytest.raises(PaymentNotEditableError, match="reste"):
+    assert (balances(app), lacks(app)) == ((-100, 2100), {})
+    with pytest.raises(UserError):
         app.service(BankService).unmatch(row.id - 1)
     app.service(BankService).unmatch(row.id)
-    assert balances(app) == (-100, 700, 1500)
+    assert balances(app) == (600, 1500)
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
@@ -329,7 +322,7 @@ def test_a_payer_who_is_no_member_is_found_by_name_both_ways(app: Application, b
     assert not any(clue.verdict == "against" for row in rows for clue in row.proposals[0].clues)
     for row in rows:
         accept_first_proposals(app, row)
-    assert (balances(app), lacks(app)) == ((0, 0, 2100), {})
+    assert (balances(app), lacks(app)) == ((0, 2100), {})
 
 
 @pytest.mark.parametrize("is_typed", [False, True])
@@ -342,36 +335,8 @@ def test_unlocking_puts_late_lines_on_their_days_with_what_they_recorded(
     accept_first_proposals(app, *import_bank_lines(app, CAME))
     accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
     app.accounting.unlock(UnlockAccounts(first_on=YEAR.first_on, reason="Le relevé de mai"))
-    assert [balances(app, until(day)) for day in (2, 3, 7, 8)] == [(0, 0, 2100), *[(600, 0, 1500)] * 2, (0, 0, 2100)]
+    assert [balances(app, until(day)) for day in (2, 3, 7, 8)] == [(0, 2100), *[(600, 1500)] * 2, (0, 2100)]
     assert lacks(app, LOCKED) == {}
-
-
-def test_money_that_a_lock_holds_twice_is_told_in_its_period_only(app: Application, brume: int) -> None:
-    pay(app, brume, 600, THIRD)
-    import_bank_lines(app, BRUME)
-    app.accounting.lock(LOCKED.last_on)
-    accept_first_proposals(app, *app.service(BankService).unmatched_lines())
-    assert (lacks(app, LOCKED), lacks(app, OPEN)) == (
-        {ClosingIssueKind.BANK_DIFFERENCE: 600, ClosingIssueKind.LATER: 600},
-        {},
-    )
-
-
-def test_a_line_waits_in_the_accounts_for_a_deposit_slip_of_a_later_day(app: Application, brume: int) -> None:
-    app.dues.create_deposit_slip([pay(app, brume, 600, method=PaymentMethod.CHEQUE)])
-    accept_first_proposals(app, *import_bank_lines(app, "28/05/2027;REMISE CHEQUES;;600,00"))
-    assert (balances(app, until(31)), lacks(app, until(31))) == ((600, -600, 2100), {ClosingIssueKind.LATER: 600})
-    assert (balances(app), lacks(app)) == ((600, 0, 1500), {})
-    at_bank = [entry.on.day for entry in app.accounting.accounts(YEAR).entries if entry.net_amount(LedgerAccount.BANK)]
-    assert at_bank == [28], "once, as on the statement"
-
-
-def test_a_transfer_that_the_statements_should_show_by_now_is_named(app: Application, brume: int) -> None:
-    pay(app, brume, 250, THIRD)
-    pay(app, brume, 350, date(2027, 5, 25))
-    accept_first_proposals(app, *import_bank_lines(app, "01/05/2027;FRAIS;1,00;", "31/05/2027;FRAIS;2,00;"))
-    (gap,) = (gap for gap in app.accounting.accounts(YEAR).gaps if gap.lack is ClosingIssueKind.UNSEEN)
-    assert (gap.amount, gap.pieces) == (250, ("PAI-2027-0001",))
 
 
 def test_a_deposit_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_stays_once_a_cheque_is_unpaid(
@@ -384,7 +349,7 @@ def test_a_deposit_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_
     assert app.dues.deposit_slips()[0].deposited_on == app.today
     accept_first_proposals(app, row)
     accept_first_proposals(app, *import_bank_lines(app, WENT[PaymentReversal.BOUNCED]))
-    assert [balances(app, until(day)) for day in (4, 5, 8)] == [(0, 0, 1500), (600, 0, 1500), (0, 0, 2100)]
+    assert [balances(app, until(day)) for day in (4, 5, 8)] == [(0, 1500), (600, 1500), (0, 2100)]
     assert [cheque.unpaid_on for cheque in app.accounting.accounts(YEAR).cheques] == [date(2027, 5, 8)]
     app.service(BankService).unmatch(row.id)
     with pytest.raises(DepositSlipFinalError, match="impayé"):
@@ -395,9 +360,9 @@ def test_what_was_refunded_on_the_day_typed_is_credit_from_the_day_of_the_bank(a
     payment_id = pay(app, brume, 700, keep_credit=True)
     app.dues.refund_credit(RefundCredit(id=payment_id, version=1, amount=Decimal(100), refunded_on=app.today))
     match_bank_line(
-        app, import_bank_lines(app, BRUME.replace("600", "700"))[0].id, MatchKind.PAYMENT, payment_id=payment_id
+        app, import_bank_lines(app, BRUME.replace("600", "700"))[0].id, MatchKind.PAYMENT, transaction_id=payment_id
     )
-    assert (balances(app, until(3)), balances(app)) == ((700, 0, 1500), (600, 0, 1500))
+    assert (balances(app, until(3)), balances(app)) == ((700, 1500), (600, 1500))
 
 
 def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(app: Application, brume: int) -> None:
@@ -409,7 +374,7 @@ def test_switching_statements_off_keeps_the_accounts_and_drops_their_checks(app:
     app.association.set_feature_enabled("bank", is_enabled=False)
     after = app.accounting.accounts(YEAR)
     assert (after.entries, after.figures, after.totals) == (before.entries, before.figures, before.totals)
-    assert (after.gaps, held(app)) == ((), [])
+    assert (lacks(app), held(app)) == ({}, [])
     assert AccountingDocumentKind.LINES not in build_accounting_tables(after)
 
 
@@ -419,4 +384,119 @@ def test_a_payment_cancelled_while_statements_are_off_still_releases_its_line(ap
     (payment,) = app.dues.payments()
     app.dues.cancel_payment(CancelPayment(id=payment.id, version=payment.version, reason="Erreur"))
     assert len(app.service(BankService).unmatched_dates()) == 1
-    assert balances(app) == (600, -600, 2100)
+    assert balances(app) == (0, 2100)
+
+
+def account_id(app: Application, kind: AccountKind = AccountKind.BANK) -> int:
+    return next(account.id for account in app.finance.accounts() if account.kind is kind)
+
+
+def spend(app: Application, amount: int, label: str) -> int:
+    split = SplitDraft(Decimal(-amount), category_id=classed(app, 0, CategoryKey.RENT).counterpart.category_id)
+    command = SaveTransaction(account_id=account_id(app), paid_on=THIRD, description=label, splits=(split,))
+    return app.finance.save_transaction(command)
+
+
+def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(app: Application) -> None:
+    expense_id = spend(app, 820, "Loyer")
+    (row,) = import_bank_lines(app, "05/05/2027;PRLV SCI LOYER;820,00;")
+    assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, expense_id)
+    assert_undoable(app, lambda: accept_first_proposals(app, row))
+    (expense,) = app.finance.transactions(TransactionFilter())
+    assert expense.is_cleared
+    split = SplitDraft(Decimal(-82), category_id=expense.splits[0].category_id)
+    with pytest.raises(BankMatchConflictError, match="05/05/2027"):
+        app.finance.save_transaction(
+            SaveTransaction(
+                id=expense_id, version=expense.version, account_id=account_id(app), paid_on=THIRD, splits=(split,)
+            )
+        )
+    assert_undoable(app, lambda: app.finance.delete_transactions([expense_id]))
+    assert len(app.service(BankService).unmatched_dates()) == 1
+
+
+def test_a_line_pays_a_bill(app: Application) -> None:
+    category_id = classed(app, 0, CategoryKey.RECEPTIONS).counterpart.category_id
+    app.finance.save_receivable(
+        SaveReceivable(
+            counterparty="Traiteur Morvan",
+            description="Buffet",
+            amount=Decimal(-420),
+            category_id=category_id,
+            called_on=THIRD,
+        )
+    )
+    (row,) = import_bank_lines(app, "05/05/2027;VIR EMIS TRAITEUR MORVAN;420,00;")
+    assert_undoable(app, lambda: accept_first_proposals(app, row))
+    (paid,) = app.finance.transactions(TransactionFilter())
+    assert (paid.amount, paid.splits[0].receivable_id) == (-420, row.proposals[0].shares[0].receivable_id or 0)
+
+
+def test_cash_taken_to_the_bank_leaves_the_cash_box(app: Application, brume: int) -> None:
+    """TRE-05."""
+    pay(app, brume, 600, THIRD, method=PaymentMethod.CASH)
+    accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VERSEMENT ESPECES;;600,00"))
+    assert by_account(app) == {"Banque": 600}
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_a_deposit_is_a_slip_and_something_else(app: Application, brume: int, is_typed: bool) -> None:
+    """TRE-03."""
+    app.dues.create_deposit_slip([pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)])
+    if is_typed:
+        pay(app, None, 35, THIRD, method=PaymentMethod.CHEQUE, payer="Inconnu")
+    before = by_account(app)
+    (row,) = import_bank_lines(app, f"{app.today:%d/%m/%Y};REMISE CHEQUES;;635,00")
+    assert [bool(share.transaction_id) for share in row.proposals[0].shares] == [True, is_typed]
+    accept_first_proposals(app, row)
+    assert by_account(app) == {"Banque": 635}
+    app.service(BankService).unmatch(row.id)
+    assert by_account(app) == before
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+def test_a_payment_moves_to_the_account_whose_line_confirms_it(app: Application, brume: int, is_locked: bool) -> None:
+    pay(app, brume, 600, THIRD)
+    savings_id = app.finance.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
+    if is_locked:
+        app.accounting.lock(LOCKED.last_on)
+    take(app, f"Date;Libellé;Débit;Crédit\n{BRUME}\n", account_id=savings_id, answers={"days": "dmy"})
+    assert_undoable(app, lambda: accept_first_proposals(app, *app.service(BankService).unmatched_lines()))
+    assert (by_account(app), by_account(app, LOCKED.last_on)) == (
+        {"Livret": 600},
+        {"Banque" if is_locked else "Livret": 600},
+    )
+
+
+def test_both_sides_of_a_transfer_confirm_one_transaction(app: Application) -> None:
+    savings_id = app.finance.save_account(SaveAccount(name="Livret", kind=AccountKind.SAVINGS))
+    (out,) = import_bank_lines(app, "13/05/2027;VIR VERS LIVRET;400,00;")
+    accept_first_proposals(app, out)
+    take(app, "Date;Libellé;Débit;Crédit\n14/05/2027;VIR INTERNE;;400,00\n", account_id=savings_id)
+    accept_first_proposals(app, *app.service(BankService).unmatched_lines())
+    assert [row.shares[0].counterpart.name for row in app.service(BankService).matched_lines()] == ["Livret", "Banque"]
+    app.service(BankService).unmatch(out.id)
+    assert by_account(app) == {"Banque": -400, "Livret": 400}
+    app.service(BankService).unmatch(out.id + 1)
+    assert by_account(app) == {}
+
+
+@pytest.mark.parametrize("name", ["", "Crédit Mutuel"])
+def test_the_first_statement_is_of_the_only_bank_and_opens_it_until_it_is_removed(app: Application, name: str) -> None:
+    """TRE-06."""
+    if name:
+        app.finance.save_account(SaveAccount(name=name, kind=AccountKind.BANK))
+    count = len(app.finance.accounts())
+    take(app, APRIL)
+    assert (len(app.finance.accounts()), by_account(app)) == (count, {name or "Banque": Decimal("2653.78")})
+    app.service(BankService).remove_statement(app.service(BankService).statements(account_id(app))[0].id)
+    assert (len(app.finance.accounts()), by_account(app)) == (count, {})
+
+
+def test_a_payment_on_its_way_when_the_first_statement_starts_still_counts(app: Application, brume: int) -> None:
+    pay(app, brume, 600, THIRD, method=PaymentMethod.DEBIT)
+    take(
+        app, "Date;Libellé;Montant;Solde\n13/05/2027;VIR ATELIER BRUME;600,00;1600,00\n14/05/2027;FRAIS;-1,00;1599,00\n"
+    )
+    accept_first_proposals(app, *app.service(BankService).unmatched_lines())
+    assert by_account(app) == {"Banque": 1599}

@@ -10,7 +10,8 @@ from sqlalchemy import text
 
 from secretariat.application import Application
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.bank.service import AlreadyMatchedError, BankService
+from secretariat.features.bank.recording import AlreadyMatchedError
+from secretariat.features.bank.service import BankService
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
 from tests.helpers.services.dues_sample import prepare_with_dues
 from tests.helpers.workstations import other_workstation

@@ -12,19 +12,19 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.features.accounting.bank_matches import PaymentReversedError
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.recording import AlreadyMatchedError
 from secretariat.features.bank.rows import ReconciliationLineRow
-from secretariat.features.bank.rules.matching_types import BankLineShare, build_category_share
-from secretariat.features.bank.service import AlreadyMatchedError, BankService, LineNotMatchedError
+from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
+from secretariat.features.bank.service import BankService, LineNotMatchedError
 from secretariat.features.bank.text import format_bank_amount
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.finance.models import DepositSlip
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.features.members.models import Party
-from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
+from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.dues_sample import COMPANIES, build_dues_call, prepare, prepare_with_dues, save_scale
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
@@ -90,9 +90,9 @@ def test_a_payment_that_was_typed_before_is_matched_and_not_recorded_again(
 ) -> None:
     payment_id, before = typed(app, members["Brume"]), app.dues.payments()
     (row,) = import_bank_lines(app, BRUME)
-    assert (row.is_certain, row.proposals[0].shares[0].payment_id) == (True, payment_id)
+    assert (row.is_certain, row.proposals[0].shares[0].transaction_id) == (True, payment_id)
     assert_undoable(app, lambda: accept_first_proposals(app, row))
-    assert app.dues.payments() == before
+    assert [payment.number for payment in app.dues.payments()] == [before[0].number]
     (other,) = import_bank_lines(app, BRUME.replace("03/05", "05/05"))
     with pytest.raises(AlreadyMatchedError, match="PAI-2027-0001"):
         match_line(app, other, *row.proposals[0].shares)
@@ -104,7 +104,7 @@ def test_a_payment_that_was_cancelled_meanwhile_explains_no_line(app: Applicatio
     app.dues.cancel_payment(CancelPayment(id=payment_id, version=app.dues.payments()[0].version, reason="Erreur"))
     with pytest.raises(ValidationError, match="annulé"):
         accept_first_proposals(app, row)
-    assert app.service(BankService).unmatched_lines()[0].proposals[0].shares[0].due_id
+    assert app.service(BankService).unmatched_lines()[0].proposals[0].shares[0].receivable_id
 
 
 def test_a_line_is_shared_among_members_and_a_heading_and_its_payer_is_remembered(
@@ -116,7 +116,7 @@ def test_a_line_is_shared_among_members_and_a_heading_and_its_payer_is_remembere
         row,
         pays(members["Nacelle"], 600),
         pays(members["Caillou"], 300),
-        build_category_share(Decimal(48), BankCategory.EVENT),
+        classed(app, Decimal(48), CategoryKey.EVENTS),
     )
     (payment,) = app.dues.payments()
     assert (payment.party_id, payment.amount, owed(app)) == (None, 900, {"Atelier Brume": 600, "Nacelle": 600})
@@ -137,7 +137,7 @@ def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str,
         members["Brume"],
         members["Caillou"],
     )
-    other = BankLineShare(MatchKind.PAYMENT, Decimal(1000), payment_id=typed(app, members["Nacelle"]))
+    other = BankLineShare(MatchKind.PAYMENT, Decimal(1000), transaction_id=typed(app, members["Nacelle"]))
     before = dump_tables(app.store)
     for shares, sentence in (
         ((pays(brume, 600),), "400,00"),
@@ -220,7 +220,7 @@ def test_a_line_that_waits_holds_the_reminder_of_its_member_back(app: Applicatio
         unit.get(Party, members["Brume"]).email = "compta@brume.example"
     (written,) = app.dues_letters.prepare_reminders([members["Brume"]]).addressees
     assert written.exclusion_reason == ReminderHold(ReminderHoldReason.AT_BANK, MAY).reason
-    match_line(app, row, build_category_share(row.line.amount, BankCategory.GIFT))
+    match_line(app, row, classed(app, row.line.amount, CategoryKey.GIFTS))
     assert held() == []
 
 
@@ -230,7 +230,7 @@ def test_for_a_member_whom_the_user_names_what_was_typed_comes_before_a_new_paym
     payment_id = typed(app, members["Nacelle"])
     (row,) = import_bank_lines(app, "04/05/2027;VIR FIDUCIAIRE;;600,00")
     proposals = app.service(BankService).proposals_for(row.id, members["Nacelle"])
-    assert [(proposal.shares[0].payment_id, proposal.shares[0].left) for proposal in proposals] == [
+    assert [(proposal.shares[0].transaction_id, proposal.shares[0].left) for proposal in proposals] == [
         (payment_id, None),
         (None, 0),
     ]
@@ -238,7 +238,11 @@ def test_for_a_member_whom_the_user_names_what_was_typed_comes_before_a_new_paym
 
 def test_a_deposit_slip_is_one_line_of_the_bank_and_only_one(app: Application, members: dict[str, int]) -> None:
     with app.store.write("Slip") as unit:
-        unit.add(DepositSlip(number="REM-2027-001", deposited_on=MAY, cheque_count=2, total=Decimal(900)))
+        unit.add(
+            DepositSlip(
+                number="REM-2027-001", account_id=1, paid_on=MAY, booked_on=MAY, cheque_count=2, amount=Decimal(900)
+            )
+        )
     first, second = import_bank_lines(app, *(f"0{day}/05/2027;REMISE CHEQUES REM-2027-001;;900,00" for day in (5, 6)))
     assert (first.is_certain, second.proposals) == (True, ())
     assert_undoable(app, lambda: accept_first_proposals(app, first))
@@ -269,7 +273,7 @@ def test_an_order_of_helloasso_becomes_member_due_and_payment_and_its_transfer_e
     accept_first_proposals(app, *rows)
     (payment,) = app.dues.payments()
     assert (payment.name, payment.allocated_to, payment.credit) == ("Léo Aubert", "COT-2027-0004", 0)
-    assert app.service(BankService).detail().accounts[0].paid_out_on == date(2027, 5, 25)
+    assert app.service(BankService).detail().accounts[1].paid_out_on == date(2027, 5, 25)
     app.undo()
     assert (owed(app)["Léo Aubert"], [row.is_certain for row in app.service(BankService).unmatched_lines()]) == (
         60,

@@ -8,9 +8,10 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
+from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
+from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.members.importing.rows import ImportMembers
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.dues_sample import prepare_with_dues
@@ -87,29 +88,29 @@ def payment_export(campaign_type: str, *, extra_gift: int = 0, price: int = 600)
 
 @pytest.mark.parametrize(
     ("campaign_type", "heading"),
-    [("Billetterie", BankCategory.EVENT), ("Don", BankCategory.GIFT), ("Boutique", BankCategory.OTHER)],
+    [("Billetterie", CategoryKey.EVENTS), ("Don", CategoryKey.GIFTS), ("Boutique", CategoryKey.SALES)],
 )
 def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
-    app: Application, campaign_type: str, heading: BankCategory
+    app: Application, campaign_type: str, heading: CategoryKey
 ) -> None:
     """TRE-02."""
     prepare_with_dues(app)
     app.service(BankService).import_file(payment_export(campaign_type))
     (row,) = app.service(BankService).unmatched_lines()
-    assert [share.heading for proposal in row.proposals for share in proposal.shares] == [heading]
+    assert [share.category_key for proposal in row.proposals for share in proposal.shares] == [heading]
     assert not row.is_certain
 
 
-@pytest.mark.parametrize(("extra_gift", "gift_shares"), [(0, []), (20, [(BankCategory.GIFT, 20)])])
+@pytest.mark.parametrize(("extra_gift", "gift_shares"), [(0, []), (20, [(CategoryKey.GIFTS, 20)])])
 def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
-    app: Application, extra_gift: int, gift_shares: list[tuple[BankCategory, int]]
+    app: Application, extra_gift: int, gift_shares: list[tuple[CategoryKey, int]]
 ) -> None:
     """TRE-02."""
     prepare_with_dues(app)
     app.service(BankService).import_file(payment_export("Adhésion", extra_gift=extra_gift))
     dues, *others = app.service(BankService).unmatched_lines()[0].proposals[0].shares
     assert (dues.kind, dues.amount, dues.left) == (MatchKind.PAYMENT, 600, 0)
-    assert [(share.heading, share.amount) for share in others] == gift_shares
+    assert [(share.category_key, share.amount) for share in others] == gift_shares
 
 
 def test_a_payment_imported_without_its_type_is_not_imported_twice(app: Application) -> None:
@@ -123,9 +124,9 @@ def test_an_extra_gift_is_not_dues_even_when_the_total_is_what_is_owed(app: Appl
     prepare_with_dues(app)
     app.service(BankService).import_file(payment_export("Adhésion", price=580, extra_gift=20))
     (row,) = app.service(BankService).unmatched_lines()
-    assert [(share.heading, share.amount) for share in row.proposals[0].shares] == [
+    assert [(share.category_key, share.amount) for share in row.proposals[0].shares] == [
         (None, 580),
-        (BankCategory.GIFT, 20),
+        (CategoryKey.GIFTS, 20),
     ]
     accept_first_proposals(app, row)
     assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [20]

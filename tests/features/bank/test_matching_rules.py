@@ -9,24 +9,25 @@ from typing import Any
 
 import pytest
 
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.rules.matching_engine import propose_matches
 from secretariat.features.bank.rules.matching_types import (
     PROBABLE_SCORE,
     BankMatchProposal,
     BankMovement,
-    ExpectedTicketPayment,
+    Counterpart,
     MatchableDue,
     MatchableMember,
     MatchablePayment,
     MatchingContext,
+    MatchKind,
     MatchProof,
     PastMatch,
     UnmatchedDeposit,
     needs_explicit_choice,
 )
 from secretariat.features.bank.text import format_match_clue, format_match_proof
-from tests.helpers.bank_year import SimulatedBankYear, score_matching
+from secretariat.features.finance.rules import AccountKind, CategoryKey
+from tests.helpers.bank_year import CATEGORIES, SimulatedBankYear, score_matching
 
 MAY, IBAN = date(2027, 5, 20), "FR7630001007941234567890185"
 MEMBERS = (
@@ -50,7 +51,15 @@ def line(text: str, amount: object = 600, *, id_: int = 1, day: date = MAY, **ot
 
 
 def first(movement: BankMovement, **context: Any) -> BankMatchProposal:
-    return propose_matches([movement], MatchingContext(**{"members": MEMBERS, "dues": DUES, **context}))[movement.id][0]
+    return propose_matches(
+        [movement], MatchingContext(**{"members": MEMBERS, "dues": DUES, "categories": CATEGORIES, **context})
+    )[movement.id][0]
+
+
+def place(party_id: int, price: int) -> MatchableDue:
+    return MatchableDue(
+        70, party_id, "BIL-2027-0001", 2027, MAY, Decimal(price), label="Gala", category=CategoryKey.EVENTS
+    )
 
 
 def paid_before(*party_ids: int) -> list[PastMatch]:
@@ -60,7 +69,11 @@ def paid_before(*party_ids: int) -> list[PastMatch]:
 @pytest.mark.parametrize("written", ["COT-2027-0001", "cot 2027 0001", "REF:COT20270001", "Cotisation n° 2027-0001"])
 def test_the_number_of_a_call_is_certain_however_it_is_spaced(written: str) -> None:
     proposal = first(line(f"VIR SEPA RECU ARDOISE CLOUD {written}"))
-    assert (proposal.is_certain, format_match_proof(proposal), proposal.shares[0].due_id) == (True, "Référence lue", 11)
+    assert (proposal.is_certain, format_match_proof(proposal), proposal.shares[0].receivable_id) == (
+        True,
+        "Référence lue",
+        11,
+    )
 
 
 def test_a_member_that_is_called_by_its_first_word_is_proposed_and_not_certain() -> None:
@@ -122,19 +135,19 @@ def test_a_payer_whose_group_owes_just_as_much_is_not_certain() -> None:
 
 def test_money_for_several_members_is_shared_and_never_certain() -> None:
     proposal = first(line("VIR CASSIN FILIALES", 1200, iban=IBAN), lessons=paid_before(5, 6))
-    assert ([share.due_id for share in proposal.shares], proposal.is_certain) == ([15, 16], False)
+    assert ([share.receivable_id for share in proposal.shares], proposal.is_certain) == ([15, 16], False)
 
 
 def test_what_exceeds_the_dues_is_the_meal_that_the_text_names_or_else_credit() -> None:
     meal, more = (first(line(f"VIR ORME {text}", 648)).shares[1] for text in ("ADHESION+REPAS", ""))
-    assert (meal.heading, meal.amount) == (BankCategory.EVENT, 48)
-    assert (more.kind, more.party_id, more.due_id, more.amount) == (MatchKind.PAYMENT, 2, None, 48)
+    assert (meal.category_key, meal.amount) == (CategoryKey.EVENTS, 48)
+    assert (more.kind, more.party_id, more.receivable_id, more.amount) == (MatchKind.PAYMENT, 2, None, 48)
 
 
 def test_the_same_call_paid_twice_is_certain_once() -> None:
     twice = [line("VIR ORME COT-2027-0002", id_=id_, day=MAY + timedelta(days=id_)) for id_ in (2, 1)]
     proposals = propose_matches(twice, MatchingContext(members=MEMBERS, dues=DUES))
-    assert [(proposals[id_][0].is_certain, proposals[id_][0].shares[0].due_id) for id_ in (1, 2)] == [
+    assert [(proposals[id_][0].is_certain, proposals[id_][0].shares[0].receivable_id) for id_ in (1, 2)] == [
         (True, 12),
         (False, None),
     ]
@@ -143,7 +156,7 @@ def test_the_same_call_paid_twice_is_certain_once() -> None:
 def test_a_payment_that_was_typed_before_comes_first_and_keeps_another_due_from_being_certain() -> None:
     typed = MatchablePayment(40, "PAI-2027-0001", "Orme", MAY - timedelta(days=2), Decimal(600), (2,), (3,))
     proposal = first(line("VIR ORME COT-2027-0002"), payments=[typed])
-    assert (proposal.shares[0].payment_id, proposal.is_certain) == (40, False)
+    assert (proposal.shares[0].transaction_id, proposal.is_certain) == (40, False)
 
 
 def test_a_deposit_slip_is_certain_by_its_number_and_probable_by_its_total() -> None:
@@ -151,7 +164,7 @@ def test_a_deposit_slip_is_certain_by_its_number_and_probable_by_its_total() -> 
     named, other = (
         first(line(text, 1850), deposit_slips=deposit_slips) for text in ("REMISE CHEQUES BORDEREAU 11", "REM CHQ 4471")
     )
-    assert (named.is_certain, other.is_certain, other.shares[0].slip_id) == (True, False, 3)
+    assert (named.is_certain, other.is_certain, other.shares[0].transaction_id) == (True, False, 3)
 
 
 def test_a_cheque_that_comes_back_is_found_by_its_number() -> None:
@@ -166,7 +179,7 @@ def test_the_same_text_is_proposed_next_month_then_certain() -> None:
     before = [
         PastMatch(
             line(f"PRLV SCI LOYER {name} 2027", -820, day=date(2027, month, 5)),
-            heading=BankCategory.OTHER,
+            counterpart=CATEGORIES[CategoryKey.RENT],
             label="Loyer",
         )
         for month, name in ((3, "MARS"), (4, "AVRIL"))
@@ -179,9 +192,16 @@ def test_the_same_text_is_proposed_next_month_then_certain() -> None:
 
 def test_helloasso_is_certain_by_e_mail_and_amount_and_a_ticket_only_once() -> None:
     assert first(line("Cotisation", email="Karim@ardoise.example", is_online=True)).proof is MatchProof.EMAIL
-    twice = [line("Billet", 15, id_=id_, email="sami@quartz.example", is_online=True) for id_ in (1, 2)]
+    twice = [
+        line("Gala (type : Billetterie)", 15, id_=id_, email="sami@quartz.example", is_online=True) for id_ in (1, 2)
+    ]
     proposals = propose_matches(
-        twice, MatchingContext(tickets=[ExpectedTicketPayment("sami@quartz.example", Decimal(15), "Petit déjeuner")])
+        twice,
+        MatchingContext(
+            members=[MatchableMember(-1, "Sami", identifiers=("sami@quartz.example",), is_member=False)],
+            receivables=[place(-1, 15)],
+            categories=CATEGORIES,
+        ),
     )
     assert [proposals[id_][0].is_certain for id_ in (1, 2)] == [True, False]
 
@@ -189,20 +209,20 @@ def test_helloasso_is_certain_by_e_mail_and_amount_and_a_ticket_only_once() -> N
 @pytest.mark.parametrize("name", ["Fatou N’Dour", "Fatou Ndour", "Awa N’Dour", "Awa Ndour"])
 def test_a_place_is_proposed_however_the_bank_spells_the_name_and_is_never_certain(name: str) -> None:
     context, called = (
-        MatchingContext(tickets=[ExpectedTicketPayment("", Decimal(15), "Gala", ((7, Decimal(15)),), (name,))]),
+        MatchingContext(members=[MatchableMember(-1, name, is_member=False)], receivables=[place(-1, 15)]),
         name.split()[0],
     )
     for text, count in ((f"{called} NDOUR", 1), (f"N DOUR {called}", 1), (f"{called} NDOURA", 0), ("ALI NDOUR", 0)):
         proposals = propose_matches([line(f"VIR SEPA {text}", 15)], context)[1]
-        assert [proposal.is_certain for proposal in proposals if proposal.shares[0].registration_id] == [
-            False
-        ] * count, text
+        assert [proposal.is_certain for proposal in proposals if proposal.score >= PROBABLE_SCORE] == [False] * count, (
+            text
+        )
 
 
 def test_what_helloasso_pays_out_is_certain_when_its_payments_add_up_to_it() -> None:
     online = [(MAY - timedelta(days=days), Decimal(amount)) for days, amount in ((50, 70), (9, 300), (3, 45))]
     right, wrong = (first(line("VIR HELLOASSO", amount), online=online) for amount in (345, 340))
-    assert (right.is_certain, wrong.is_certain, wrong.shares[0].heading) == (True, False, BankCategory.TRANSFER)
+    assert (right.is_certain, wrong.is_certain, wrong.shares[0].account_kind) == (True, False, AccountKind.ONLINE)
 
 
 def test_every_proposal_adds_up_to_its_line_and_gives_four_reasons_at_most() -> None:
@@ -222,7 +242,7 @@ def test_a_transfer_of_helloasso_is_known_before_its_file_and_a_tie_is_a_guess()
     (paid_out,) = propose_matches(
         [BankMovement(1, date(2027, 5, 3), Decimal(600), "VIR SEPA RECU HELLOASSO")], MatchingContext()
     )[1]
-    assert (paid_out.shares[0].heading, paid_out.is_certain) == (BankCategory.TRANSFER, False)
+    assert (paid_out.shares[0].account_kind, paid_out.is_certain) == (AccountKind.ONLINE, False)
     assert needs_explicit_choice([paid_out]), "those who paid there would stay late"
     paid_out = first(line("VIR HELLOASSO", 300), online=[(MAY, Decimal(300))])
     assert (needs_explicit_choice([paid_out]), needs_explicit_choice([paid_out, paid_out])) == (False, True)
@@ -231,7 +251,11 @@ def test_a_transfer_of_helloasso_is_known_before_its_file_and_a_tie_is_a_guess()
 def test_each_transfer_of_helloasso_asks_for_its_own_payments() -> None:
     line = BankMovement(1, MAY, Decimal(600), "VIR SEPA RECU HELLOASSO")
     lessons = [
-        PastMatch(line._replace(booked_on=MAY.replace(month=month)), heading=BankCategory.TRANSFER) for month in (3, 4)
+        PastMatch(
+            line._replace(booked_on=MAY.replace(month=month)),
+            counterpart=Counterpart("HelloAsso", account_kind=AccountKind.ONLINE),
+        )
+        for month in (3, 4)
     ]
     (paid_out,) = propose_matches([line], MatchingContext(lessons=lessons))[1]
     assert (paid_out.is_certain, paid_out.clues[0].verdict) == (False, "against")
@@ -258,7 +282,7 @@ def test_the_campaign_type_decides_between_dues_and_a_place_of_the_same_price(
     """TRE-02."""
     email = "karim@ardoise.example"
     payment = line(f"Voile (type : {campaign_type})", email=email, is_online=True)
-    proposal = first(payment, tickets=[ExpectedTicketPayment(email, Decimal(600), "Voile")])
+    proposal = first(payment, receivables=[place(1, 600)])
     assert (proposal.proof, proposal.is_certain) == (proof, proof is not None)
 
 
@@ -268,4 +292,44 @@ def test_the_campaign_type_decides_between_dues_and_a_place_of_the_same_price(
 )
 def test_a_transfer_labelled_only_as_a_gift_is_first_proposed_as_a_gift(text: str, is_gift: bool) -> None:
     proposal = first(line(text), members=(MEMBERS[0], MatchableMember(2, "Don Bosco")))
-    assert (proposal.shares[0].heading is BankCategory.GIFT) is is_gift
+    assert (proposal.shares[0].category_key is CategoryKey.GIFTS) is is_gift
+
+
+@pytest.mark.parametrize(
+    ("word", "key"),
+    [("DON", CategoryKey.GIFTS), ("SPONSORING", CategoryKey.SPONSORING), ("FORMATION", CategoryKey.SERVICES)],
+)
+def test_a_word_on_the_statement_puts_the_amount_of_the_dues_in_its_category_under_its_payer(
+    word: str, key: CategoryKey
+) -> None:
+    """TRE-02."""
+    (share,) = first(line(f"VIR ORME CONSEIL {word}")).shares
+    assert (share.category_key, share.party_id) == (key, 3)
+
+
+def test_a_transfer_is_not_shared_with_dues_called_months_later() -> None:
+    """TRE-02."""
+    later = DUES[1]._replace(id=99, reference="COT-2028-0002", year=2028, called_on=date(2027, 12, 1))
+    shares = first(line("VIR ORME", 700), dues=[DUES[1], later]).shares
+    assert [(share.receivable_id, share.is_credit) for share in shares] == [(12, False), (None, True)]
+
+
+@pytest.mark.parametrize(
+    ("text", "amount", "due_ids"),
+    [("COT-2027-001", 600, [11]), ("COT-2027-00 02", 600, [12]), ("COT-2027-0003 ET 0004", 1200, [13, 14])],
+)
+def test_a_damaged_reference_is_proposed_and_not_certain(text: str, amount: int, due_ids: list[int]) -> None:
+    """PUB-13."""
+    proposal = first(line(f"VIR SEPA {text}", amount))
+    assert ([share.receivable_id for share in proposal.shares], proposal.is_certain) == (due_ids, False)
+
+
+def test_the_reason_quotes_the_invoice_number_that_was_read() -> None:
+    """PUB-13."""
+    proposal = first(line("VIR ORME FAC-2027-0009"), dues=[DUES[1]._replace(invoice="FAC-2027-0009")])
+    assert format_match_clue(proposal.clues[-1], "EUR") == "FAC-2027-0009 est dans le libellé"
+
+
+def test_dues_and_a_place_paid_together_settle_both() -> None:
+    proposal = first(line("VIR ORME", 635), receivables=[place(2, 35)])
+    assert [share.receivable_id for share in proposal.shares] == [12, 70]

@@ -16,6 +16,8 @@ from secretariat.features.accounting.models import BankStatement
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.service import BankService
 from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.finance.rows import TransactionFilter
+from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.finance.rules.periods import AccountingPeriod
 from tests.helpers.services.accounting_sample import files_in, set_clock_date
 from tests.helpers.services.bank_sample import accept_first_proposals
@@ -41,8 +43,9 @@ def banked(app: Application, *lines: str, headers: str = HELLOASSO) -> list[Reco
     return sorted(app.service(BankService).unmatched_lines(), key=lambda match_row: match_row.id)
 
 
-def proposed_registration_ids(line: ReconciliationLineRow) -> list[int | None]:
-    return [share.registration_id for proposal in line.proposals for share in proposal.shares]
+def proposed_names(line: ReconciliationLineRow) -> list[str]:
+    """List whose places or recorded payments a line is proposed for."""
+    return [share.name for proposal in line.proposals for share in proposal.shares if not share.counterpart]
 
 
 @pytest.mark.parametrize("question", ["Repas", "Informations", "Nature du régime"])
@@ -56,18 +59,15 @@ def test_each_ticket_is_certain_by_its_number_and_once(app: Application) -> None
     event_id = prepare_workshop(app)
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *ORDER))
     *lines, twice = banked(app, *ORDER, ORDER[0])
-    rows = registrations_by_name(app, event_id)
-    assert [proposed_registration_ids(match_row) for match_row in lines] == [
-        [rows["Nadia Nasri"].id],
-        [rows["Céline Weber"].id],
-    ]
+    sold = sorted(row.id for row in app.finance.transactions(TransactionFilter()))[-2:]
+    assert [match_row.proposals[0].shares[0].transaction_id for match_row in lines] == sold
     assert [match_row.is_certain for match_row in (*lines, twice)] == [True, True, False]
     for match_row in lines:
         accept_first_proposals(app, match_row)
     assert (
         [row.paid for row in registrations_by_name(app, event_id).values()],
-        proposed_registration_ids(*app.service(BankService).unmatched_lines()),
-    ) == ([45, 45], [None])
+        proposed_names(*app.service(BankService).unmatched_lines()),
+    ) == ([45, 45], [])
 
 
 def test_a_ticket_that_the_site_refunds_leaves_its_place(app: Application) -> None:
@@ -79,7 +79,7 @@ def test_a_ticket_that_the_site_refunds_leaves_its_place(app: Application) -> No
     app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *later))
     accept_first_proposals(app, *banked(app, *later))
     row = registrations_by_name(app, event_id)["Nadia Nasri"]
-    assert (row.paid, len(row.payments)) == (0, 4)
+    assert (row.paid, len(row.payments)) == (0, 2)
 
 
 def test_an_unknown_ticket_pays_neither_dues_nor_the_place_of_who_ordered_it_for_another(app: Application) -> None:
@@ -88,10 +88,10 @@ def test_an_unknown_ticket_pays_neither_dues_nor_the_place_of_who_ordered_it_for
     row = registrations_by_name(app, event_id)["Nadia Nasri"]
     own, other = banked(app, *(line.replace("45,00", f"{row.price:.0f},00") for line in ORDER))
     assert (
-        proposed_registration_ids(own)[0],
-        proposed_registration_ids(other),
-        other.proposals[0].shares[0].party_id,
-    ) == (row.id, [None], None)
+        proposed_names(own)[0],
+        proposed_names(other),
+        other.proposals[0].shares[0].category_key,
+    ) == ("Nadia Nasri", [], CategoryKey.EVENTS)
 
 
 def test_who_bought_a_ticket_is_not_offered_as_a_member(app: Application) -> None:

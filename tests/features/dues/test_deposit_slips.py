@@ -17,7 +17,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError
 from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
-from secretariat.features.accounting.rules.bank_lines import MatchKind
+from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.features.dues.service.payments import (

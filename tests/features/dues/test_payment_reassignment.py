@@ -9,8 +9,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
-from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import AssignPayment, CancelPayment
 from secretariat.features.dues.service.payments import PaymentCancelledError

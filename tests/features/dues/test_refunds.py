@@ -12,8 +12,8 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.features.accounting.rules import PeriodLockedError
-from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.accounting.rules.chart_of_accounts import LedgerAccount
+from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.dues.commands import (
     AdjustDue,
     AllocatePaymentCredit,

@@ -14,10 +14,9 @@ from python_calamine import CalamineWorkbook
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.association.models import Association
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.rules.matching_types import BankLineShare
+from secretariat.features.bank.rules.matching_types import BankLineShare, MatchKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.finance.rules.periods import AccountingPeriod

@@ -7,7 +7,9 @@ from decimal import Decimal
 from secretariat.application import Application
 from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.features.bank.rules.matching_types import BankLineShare, build_category_share
 from secretariat.features.bank.service import BankService
+from secretariat.features.finance.rules import CategoryKey
 
 BRUME = "03/05/2027;VIR SEPA RECU ATELIER BRUME COT-2027-0001;;600,00"
 CAILLOU = "04/05/2027;VIR INST CAILLOU ET FILS COT 2027 0002;;300,00"
@@ -33,3 +35,14 @@ def import_bank_lines(app: Application, *lines: str) -> tuple[ReconciliationLine
 def accept_first_proposals(app: Application, *rows: ReconciliationLineRow) -> Decimal:
     """Accept the first match proposal of each row."""
     return app.service(BankService).match([MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows])
+
+
+def classed(app: Application, amount: Decimal | int, key: CategoryKey, label: str = "") -> BankLineShare:
+    """Build the share that puts an amount in one of the given categories."""
+    category = next(item for item in app.service(BankService).counterparts() if item.key is key)
+    return build_category_share(Decimal(amount), category, label)
+
+
+def class_line(app: Application, row: ReconciliationLineRow, key: CategoryKey, label: str = "") -> None:
+    """Put a whole line in one of the given categories."""
+    app.service(BankService).match([MatchLine(line_id=row.id, shares=(classed(app, row.line.amount, key, label),))])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -14,10 +14,17 @@ from secretariat.features.bank.rows import AccountFinding, AccountRow, BankLineR
 from secretariat.features.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.finance.models import Account
+from secretariat.features.finance.rules import AccountKind
 
 
-def load_bank_accounts(session: Session) -> tuple[AccountRow, ...]:
-    """Load the bank accounts in creation order, with their line counts and latest balances."""
+def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[AccountRow, ...]:
+    """Load the accounts that have statements, in creation order, with their line counts and latest balances.
+
+    ``with_unused`` adds the open accounts that could have statements.
+    """
+    is_listed: ColumnElement[bool] = Account.id.in_(select(BankStatement.account_id))
+    if with_unused:
+        is_listed |= Account.kind.not_in((AccountKind.CASH, AccountKind.CHEQUES)) & ~Account.is_closed
     counted = select(BankLine.account_id, func.count(), func.max(BankLine.booked_on)).group_by(BankLine.account_id)
     lines = {account_id: (count, last) for account_id, count, last in session.execute(counted)}
     with_balance = select(BankStatement).where(BankStatement.closing.is_not(None))
@@ -26,12 +33,14 @@ def load_bank_accounts(session: Session) -> tuple[AccountRow, ...]:
         for statement in session.scalars(with_balance.order_by(BankStatement.last_on, BankStatement.id))
     }
     rows = []
-    for account in session.scalars(select(Account).order_by(Account.id)):
+    for account in session.scalars(select(Account).where(is_listed).order_by(Account.id)):
         (count, last_on), closed = lines.get(account.id, (0, None)), latest.get(account.id)
         rows.append(
             copy_fields(
                 AccountRow,
                 account,
+                name=account.display_name,
+                is_online=account.kind is AccountKind.ONLINE,
                 line_count=count,
                 last_on=last_on,
                 balance=closed.closing if closed else None,
@@ -52,7 +61,7 @@ def load_bank_lines(
     session: Session, account_id: int | None = None, year: int | None = None
 ) -> tuple[BankLineRow, ...]:
     """Load the bank lines by date, optionally for one account or one year."""
-    query = select(BankLine, Account.name, Account.currency)
+    query = select(BankLine, Account)
     query = query.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
     if account_id is not None:
         query = query.where(BankLine.account_id == account_id)
@@ -60,7 +69,10 @@ def load_bank_lines(
         period = load_year_starting_in(session, year)
         query = query.where(BankLine.booked_on.between(period.starts_on, period.ends_on))
     rows = session.execute(query)
-    return tuple(copy_fields(BankLineRow, line, account=name, currency=currency) for line, name, currency in rows)
+    return tuple(
+        copy_fields(BankLineRow, line, account=account.display_name, currency=account.currency)
+        for line, account in rows
+    )
 
 
 def iter_statement_issues(session: Session) -> Iterator[AccountFinding]:

@@ -8,18 +8,19 @@ from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import Select, exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.accounting.bank_matches import build_payment_received_filter
+from secretariat.core.text_normalization import name_key
+from secretariat.db.statement_cache import alias
+from secretariat.features.accounting.bank_matches import iter_id_filters
 from secretariat.features.accounting.models import BankLine, BankMatch
-from secretariat.features.accounting.rules.bank_lines import MatchKind
-from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.bank.queries.expected_tickets import load_expected_ticket_payments
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.rules.match_finders import MAX_GAP_DAYS
 from secretariat.features.bank.rules.matching_types import (
     BankMovement,
+    Counterpart,
     MatchableCredit,
     MatchableDue,
     MatchableMember,
@@ -27,6 +28,7 @@ from secretariat.features.bank.rules.matching_types import (
     MatchingContext,
     MemberHeldCheque,
     PastMatch,
+    TypedTransaction,
     UncalledDue,
     UnmatchedDeposit,
 )
@@ -36,40 +38,92 @@ from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, Ca
 from secretariat.features.dues.queries.deposit_slips_and_batches import load_held_cheques
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.finance.models import Account, DepositSlip, Invoice, Payment, Refund
+from secretariat.features.events.models import Event, Registration
+from secretariat.features.finance.models import (
+    Account,
+    DepositSlip,
+    FinanceCategory,
+    Invoice,
+    Payment,
+    Receivable,
+    Refund,
+    Reversal,
+    Split,
+    Transaction,
+)
+from secretariat.features.finance.queries.accounts import load_category_rows, load_default_account_id
+from secretariat.features.finance.queries.allocations import load_credits, original_payment_id, select_splits
 from secretariat.features.finance.queries.invoices import is_credited
-from secretariat.features.finance.rules import LATEST, ZERO, AccountKind, PaymentMethod
+from secretariat.features.finance.queries.receivable_balances import BalanceSql
+from secretariat.features.finance.rules import (
+    LATEST,
+    ZERO,
+    AccountKind,
+    CategoryKey,
+    CategoryKind,
+    PaymentMethod,
+    ReceivableKind,
+    TransactionKind,
+)
 from secretariat.features.members.models import Contact, Membership, Party
 from secretariat.features.members.queries import select_absorbed_ids
 
-"""Loader of the ticket payments expected from a date on; injected by the higher-level events feature."""
-
 _HISTORY_PERIOD = timedelta(days=3 * 366)
+_CLASSED_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT)
 
 
 def select_bank_movements(*extra_columns: Any) -> Select[Any]:
     """Build a query for the columns of ``BankMovement`` and any extra columns, ordered by date."""
-    columns = (getattr(BankLine, name) for name in BankMovement._fields[:-1])
-    joined = select(*columns, (Account.kind == AccountKind.ONLINE).label("is_online"), *extra_columns).select_from(
-        BankLine
-    )
+    is_online = (Account.kind == AccountKind.ONLINE).label("is_online")
+    columns = (is_online if name == "is_online" else getattr(BankLine, name) for name in BankMovement._fields)
+    joined = select(*columns, *extra_columns).select_from(BankLine)
     return joined.join(Account, Account.id == BankLine.account_id).order_by(BankLine.booked_on, BankLine.id)
 
 
-def load_matching_context(
-    session: Session, since: date, today: date | None = None, *, with_tickets: bool = False
-) -> MatchingContext:
-    """Load the members, dues, payments and deposit slips that bank lines may be matched with.
+def is_unmatched() -> ColumnElement[bool]:
+    """Build the SQL condition that no bank line confirms a transaction. A tick set by hand does not count."""
+    return ~exists().where(BankMatch.transaction_id == Transaction.id)
+
+
+def load_counterparts(session: Session) -> tuple[dict[int, Counterpart], dict[int, Counterpart]]:
+    """Load the categories and the accounts in the association's currency, each by id."""
+    categories = {
+        row.id: Counterpart(row.name, row.id, row.key, row.kind is CategoryKind.INCOME)
+        for row in load_category_rows(session)
+    }
+    query = select(Account).where(Account.currency.in_(("", load_currency(session).code))).order_by(Account.id)
+    return categories, {
+        account.id: Counterpart(account.display_name, account_id=account.id, account_kind=account.kind)
+        for account in session.scalars(query)
+    }
+
+
+def load_offered_counterparts(session: Session) -> list[Counterpart]:
+    """Load the categories that are not hidden, then the open accounts apart from the cheques in hand."""
+    categories, accounts = load_counterparts(session)
+    hidden = set(session.scalars(select(FinanceCategory.id).where(FinanceCategory.is_hidden)))
+    closed = set(session.scalars(select(Account.id).where(Account.is_closed | (Account.kind == AccountKind.CHEQUES))))
+    return [
+        *(category for id_, category in categories.items() if id_ not in hidden),
+        *(account for id_, account in accounts.items() if id_ not in closed),
+    ]
+
+
+def load_matching_context(session: Session, since: date, today: date | None = None) -> MatchingContext:
+    """Load the payers, receivables and transactions that bank lines may be matched with.
 
     Args:
-        since: Date of the oldest bank line; payments are loaded from ``MAX_GAP_DAYS`` days earlier.
+        since: Date of the oldest bank line; transactions are loaded from ``MAX_GAP_DAYS`` days earlier.
         today: If given, also include dues that the running campaign has not called yet.
-        with_tickets: Whether to load the expected ticket payments too.
     """
     early, open_on = since - timedelta(days=MAX_GAP_DAYS), load_first_unlocked_date(session)
-    deposit_slips = select(*(getattr(DepositSlip, name) for name in UnmatchedDeposit._fields)).where(
-        DepositSlip.cancelled_on.is_(None), ~exists().where(BankMatch.slip_id == DepositSlip.id)
-    )
+    slips = select(
+        DepositSlip.id, DepositSlip.number, DepositSlip.paid_on, DepositSlip.amount, DepositSlip.cheque_count
+    ).where(DepositSlip.booked_on >= early, is_unmatched())
+    categories, accounts = load_counterparts(session)
+    invoiced = select(Invoice.receivable_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
+    invoices, strangers = dict(session.execute(invoiced).all()), dict[str, MatchableMember]()
+    receivables = list(_iter_receivables(session, categories, invoices, strangers))
     newcomers = [
         due
         for campaign, plan in (iter_uncalled_dues_plans(session, today) if today else ())
@@ -79,13 +133,16 @@ def load_matching_context(
     for due_id, party_id in session.execute(select(DueCover.due_id, DueCover.party_id)):
         covers.setdefault(due_id, []).append(party_id)
     return MatchingContext(
-        members=list(_iter_members(session)),
-        dues=list(_iter_dues(session, covers)),
+        members=[*_iter_members(session, early), *strangers.values()],
+        dues=list(_iter_dues(session, covers, invoices)),
+        receivables=receivables,
+        typed=list(_iter_typed_transactions(session, early, categories, accounts)),
+        categories={category.key: category for category in categories.values() if category.key},
+        accounts=[offered for offered in load_offered_counterparts(session) if offered.account_id],
         open_on=open_on,
-        payments=list(_iter_payments(session, early, covers)),
-        deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(deposit_slips)],
-        tickets=load_expected_ticket_payments(session, early) if with_tickets else (),
-        lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD)),
+        payments=list(_iter_payments(session, early, covers, categories)),
+        deposit_slips=[UnmatchedDeposit(*row) for row in session.execute(slips.order_by(DepositSlip.id))],
+        lessons=list(_iter_past_matches(session, since - _HISTORY_PERIOD, categories, accounts)),
         online=load_online_daily_totals(session),
         uncalled=newcomers,
         credits=list(_iter_credits(session, early)),
@@ -115,17 +172,14 @@ def _iter_uncalled_dues(year: int, label: str, plan: CallPlan) -> Iterator[Uncal
 
 def load_online_daily_totals(session: Session) -> list[tuple[date, Decimal]]:
     """Load the ``(date, total)`` of HelloAsso lines for each date, in order."""
-    days = (
-        select(BankLine.booked_on, func.sum(BankLine.amount))
-        .join(Account)
-        .where((Account.kind == AccountKind.ONLINE).label("is_online"))
-    )
+    days = select(BankLine.booked_on, func.sum(BankLine.amount)).join(Account).where(Account.kind == AccountKind.ONLINE)
     return [
         (day, total) for day, total in session.execute(days.group_by(BankLine.booked_on).order_by(BankLine.booked_on))
     ]
 
 
-def _iter_members(session: Session) -> Iterator[MatchableMember]:
+def _iter_members(session: Session, since: date) -> Iterator[MatchableMember]:
+    """Yield the members, and the other parties who owe, are owed, are registered or have paid since a date."""
     people: defaultdict[int, list[str]] = defaultdict(list)
     emails: defaultdict[int, list[str]] = defaultdict(list)
     contacts = select(Contact.organisation_id, Party.name, Contact.email, Party.email)
@@ -134,22 +188,68 @@ def _iter_members(session: Session) -> Iterator[MatchableMember]:
     ):
         people[party_id].append(name)
         emails[party_id] += contact_emails
-    query = select(Party.id, Party.name, Party.short_name, Party.parent_id, Party.iban, Party.email)
-    for id_, name, short_name, parent_id, *identifiers in session.execute(
-        query.where(exists().where(Membership.party_id == Party.id), Party.id.not_in(select_absorbed_ids())).order_by(
-            Party.id
-        )
-    ):
-        yield MatchableMember(id_, name, short_name, parent_id, tuple(people[id_]), (*identifiers, *emails[id_]))
-
-
-def _iter_dues(session: Session, covers: Mapping[int, list[int]]) -> Iterator[MatchableDue]:
-    valid_invoices = select(Invoice.receivable_id, Invoice.number).where(Invoice.cancels_id.is_(None), ~is_credited())
-    invoices, instalment_plans, ledger = (
-        dict(session.execute(valid_invoices).all()),
-        load_instalment_plans(session, LATEST),
-        DuesBalanceSql(),
+    registered = select(Registration.person_id, Registration.email).where(Registration.receivable_id.is_not(None))
+    for person_id, email in session.execute(registered.distinct()):
+        emails[person_id or 0].append(email)
+    is_member = exists().where(Membership.party_id == Party.id)
+    has_money = (
+        exists().where(Receivable.party_id == Party.id)
+        | exists().where(Transaction.party_id == Party.id, Transaction.paid_on >= since - _HISTORY_PERIOD)
+        | exists().where(Registration.organisation_id == Party.id)
+        | exists().where(Registration.person_id == Party.id, Registration.receivable_id.is_not(None))
     )
+    query = select(Party.id, Party.name, Party.short_name, Party.parent_id, is_member, Party.iban, Party.email)
+    query = query.where(is_member | has_money, Party.id.not_in(select_absorbed_ids())).order_by(Party.id)
+    for id_, name, short_name, parent_id, has_membership, *identifiers in session.execute(query):
+        known_by = (*identifiers, *emails[id_])
+        yield MatchableMember(id_, name, short_name, parent_id, tuple(people[id_]), known_by, bool(has_membership))
+
+
+def _iter_receivables(
+    session: Session,
+    categories: Mapping[int, Counterpart],
+    invoices: Mapping[int, str],
+    strangers: dict[str, MatchableMember],
+) -> Iterator[MatchableDue]:
+    """Yield the open receivables other than dues, and add those who are named only there to ``strangers``."""
+
+    def add_stranger(name: str, email: str = "") -> int:
+        known = strangers.get(name_key(name)) or MatchableMember(-1 - len(strangers), name, is_member=False)
+        strangers[name_key(name)] = known._replace(identifiers=(*known.identifiers, email))
+        return known.id
+
+    kinds = (ReceivableKind.OTHER, ReceivableKind.TICKET, ReceivableKind.GRANT)
+    ledger = BalanceSql(Receivable, LATEST, Receivable.kind.in_(kinds))
+    query = ledger.select(Receivable, ledger.balance, Registration, Event.title).where(ledger.balance != ZERO)
+    query = query.outerjoin(Registration, Registration.receivable_id == Receivable.id)
+    query = query.outerjoin(Event, Event.id == Receivable.event_id).order_by(Receivable.due_on, Receivable.id)
+    for owed, left, place, title in session.execute(query):
+        category = categories.get(owed.finance_category_id) or Counterpart("")
+        payer_ids = [owed.party_id]
+        if place is not None:
+            firm_id = place.organisation_id or (place.organisation_name and add_stranger(place.organisation_name))
+            payer_ids += (place.person_id or add_stranger(place.name, place.email), firm_id)
+        party_id, *others = list(dict.fromkeys(filter(None, payer_ids))) or [add_stranger(owed.counterparty)]
+        yield MatchableDue(
+            owed.id,
+            party_id,
+            owed.reference,
+            owed.called_on.year,
+            owed.called_on,
+            left,
+            invoices.get(owed.id, ""),
+            label=(title if place else owed.description) or category.name,
+            covered_ids=tuple(others),
+            category=None if category.key is CategoryKey.DUES else category.key,
+            ticket=place.ticket if place else "",
+            participant=place.name if place else "",
+        )
+
+
+def _iter_dues(
+    session: Session, covers: Mapping[int, list[int]], invoices: Mapping[int, str]
+) -> Iterator[MatchableDue]:
+    instalment_plans, ledger = load_instalment_plans(session, LATEST), DuesBalanceSql()
     query = ledger.select_dues(
         Due.id, Due.party_id, Due.reference, Campaign.year, Campaign.label, Due.called_on, ledger.amount, ledger.paid
     )
@@ -171,90 +271,119 @@ def _iter_dues(session: Session, covers: Mapping[int, list[int]]) -> Iterator[Ma
         )
 
 
-def _iter_payments(session: Session, since: date, covers: Mapping[int, list[int]]) -> Iterator[MatchablePayment]:
+def _iter_payments(
+    session: Session, since: date, covers: Mapping[int, list[int]], categories: Mapping[int, Counterpart]
+) -> Iterator[MatchablePayment]:
     """Yield the payments actually received since a date.
 
     A payment and its reversal each have their own bank line, and may be matched in either order.
     """
-    matches_payment, recent = BankMatch.payment_id == Payment.id, Payment.paid_on >= since
-    counted = Allocation.ends_on.is_(None) | (Allocation.ends_on > Allocation.begins_on) | Payment.ending.is_not(None)
-    dues_by_payment: defaultdict[int, dict[int, int]] = defaultdict(dict)
-    parts = select(Allocation.payment_id, Due.id, Due.party_id).select_from(Allocation).join(Payment).join(Due)
-    for payment_id, due_id, party_id in session.execute(parts.where(counted, recent)):
-        dues_by_payment[payment_id][due_id] = party_id
-    ends = select(Payment.id, func.max(Allocation.ends_on)).join(Allocation).where(Payment.cancelled_on.is_not(None))
-    ended = dict(session.execute(ends.where(recent).group_by(Payment.id)).all())
+    recent = Transaction.booked_on >= since
+    parts: defaultdict[int, list[Any]] = defaultdict(list)
+    category_id = func.coalesce(Split.category_id, Receivable.finance_category_id).label("category_id")
+    query = select_splits(original_payment_id(), Receivable.id, Receivable.party_id, category_id, Registration.ticket)
+    query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
+    query = query.outerjoin(Registration, Registration.receivable_id == Receivable.id)
+    for part in session.execute(query.where(recent, Split.amount > ZERO, category_id.is_not(None))):
+        parts[part[0]].append(part)
+    reversals = select(Reversal.payment_id, Reversal.booked_on, is_unmatched()).where(recent)
+    ended = {payment_id: (day, not is_open) for payment_id, day, is_open in session.execute(reversals)}
     refunded = dict(session.execute(select(Refund.payment_id, func.sum(Refund.amount)).group_by("payment_id")).all())
-    query = select(
-        Payment.id,
-        Payment.number,
-        func.coalesce(Party.name, Payment.payer),
-        Payment.paid_on,
-        Payment.amount,
-        Payment.party_id,
-        Payment.cheque_number,
-        Payment.method,
-        Payment.slip_id.is_(None) & ~exists().where(matches_payment, BankMatch.kind == MatchKind.PAYMENT),
-        exists().where(matches_payment, BankMatch.kind != MatchKind.PAYMENT),
-    ).outerjoin(Party, Party.id == Payment.party_id)
-    for id_, number, name, paid_on, amount, payer_id, cheque, method, is_free, is_gone in session.execute(
-        query.where(recent, build_payment_received_filter()).order_by(Payment.id)
-    ):
-        parties = {*filter(None, [payer_id]), *dues_by_payment[id_].values()}
-        parties.update(party_id for due_id in dues_by_payment[id_] for party_id in covers.get(due_id, ()))
+    default_ids = {load_default_account_id(session, kind) for kind in AccountKind if kind is not AccountKind.SAVINGS}
+    named = select(Payment, Party.name, is_unmatched()).outerjoin(Party, Party.id == Payment.party_id)
+    for payment, name, is_open in session.execute(named.where(recent).order_by(Payment.id)):
+        paid = parts[payment.id]
+        parties = {payment.party_id, *(part.party_id for part in paid)}
+        parties.update(party_id for part in paid for party_id in covers.get(part.id, ()))
+        ended_on, is_gone = ended.get(payment.id, (None, False))
         yield MatchablePayment(
-            id_,
-            number,
-            name,
-            paid_on,
-            amount,
-            tuple(parties),
-            tuple(dues_by_payment[id_]),
-            cheque,
-            is_cheque=method is PaymentMethod.CHEQUE,
-            is_awaited=bool(is_free),
-            is_spare=not dues_by_payment[id_],
-            is_transfer=method is PaymentMethod.TRANSFER,
-            is_cash=method is PaymentMethod.CASH,
-            ended_on=ended.get(id_),
-            is_gone=bool(is_gone),
-            refunded=refunded.get(id_, ZERO),
+            payment.id,
+            payment.number,
+            name or payment.payer,
+            payment.paid_on,
+            payment.amount,
+            tuple(filter(None, parties)),
+            tuple(part.id for part in paid if part.id),
+            payment.cheque_number,
+            is_cheque=payment.method is PaymentMethod.CHEQUE,
+            is_awaited=bool(is_open) and payment.slip_id is None,
+            is_spare=not paid,
+            is_transfer=payment.method is PaymentMethod.TRANSFER,
+            is_cash=payment.method is PaymentMethod.CASH,
+            ended_on=ended_on,
+            is_gone=is_gone,
+            refunded=-refunded.get(payment.id, ZERO),
+            account_id=None if payment.account_id in default_ids else payment.account_id,
+            reference=payment.reference,
+            tickets=(payment.ticket,) if payment.ticket else tuple(part.ticket for part in paid if part.ticket),
+            purposes=tuple(categories[part.category_id].key for part in paid),
         )
+
+
+def _iter_typed_transactions(
+    session: Session, since: date, categories: Mapping[int, Counterpart], accounts: Mapping[int, Counterpart]
+) -> Iterator[TypedTransaction]:
+    """Yield the unnumbered transactions that no bank line confirms; a transfer once for each side."""
+    conditions = (Transaction.kind == TransactionKind.OTHER, Transaction.booked_on >= since)
+    confirmed = select(BankMatch.transaction_id, BankLine.account_id).join(BankLine).join(Transaction)
+    seen = {(id_, account_id) for id_, account_id in session.execute(confirmed.where(*conditions))}
+    is_transfer, default_id = Split.account_id.is_not(None), load_default_account_id(session)
+    query = select_splits(Transaction, Split, Party.name, Receivable.finance_category_id, Receivable.description)
+    query = query.outerjoin(Party, Party.id == Transaction.party_id)
+    query = query.outerjoin(Receivable, Receivable.id == Split.receivable_id)
+    for typed, split, name, category_id, owed in session.execute(
+        query.where(*conditions, is_unmatched() | is_transfer).order_by(Split.id)
+    ):
+        own = TypedTransaction(
+            typed.id,
+            typed.account_id,
+            typed.booked_on,
+            typed.amount,
+            typed.description or owed or "",
+            categories.get(split.category_id or category_id) or accounts.get(split.account_id),
+            typed.party_id,
+            name or typed.payer,
+            is_movable=typed.account_id == default_id and split.account_id is None,
+            ticket=typed.ticket,
+        )
+        other = own._replace(
+            account_id=split.account_id, amount=-split.amount, counterpart=accounts.get(own.account_id)
+        )
+        for side in (own, other) if split.account_id else (own,):
+            if (side.id, side.account_id) not in seen:
+                seen.add((side.id, side.account_id))
+                yield side
 
 
 def _iter_credits(session: Session, since: date) -> Iterator[MatchableCredit]:
     """Yield the unallocated credit of payments, oldest first, then the refunds without a bank line."""
-    payer_columns = (Payment.id, Payment.number, Payment.party_id, Party.name, Payment.payer)
-    named = select(*payer_columns).select_from(Payment).outerjoin(Party, Party.id == Payment.party_id)
-    held = named.add_columns(func.sum(Allocation.amount)).join(Allocation, Allocation.payment_id == Payment.id)
-    held = held.where(Allocation.due_id.is_(None), is_allocation_active())
-    refunds = named.add_columns(Refund.amount, Refund.id, Refund.refunded_on)
-    refunds = refunds.join(Refund, Refund.payment_id == Payment.id).where(
-        Refund.refunded_on >= since,
-        Refund.method != PaymentMethod.CASH,
-        ~exists().where(BankMatch.refund_id == Refund.id),
-    )
-    for query in (held.group_by(*payer_columns), refunds):
-        for id_, number, party_id, name, payer, *more in session.execute(query.order_by(Payment.id)):
-            yield MatchableCredit(id_, number, party_id, name or payer, *more)
+    payment = alias(Payment, "original")
+    columns = (payment.id, payment.number, payment.party_id, func.coalesce(Party.name, payment.payer))
+    named = select(*columns).select_from(payment).outerjoin(Party, Party.id == payment.party_id)
+    held = {credit.allocation.payment_id: credit.amount for kept in load_credits(session).values() for credit in kept}
+    for condition in iter_id_filters(payment.id, held):
+        for id_, number, party_id, name in session.execute(named.where(condition).order_by(payment.id)):
+            yield MatchableCredit(id_, number, party_id, name, held[id_])
+    refunds = named.add_columns(-Refund.amount, Refund.id, Refund.paid_on).join(Refund, Refund.payment_id == payment.id)
+    refunds = refunds.where(Refund.paid_on >= since, Refund.method != PaymentMethod.CASH, is_unmatched())
+    yield from map(MatchableCredit._make, session.execute(refunds.order_by(Refund.id)))
 
 
-def _iter_past_matches(session: Session, since: date) -> Iterator[PastMatch]:
-    """Yield the remembered matches: lines that paid for a member, then lines with a single category."""
-    conditions = (BankMatch.is_remembered, BankLine.booked_on >= since)
-    member_id = func.coalesce(Due.party_id, Payment.party_id)
-    paid = (
-        select_bank_movements(member_id)
-        .join(BankMatch)
-        .join(Payment, Payment.id == BankMatch.payment_id)
-        .join(Allocation)
-        .outerjoin(Due)
-        .where(*conditions, BankMatch.kind == MatchKind.PAYMENT, member_id.is_not(None))
+def _iter_past_matches(
+    session: Session, since: date, categories: Mapping[int, Counterpart], accounts: Mapping[int, Counterpart]
+) -> Iterator[PastMatch]:
+    """Yield the remembered matches: lines that paid for a party, then lines with a single counterpart."""
+    party_id = func.coalesce(Receivable.party_id, Transaction.party_id)
+    matched = select_bank_movements().join(BankMatch).join(Transaction).where(BankMatch.is_remembered)
+    matched = matched.join(Split, Split.transaction_id == Transaction.id).where(BankLine.booked_on >= since)
+    paid = matched.add_columns(party_id).outerjoin(Receivable, Receivable.id == Split.receivable_id)
+    for *line, payer_id in session.execute(paid.where(party_id.is_not(None), BankLine.amount > ZERO)):
+        yield PastMatch(BankMovement(*line), (payer_id,))
+    classed = matched.add_columns(Split.category_id, Split.account_id, Transaction.description)
+    classed = classed.where(
+        Split.amount == BankLine.amount, Split.receivable_id.is_(None), Transaction.kind.in_(_CLASSED_KINDS)
     )
-    for *line, party_id in session.execute(paid):
-        yield PastMatch(BankMovement(*line), (party_id,))
-    classed = select_bank_movements(BankMatch.heading, BankMatch.label).join(BankMatch)
-    for *line, heading, label in session.execute(
-        classed.where(*conditions, BankMatch.kind == MatchKind.CLASSED, BankMatch.amount == BankLine.amount)
-    ):
-        yield PastMatch(BankMovement(*line), heading=heading, label=label)
+    for *line, category_id, account_id, label in session.execute(classed):
+        movement, counterpart = BankMovement(*line), categories.get(category_id) or accounts.get(account_id)
+        if counterpart and counterpart.account_kind is not AccountKind.CHEQUES:
+            yield PastMatch(movement, (), counterpart, "" if label == movement.text else label)

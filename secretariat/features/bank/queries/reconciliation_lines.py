@@ -3,31 +3,60 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.accounting.models import BankLine, BankMatch
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
+from secretariat.db.statement_cache import alias
+from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
 from secretariat.features.association.queries import load_association, load_currency, load_first_unlocked_date
 from secretariat.features.bank.queries import iter_statement_issues, load_bank_accounts, load_bank_statements
 from secretariat.features.bank.queries.matching_context import (
+    load_counterparts,
     load_matching_context,
+    load_offered_counterparts,
     load_online_daily_totals,
     select_bank_movements,
 )
-from secretariat.features.bank.rows import BankAccountDetail, BankOverview, ReconciliationLineRow, StatementRow
+from secretariat.features.bank.rows import (
+    BankAccountDetail,
+    BankOverview,
+    MatchChoices,
+    ReconciliationLineRow,
+    StatementRow,
+)
 from secretariat.features.bank.rules.matching_engine import PayoutFinder, propose_matches, propose_member_matches
-from secretariat.features.bank.rules.matching_types import NAMED_SCORE, BankLineShare, BankMatchProposal, BankMovement
-from secretariat.features.finance.models import Account, DepositSlip, Payment, Refund
-from secretariat.features.finance.rules import ZERO, AccountKind
+from secretariat.features.bank.rules.matching_types import (
+    NAMED_SCORE,
+    BankLineShare,
+    BankMatchProposal,
+    BankMovement,
+    Counterpart,
+    MatchingContext,
+    MatchKind,
+    build_payment_share,
+    build_receivable_share,
+    build_slip_share,
+    build_typed_share,
+)
+from secretariat.features.events.models import Event
+from secretariat.features.finance.models import Account, Receivable, Split, Transaction
+from secretariat.features.finance.rules import (
+    ZERO,
+    AccountKind,
+    PaymentReversal,
+    TransactionKind,
+)
 from secretariat.features.members.models import Party
 
 _MAX_UNMATCHED_LINES = 20_000  # lines that get proposals, the oldest first
 _MAX_MATCHED_LINES = 300  # recent matches displayed per account
+_MAX_EVENTS = 40
 
 
 def build_unmatched_filter() -> ColumnElement[bool]:
@@ -35,22 +64,49 @@ def build_unmatched_filter() -> ColumnElement[bool]:
     return ~exists().where(BankMatch.line_id == BankLine.id)
 
 
-def load_unmatched_lines(
-    session: Session, today: date | None = None, *, with_tickets: bool = False
-) -> tuple[ReconciliationLineRow, ...]:
+def load_unmatched_lines(session: Session, today: date | None = None) -> tuple[ReconciliationLineRow, ...]:
     """Load the unmatched bank lines with their proposals, oldest first.
 
     Lines in a currency other than the association's get no proposal.
     """
-    rows = _load_match_rows(session, build_unmatched_filter())
-    if not rows:
-        return ()
-    own_currency = load_currency(session).code
-    lines = (row.line for row in rows if row.currency == own_currency)
-    proposals = propose_matches(
-        lines, load_matching_context(session, rows[0].line.booked_on, today, with_tickets=with_tickets)
+    return _load_proposals(session, today)[0]
+
+
+def _load_proposals(session: Session, today: date | None) -> tuple[tuple[ReconciliationLineRow, ...], MatchingContext]:
+    if not (rows := _load_match_rows(session, build_unmatched_filter())):
+        return (), MatchingContext()
+    own_currency, context = load_currency(session).code, load_matching_context(session, rows[0].line.booked_on, today)
+    proposals = propose_matches((row.line for row in rows if row.currency == own_currency), context)
+    return tuple(replace(row, proposals=proposals.get(row.id, ())) for row in rows), context
+
+
+def _load_choices(session: Session, context: MatchingContext) -> MatchChoices:
+    names = {member.id: member.name for member in context.members}
+    account_ids = set(session.scalars(select(BankStatement.account_id)))
+    records = (
+        *(
+            (build_receivable_share(owed, owed.left, names.get(owed.party_id, "")), owed.called_on)
+            for owed in context.receivables
+        ),
+        *((build_slip_share(slip), slip.deposited_on) for slip in context.deposit_slips),
+        *(
+            (build_typed_share(typed), typed.booked_on)
+            for typed in context.typed
+            if typed.is_movable or typed.account_id in account_ids
+        ),
+        *(
+            (build_payment_share(paid), paid.paid_on)
+            for paid in context.payments
+            if paid.is_awaited and not paid.is_cash
+        ),
     )
-    return tuple(replace(row, proposals=proposals.get(row.id, ())) for row in rows)
+    events = session.execute(select(Event.id, Event.title).order_by(Event.starts_at.desc()).limit(_MAX_EVENTS))
+    return MatchChoices(
+        counterparts=tuple(load_offered_counterparts(session)),
+        records=records,
+        awaited=frozenset(owed.category for owed in context.receivables if owed.left > 0),
+        events=tuple((id_, title) for id_, title in events),
+    )
 
 
 def load_unmatched_dates(session: Session) -> tuple[date, ...]:
@@ -72,79 +128,107 @@ def _load_match_rows(
     session: Session, *conditions: ColumnElement[bool], limit: int | None = _MAX_UNMATCHED_LINES
 ) -> list[ReconciliationLineRow]:
     own_currency, open_on = load_currency(session).code, load_first_unlocked_date(session)
-    result = session.execute(
-        select_bank_movements(BankLine.account_id, Account.currency).where(*conditions).limit(limit)
-    )
-    lines = ((BankMovement(*line), account_id, currency) for *line, account_id, currency in result)
+    result = session.execute(select_bank_movements(Account.currency).where(*conditions).limit(limit))
+    lines = ((BankMovement(*line), currency) for *line, currency in result)
     return [
         ReconciliationLineRow(
             id=line.id,
-            account_id=account_id,
+            account_id=line.account_id,
             currency=currency or own_currency,
             line=line,
             counts_on=open_on if line.booked_on < open_on else None,
         )
-        for line, account_id, currency in lines
+        for line, currency in lines
     ]
 
 
 def load_matched_lines(session: Session, *conditions: ColumnElement[bool]) -> tuple[ReconciliationLineRow, ...]:
     """Load the matched, categorised or ignored bank lines that meet the conditions, oldest first."""
-    query = (
-        select(
-            BankMatch,
-            func.coalesce(Party.name, Payment.payer, ""),
-            func.coalesce(Payment.number, DepositSlip.number, ""),
-        )
-        .join(BankLine)
-        .outerjoin(Refund, Refund.id == BankMatch.refund_id)
-        .outerjoin(Payment, Payment.id == func.coalesce(BankMatch.payment_id, Refund.payment_id))
-        .outerjoin(Party, Party.id == Payment.party_id)
-        .outerjoin(DepositSlip, DepositSlip.id == BankMatch.slip_id)
-    )
-    shares: defaultdict[int, list[BankLineShare]] = defaultdict(list)
-    last: dict[int, BankMatch] = {}
-    open_on = load_first_unlocked_date(session)
-    for match, name, number in session.execute(query.where(*conditions).order_by(BankMatch.id)):
-        last[match.line_id] = match
-        shares[match.line_id].append(
-            BankLineShare(
-                match.kind,
-                match.amount,
-                payment_id=match.payment_id,
-                slip_id=match.slip_id,
-                heading=match.heading,
-                label=match.label,
-                name=name,
-                number=number,
-                refund_id=match.refund_id,
-                registration_id=match.registration_id,
+    payment = alias(Transaction, "original")
+    query = select(BankMatch, Transaction, payment, Party.name).join(BankLine).outerjoin(Transaction)
+    query = query.outerjoin(payment, payment.id == func.coalesce(Transaction.payment_id, Transaction.id))
+    matches: defaultdict[int, list[Any]] = defaultdict(list)
+    for entry in session.execute(
+        query.outerjoin(Party, Party.id == payment.party_id).where(*conditions).order_by(BankMatch.id)
+    ):
+        matches[entry[0].line_id].append(entry)
+    splits: defaultdict[int, list[tuple[Split, Receivable | None]]] = defaultdict(list)
+    matched_ids = select(BankMatch.transaction_id).join(BankLine).where(*conditions)
+    parts = select(Split, Receivable).outerjoin(Receivable, Receivable.id == Split.receivable_id)
+    for split, receivable in session.execute(parts.where(Split.transaction_id.in_(matched_ids)).order_by(Split.id)):
+        splits[split.transaction_id].append((split, receivable))
+    counterparts, open_on, rows = load_counterparts(session), load_first_unlocked_date(session), []
+    for row in _load_match_rows(session, ~build_unmatched_filter(), *conditions, limit=None):
+        last = matches[row.id][-1][0]
+        shares = [
+            share
+            for _match, transaction, original, name in matches[row.id]
+            if transaction is not None
+            for share in _iter_shares(row.line, transaction, original, name, splits[transaction.id], *counterparts)
+        ]
+        days = [
+            entry[1].booked_on for entry in matches[row.id] if entry[0].is_recorded and entry[1] and entry[1].booked_on
+        ]
+        rows.append(
+            replace(
+                row,
+                shares=tuple(shares) or (BankLineShare(MatchKind.IGNORED, row.line.amount),),
+                matched_by=last.matched_by,
+                matched_on=last.matched_on,
+                is_remembered=last.is_remembered,
+                counts_on=days[0] if row.counts_on and days and days[0] > row.line.booked_on else None,
+                is_locked=min(days, default=open_on) < open_on,
             )
         )
-    return tuple(
-        replace(
-            row,
-            shares=tuple(shares[row.id]),
-            matched_by=last[row.id].matched_by,
-            matched_on=last[row.id].matched_on,
-            is_remembered=last[row.id].is_remembered,
-            counts_on=last[row.id].counts_on,
-            is_locked=(last[row.id].counts_on or row.line.booked_on) < open_on,
-        )
-        for row in _load_match_rows(session, ~build_unmatched_filter(), *conditions, limit=None)
+    return tuple(rows)
+
+
+def _iter_shares(
+    line: BankMovement,
+    transaction: Transaction,
+    original: Transaction,
+    name: str | None,
+    splits: Sequence[tuple[Split, Receivable | None]],
+    categories: Mapping[int, Counterpart],
+    accounts: Mapping[int, Counterpart],
+) -> Iterator[BankLineShare]:
+    """Yield what a matched transaction is in the line's account; ``original`` is its payment, or itself."""
+    kinds = {
+        TransactionKind.DEPOSIT: MatchKind.SLIP,
+        TransactionKind.REFUND: MatchKind.CREDIT,
+        TransactionKind.REVERSAL: MatchKind.BOUNCE if original.ending is PaymentReversal.BOUNCED else MatchKind.REFUND,
+    }
+    whole = BankLineShare(
+        kinds.get(transaction.kind, MatchKind.PAYMENT),
+        transaction.amount,
+        transaction_id=transaction.id,
+        name=name or original.payer,
+        number=original.number or "",
     )
+    label = "" if transaction.description == line.text else transaction.description
+    classed = whole._replace(kind=MatchKind.CLASSED, label=label)
+    if transaction.account_id != line.account_id:
+        for split in (split for split, _receivable in splits if split.account_id == line.account_id):
+            yield classed._replace(amount=-split.amount, counterpart=accounts.get(transaction.account_id or 0))
+    elif transaction.kind in kinds:
+        yield whole
+    else:
+        if settled := [(split.amount, receivable) for split, receivable in splits if receivable is not None]:
+            yield whole._replace(
+                amount=sum((amount for amount, _owed in settled), ZERO), label=settled[0][1].description
+            )
+        for split in (split for split, receivable in splits if receivable is None):
+            counterpart = categories.get(split.category_id or 0) or accounts.get(split.account_id or 0)
+            yield classed._replace(amount=split.amount, counterpart=counterpart, event_id=split.event_id)
 
 
 def load_bank_detail(session: Session, today: date) -> BankOverview:
     """Load the data of the bank page: each account with its statements, lines and issues."""
-    rows, findings, own_currency = (
-        load_unmatched_lines(session, today, with_tickets=True),
-        tuple(iter_statement_issues(session)),
-        load_currency(session).code,
-    )
+    rows, context = _load_proposals(session, today)
+    findings, own_currency = tuple(iter_statement_issues(session)), load_currency(session).code
     counted = select(BankLine.account_id, func.count()).where(build_unmatched_filter()).group_by(BankLine.account_id)
     counts, details = dict(session.execute(counted).all()), []
-    ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.kind == MatchKind.IGNORED).correlate(None))
+    ignored = BankLine.id.in_(select(BankMatch.line_id).where(BankMatch.transaction_id.is_(None)).correlate(None))
     for account in load_bank_accounts(session):
         in_account = BankLine.account_id == account.id
         recent = (
@@ -177,7 +261,12 @@ def load_bank_detail(session: Session, today: date) -> BankOverview:
                 fees=_load_online_fees(session, last) if account.is_online and last else (),
             )
         )
-    return BankOverview(accounts=tuple(details), is_demonstration=load_association(session).is_demonstration)
+    return BankOverview(
+        accounts=tuple(details),
+        importable=load_bank_accounts(session, with_unused=True),
+        choices=_load_choices(session, context),
+        is_demonstration=load_association(session).is_demonstration,
+    )
 
 
 def load_probable_payment_dates(session: Session) -> dict[int, date]:
@@ -190,27 +279,7 @@ def load_probable_payment_dates(session: Session) -> dict[int, date]:
         for proposal in row.proposals
         if proposal.score == row.proposals[0].score >= NAMED_SCORE
         for share in proposal.shares
-        if share.party_id and share.due_id
-    }
-
-
-def find_already_recorded_lines(session: Session) -> set[int]:
-    """Return the ids of unmatched bank lines whose money seems to be in the accounts already.
-
-    The money may be recorded as a payment, a deposit slip, a refund or a bounce.
-    """
-    cancelled_ids = set(session.scalars(select(Payment.id).where(Payment.cancelled_on.is_not(None))))
-    best_proposals = ((row.id, row.proposals[0]) for row in load_unmatched_lines(session) if row.proposals)
-    return {
-        id_
-        for id_, proposal in best_proposals
-        for share in proposal.shares
-        if proposal.score >= NAMED_SCORE
-        and (
-            (share.slip_id or share.payment_id)
-            if share.amount > 0
-            else share.refund_id or share.payment_id in cancelled_ids
-        )
+        if share.party_id and share.receivable_id and share.amount > 0 and not share.label
     }
 
 
@@ -228,9 +297,10 @@ def _load_online_fees(session: Session, statement: StatementRow) -> tuple[Decima
 def _find_payout_date(session: Session, last_on: date) -> date | None:
     """Return the date of the bank transfer that pays out HelloAsso's receipts up to ``last_on``, or None."""
     payouts = PayoutFinder(load_online_daily_totals(session))
-    is_transfer = exists().where(BankMatch.line_id == BankLine.id, BankMatch.heading == BankCategory.TRANSFER)
+    transfers = select(Split.transaction_id).where(Split.account_id.is_not(None))
+    is_transfer = exists().where(BankMatch.line_id == BankLine.id, BankMatch.transaction_id.in_(transfers))
     query = select_bank_movements().where(
-        ~(Account.kind == AccountKind.ONLINE).label("is_online"),
+        Account.kind != AccountKind.ONLINE,
         BankLine.booked_on >= last_on,
         build_unmatched_filter() | is_transfer,
     )

@@ -163,6 +163,15 @@ def _compute_opening_balance(statement: StatementSummary) -> Decimal | None:
     )
 
 
+def find_opening_balance(statement: StatementSummary) -> tuple[date, Decimal] | None:
+    """Return the earliest date on whose morning a statement gives the account's balance, with that balance."""
+    if (opening := _compute_opening_balance(statement)) is not None:
+        return statement.first_on, opening
+    if statement.closing is None or statement.closing_on is None:
+        return None
+    return statement.closing_on + timedelta(days=1), statement.closing
+
+
 def _compute_closing_balance(statement: StatementSummary) -> Decimal | None:
     if statement.closing is not None and _has_period_end_balance(statement):
         return statement.closing

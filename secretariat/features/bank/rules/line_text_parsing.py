@@ -4,22 +4,25 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Sequence
 from decimal import Decimal
 from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
-from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.bank.rules import COMMON_BANK_WORDS
-from secretariat.features.bank.rules.matching_types import BankMovement, MatchableMember
+from secretariat.features.bank.rules.matching_types import BankMovement, Counterpart, MatchableMember
+from secretariat.features.finance.rules import CategoryKey
 
 FULL_NAME_SCORE, TRUNCATED_NAME_SCORE, CONTACT_NAME_SCORE, PARTIAL_NAME_SCORE = 86, 84, 82, 60
 """Scores for a full name, a name truncated by the bank, a contact's name and part of a name."""
 
 _TRUNCATED_NAME_LENGTH = 16  # letters that banks keep of a long name
 _MAX_NAMES_PER_WORD = 40  # more common words are not indexed
-_REFERENCE = re.compile(r"(cot|fac|rem)[a-z]*\W*(?:no?\W*)?(20\d\d)\W*(\d{3,6})(?!\d)")
+_REFERENCE = re.compile(r"(cot|fac|rem|\b[a-z]{3}(?=-20\d\d-))[a-z]*\W*(?:no?\W*)?(20\d\d)\W*(\d{3,6})(?!\d)")
+_DAMAGED_REFERENCE = re.compile(
+    r"(cot|fac)[a-z]*\W*(?:no?\W*)?(2 ?0 ?\d ?\d)\W*(\d(?: ?\d){2,3})(?!\d)((?:\W+(?:et\W+)?0\d{2,3}(?!\d))*)"
+)
 _MONTHS_TEXT = "janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre"
 _MONTHS = frozenset(_MONTHS_TEXT.split())
 _STOP_WORDS_TEXT = (
@@ -28,20 +31,33 @@ _STOP_WORDS_TEXT = (
 _STOP_WORDS = COMMON_BANK_WORDS | frozenset(_STOP_WORDS_TEXT.split())
 _BANK_PREFIX_WORDS = COMMON_BANK_WORDS | {"cb", "chq", "de", "impaye", "rem"}
 _INCOME_HINTS = (
-    (BankCategory.GRANT, re.compile(r"\bsubv")),
-    (BankCategory.GIFT, re.compile(r"\b(?:dons?|donations?|mecenat)\b")),
-    (BankCategory.EVENT, re.compile(r"\b(?:billet|repas|diner|dejeuner|soiree|gala\b|formation|stand\b|inscription)")),
+    (CategoryKey.GRANTS, re.compile(r"subv\w*")),
+    (CategoryKey.GIFTS, re.compile(r"dons?|donations?|mecen\w+")),
+    (CategoryKey.SPONSORING, re.compile(r"sponso\w*|parrainages?|partenariats?")),
+    (CategoryKey.SERVICES, re.compile(r"formations?|stages?")),
+    (CategoryKey.EVENTS, re.compile(r"(?:billet|repas|diner|dejeuner|soiree|inscription)\w*|gala|stand")),
+    (CategoryKey.INTEREST, re.compile(r"interets")),
 )
-_EXPENSE_HINTS = ((BankCategory.FEES, re.compile(r"(?<!note de )\b(?:frais|commissions?|agios|cotis\w* carte)\b")),)
+_EXPENSE_HINTS = (
+    (CategoryKey.BANK_FEES, re.compile(r"frais|commissions?|agios")),
+    (CategoryKey.RENT, re.compile(r"loyers?")),
+    (CategoryKey.INSURANCE, re.compile(r"assurances?")),
+    (CategoryKey.SOCIAL_CHARGES, re.compile(r"urssaf")),
+)
+_CARD_FEE = re.compile(r"\bcotis\w* carte\b")
 _PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
 _DUES = re.compile(r"\b(?:cot\b|coti|adh)")
-_NOT_DUES = re.compile(r"dons?|donations?|mecen\w+|sponso\w*|parrainages?|partenariats?|formations?|stages?")
 _CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don(?: (\d+,\d\d))?)?\)$")
-_CAMPAIGN_HEADINGS = (
-    (None, re.compile(r"adh|membership")),
-    (BankCategory.GIFT, re.compile(r"\bdon|crowdfunding|financement participatif")),
-    (BankCategory.EVENT, re.compile(r"billet|even")),
+_CAMPAIGN_CATEGORIES = (
+    (CategoryKey.DUES, re.compile(r"adh|membership")),
+    (CategoryKey.GIFTS, re.compile(r"\bdon|crowdfunding|financement participatif")),
+    (CategoryKey.EVENTS, re.compile(r"billet|even")),
+    (CategoryKey.SALES, re.compile(r"boutique|shop|vente")),
 )
+CHEQUE_PATTERN = re.compile(r"\b(?:chq|cheques?|remise|bordereau)\b")
+PAYOUT_PATTERN = re.compile(r"\b(?:hello ?asso|stripe|lemon ?way)")
+CASH_PATTERN = re.compile(r"\b(?:esp|especes?|numeraire|retrait|dab)\b|^(?:versement|vrst)\b")
+SAVINGS_PATTERN = re.compile(r"\b(?:livret|epargne)\b")
 BOUNCE_PATTERN = re.compile(r"\b(?:impaye|rejet|sans provision|retourne)")
 REFUND_PATTERN = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
 INVOICE_PATTERN = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
@@ -53,6 +69,15 @@ TICKET_PATTERN = re.compile(r"\bbillet (\S+)$")
 def extract_references(folded: str) -> list[str]:
     """Extract due, invoice and deposit slip references from normalised text, in the form ``cot20270042``."""
     return ["".join(groups) for groups in _REFERENCE.findall(folded)]
+
+
+def extract_damaged_references(folded: str) -> list[str]:
+    """Extract the references that lack a zero, were cut by the bank, or follow another one without their prefix."""
+    return [
+        f"{prefix}{year.replace(' ', '')}{int(number):04d}"
+        for prefix, year, first, others in _DAMAGED_REFERENCE.findall(folded)
+        for number in (first.replace(" ", ""), *re.findall(r"\d+", others))
+    ]
 
 
 def split_bank_prefix(text: str) -> tuple[str, str]:
@@ -91,6 +116,24 @@ def _is_generic_word(word: str) -> bool:
     return word in _STOP_WORDS or word in _MONTHS or word in ("sas", "sarl") or bool(_PURPOSE.match(word))
 
 
+def find_named_counterpart(offered: Sequence[Counterpart], text: str, amount: Decimal) -> Counterpart | None:
+    """Return the category or account of this name, else the only one of the amount's side that has such words.
+
+    For example, « Loyer » finds « Loyers et salles ».
+    """
+    words = split_words(normalize(text))
+    names = [(item, split_words(normalize(item.name))) for item in offered]
+    names.sort(key=lambda pair: pair[0].is_income is (amount < 0))
+    similar = [
+        item
+        for item, parts in names
+        if item.is_income is not (amount < 0)
+        and words
+        and all(any(part in (word, f"{word}s") for part in parts) for word in words)
+    ]
+    return next((item for item, parts in names if parts == words), similar[0] if len(similar) == 1 else None)
+
+
 def normalize_payer_identifier(text: str) -> str:
     """Normalise an IBAN or an e-mail address for comparison."""
     return text.replace(" ", "").casefold()
@@ -107,39 +150,45 @@ class ParsedBankLine:
         payer, text = normalize(line.payer), normalize(line.text)
         self.folded = text if payer in text else f"{payer} {text}"
         self.words = split_words(self.folded)
-        self.references = extract_references(f"{self.folded} {normalize(line.reference)}")
+        quoting = f"{self.folded} {normalize(line.reference)}"
+        self.references, self.damaged_references = extract_references(quoting), extract_damaged_references(quoting)
         self.identifiers = [
             normalize_payer_identifier(identifier) for identifier in (line.iban, line.email) if identifier
         ]
         key_words = [word for word in self.words if word.isalpha() and word not in _MONTHS]
         self.key = "" if _STOP_WORDS.issuperset(key_words) else " ".join(key_words)
         self.payer_key = " ".join(word for word in (split_words(payer) or key_words) if word not in _STOP_WORDS)
-        hints = _INCOME_HINTS if line.amount > 0 else _EXPENSE_HINTS
-        self.hint = next(
-            ((heading, match[0]) for heading, pattern in hints if (match := pattern.search(self.folded))), None
-        )
+        self.hint = self.find_hint()
         campaign = _CAMPAIGN_TYPE.search(line.text) if line.is_online else None
         self.campaign_type = campaign[1] if campaign else ""
         self.extra_gift = Decimal(campaign[2].replace(",", ".") if campaign and campaign[2] else 0)
+        self.ticket = match[1] if line.is_online and (match := TICKET_PATTERN.search(line.text)) else ""
+
+    def find_hint(self, name_indexes: Container[int] = ()) -> tuple[CategoryKey, str] | None:
+        """Return the category that a word of the line suggests, with that word; words of names are skipped."""
+        if self.line.amount < 0 and (match := _CARD_FEE.search(self.folded)):
+            return CategoryKey.BANK_FEES, match[0]
+        words = [word for index, word in enumerate(self.words) if index not in name_indexes]
+        hints = _INCOME_HINTS if self.line.amount > 0 else () if "note de frais" in self.folded else _EXPENSE_HINTS
+        return next(((key, word) for key, pattern in hints for word in words if pattern.fullmatch(word)), None)
 
     @property
-    def campaign_heading(self) -> BankCategory | None:
-        """Return the category for the HelloAsso campaign type; None for a membership or a line without a type."""
+    def stated_purpose(self) -> CategoryKey | None:
+        """Return what a website's file says that a payment is for, or None."""
         if not self.campaign_type:
-            return None
+            return CategoryKey.EVENTS if self.ticket else None
         folded = normalize(self.campaign_type)
-        return next((heading for heading, pattern in _CAMPAIGN_HEADINGS if pattern.search(folded)), BankCategory.OTHER)
+        return next((key for key, pattern in _CAMPAIGN_CATEGORIES if pattern.search(folded)), CategoryKey.OTHER_INCOME)
 
-    def is_gift_only(self, name_match: PayerNameMatch | None) -> bool:
-        """Return whether the line mentions a gift, but neither dues nor a due reference."""
-        if self.hint is None or self.hint[0] is not BankCategory.GIFT or self.campaign_type:
-            return False
-        return self.has_other_purpose(name_match) and not (self.references or _DUES.search(self.folded))
+    @property
+    def has_other_purpose(self) -> bool:
+        """Return whether a word of the line names something else than dues; a club's « inscription » may be either."""
+        return self.hint is not None and not self.campaign_type and not self.hint[1].startswith("inscription")
 
-    def has_other_purpose(self, name_match: PayerNameMatch | None) -> bool:
-        """Return whether the line mentions a gift, sponsoring or training outside the member's name."""
-        name_indexes = name_match.word_indexes if name_match else frozenset()
-        return any(_NOT_DUES.fullmatch(word) for index, word in enumerate(self.words) if index not in name_indexes)
+    @property
+    def excludes_dues(self) -> bool:
+        """Return whether the line names another purpose, and neither dues nor a reference."""
+        return self.has_other_purpose and not (self.references or _DUES.search(self.folded))
 
     def mentions(self, payer: str) -> bool:
         """Return whether the line contains all the distinctive words of a payer's name."""
@@ -202,7 +251,9 @@ class MemberNameIndex:
 def _iter_name_matches(names: Iterable[_IndexedName], tokens: tuple[str, ...]) -> Iterator[tuple[int, PayerNameMatch]]:
     joined, starts = "".join(tokens), [0, *accumulate(map(len, tokens))]
     ends = {start: index for index, start in enumerate(starts)}
-    word_indexes = {word: index for index, word in enumerate(tokens)}
+    word_indexes = {
+        word: index for words in (map("".join, pairwise(tokens)), tokens) for index, word in enumerate(words)
+    }
     for name in names:
         begins = joined.rfind(name.key[:_TRUNCATED_NAME_LENGTH])
         if begins in ends:

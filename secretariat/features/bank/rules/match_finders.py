@@ -1,4 +1,4 @@
-"""Find the dues, refunds and event tickets that a bank line may stand for."""
+"""Find the dues, other receivables, refunds and typed transactions that a bank line may stand for."""
 
 from __future__ import annotations
 
@@ -9,14 +9,11 @@ from decimal import Decimal
 from itertools import combinations
 
 from secretariat.core.i18n import N_
-from secretariat.core.text_normalization import is_same_name, list_word_runs, sort_name, split_words
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind, detect_payment_method
+from secretariat.core.text_normalization import normalize
 from secretariat.features.bank.rules.line_text_parsing import (
-    BOUNCE_PATTERN,
     INVOICE_PATTERN,
-    TICKET_PATTERN,
     ParsedBankLine,
-    normalize_payer_identifier,
+    extract_references,
 )
 from secretariat.features.bank.rules.matching_types import (
     PROBABLE_SCORE,
@@ -25,24 +22,27 @@ from secretariat.features.bank.rules.matching_types import (
     BankMovement,
     Clue,
     ClueTopic,
-    ExpectedTicketPayment,
     MatchableCredit,
     MatchableDue,
     MatchablePayment,
     MatchingContext,
+    MatchKind,
     MatchProof,
+    TypedTransaction,
     UncalledDue,
-    UnmatchedDeposit,
-    build_category_share,
     build_name_clue,
+    build_payment_share,
+    build_receivable_share,
+    build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
-from secretariat.features.finance.rules import ZERO, PaymentMethod
+from secretariat.features.finance.rules import ZERO, CategoryKey
 
 USUAL_GAP_DAYS, MAX_GAP_DAYS = 15, 180
 """Usual and maximum number of days between a payment entered by hand and its bank line."""
 _MAX_COMBINED_DUES = 8  # bounds the search for dues of several members that add up to a line
 _MAX_SAME_AMOUNT = 3
+_ADVANCE_DAYS = 60  # a due called longer than this after a line takes no part of it
 _AMOUNT_ONLY_SCORE = 45
 _HINT_PENALTY, _EXCESS_PENALTY, _PARTIAL_PENALTY, _NO_DUE_PENALTY = 4, 14, 18, 22  # if the amount is not the one owed
 
@@ -51,7 +51,7 @@ class DuesMatcher:
     """Match bank lines with open dues, excluding the dues that earlier lines certainly paid."""
 
     def __init__(self, context: MatchingContext, payers: PayerIndex) -> None:
-        self._members, self._open_on = payers.members, context.open_on
+        self._members, self._open_on, self._categories = payers.members, context.open_on, context.categories
         self._open: defaultdict[int, dict[int, MatchableDue]] = defaultdict(dict)
         self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
         self._recorded: defaultdict[tuple[int, Decimal], list[MatchablePayment]] = defaultdict(list)
@@ -70,18 +70,18 @@ class DuesMatcher:
 
     def settle(self, share: BankLineShare) -> None:
         """Remove a due from the candidates because a bank line certainly pays it in full."""
-        if (due := self._open[share.party_id or 0].pop(share.due_id or 0, None)) is not None:
+        if (due := self._open[share.party_id or 0].pop(share.receivable_id or 0, None)) is not None:
             for party_id in due.covered_ids:
                 self._open[party_id].pop(due.id, None)
         if share.is_called:
             del self._uncalled[share.party_id or 0]
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
-        """Yield the dues and payments that an incoming bank line may match.
+        """Yield the dues that an incoming bank line may match.
 
         No proposal is certain for a member whose cheque is being held.
         """
-        for proposal in self._split_extra_gift(parsed, candidates):
+        for proposal in self._iter_proposals(parsed, candidates):
             cheques = (
                 (self._held_cheques.get(share.party_id or 0) for share in proposal.shares) if self._held_cheques else ()
             )
@@ -92,27 +92,11 @@ class DuesMatcher:
                 clue = Clue(ClueTopic.AMOUNT, "against", message, {"amount": cheque.amount, "day": cheque.until})
                 yield proposal._replace(clues=(*proposal.clues[:3], clue), proof=None)
 
-    def _split_extra_gift(
-        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
-    ) -> Iterator[BankMatchProposal]:
-        """Yield the proposals for the amount without HelloAsso's extra gift, which gets its own share."""
-        if not 0 < parsed.extra_gift < parsed.line.amount:
-            yield from self._iter_proposals(parsed, candidates)
-            return
-        for candidate in candidates:  # the whole amount may have been entered already
-            yield from self._propose_recorded_payments(parsed, candidate)
-        membership = ParsedBankLine(parsed.line._replace(amount=parsed.line.amount - parsed.extra_gift))
-        membership.hint = None  # the word « don » is accounted for
-        gift = build_category_share(parsed.extra_gift, BankCategory.GIFT)
-        for proposal in self._iter_proposals(membership, candidates):
-            yield proposal._replace(shares=(*proposal.shares, gift), proof=None)
-
     def _iter_proposals(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
         proposed = set()  # a household's due is proposed once, however many of its members the line names
-        for candidate in candidates:
-            yield from self._propose_recorded_payments(parsed, candidate)
+        for candidate in (candidate for candidate in candidates if self._members[candidate.party_id].is_member):
             prices = self._uncalled.get(candidate.party_id, {})
             if (newcomer := prices.get(parsed.line.amount) or prices.get(None)) and not self._open[candidate.party_id]:
                 yield self._propose_uncalled_due(parsed, candidate, newcomer)
@@ -131,10 +115,13 @@ class DuesMatcher:
                     clues = (_build_exact_amount_clue(due), *MemberCandidate(due.party_id).clues)
                     yield BankMatchProposal((self._build_due_share(due, due.left),), _AMOUNT_ONLY_SCORE, clues)
 
-    def _propose_recorded_payments(
+    def propose_recorded_payments(
         self, parsed: ParsedBankLine, candidate: MemberCandidate
     ) -> Iterator[BankMatchProposal]:
+        """Yield a payer's payments of the line's amount that were entered by hand."""
         for payment in self._recorded.get((candidate.party_id, parsed.line.amount), ()):
+            if payment.account_id not in (None, parsed.line.account_id):
+                continue
             days = abs((parsed.line.booked_on - payment.paid_on).days)
             quoted = next((due for due in candidate.quoted if due.id in payment.due_ids), None)
             if payment.ended_on is not None:  # the original receipt or a new payment: the user must decide
@@ -147,7 +134,7 @@ class DuesMatcher:
                         _build_reference_clue(parsed, candidate, quoted),
                     )
                     yield BankMatchProposal(
-                        (build_recorded_payment_share(payment),), candidate.score + (1 if since <= 0 else -1), clues
+                        (build_payment_share(payment),), candidate.score + (1 if since <= 0 else -1), clues
                     )
             elif quoted or days <= MAX_GAP_DAYS:
                 is_near = days <= USUAL_GAP_DAYS and not (payment.is_cheque or payment.is_cash)
@@ -158,7 +145,7 @@ class DuesMatcher:
                 )
                 score = candidate.score + 1 if is_near else candidate.score - (1 if quoted else _EXCESS_PENALTY)
                 yield BankMatchProposal(
-                    (build_recorded_payment_share(payment),),
+                    (build_payment_share(payment),),
                     score,
                     clues,
                     _find_proof(parsed, candidate, quoted) if is_near else None,
@@ -210,6 +197,7 @@ class DuesMatcher:
                 early = Clue(ClueTopic.DATE, "against", N_("before the call of {day}"), {"day": due.called_on})
                 clues, proof = (*clues[:3], early), None
             yield BankMatchProposal((self._build_due_share(due, amount),), score, clues, proof)
+        dues = [due for due in dues if due.id in quoted or _is_called_in_time(due, parsed.line)]
         if exact or not (candidate.is_payer or candidate.quoted or (candidate.name_match and dues)):
             return
         shares, rest = [], amount
@@ -221,7 +209,10 @@ class DuesMatcher:
         if rest:
             party_id = dues[0].party_id if dues else candidate.party_id
             spare = BankLineShare(MatchKind.PAYMENT, rest, party_id, name=self._members[party_id].name)
-            shares.append(build_category_share(rest, parsed.hint[0]) if parsed.hint and dues else spare)
+            if parsed.hint and dues:
+                shares.append(spare._replace(kind=MatchKind.CLASSED, counterpart=self._categories[parsed.hint[0]]))
+            else:
+                shares.append(spare._replace(is_credit=True))
             message = N_("{rest} more than what is owed") if dues else N_("this member owes nothing")
             penalty = _NO_DUE_PENALTY if not dues else _HINT_PENALTY if parsed.hint else _EXCESS_PENALTY
             clue = Clue(ClueTopic.AMOUNT, "open" if dues else "against", message, {"rest": rest})
@@ -246,7 +237,7 @@ class DuesMatcher:
             (candidate, due)
             for candidate in candidates
             for due in self._open[candidate.party_id].values()
-            if due.left < amount
+            if due.left < amount and (due in candidate.quoted or _is_called_in_time(due, parsed.line))
         ]
         pool = list({due.id: (candidate, due) for candidate, due in pool}.values())
         pool = sorted(pool, key=lambda pair: pair[1] not in pair[0].quoted)[:_MAX_COMBINED_DUES]
@@ -268,17 +259,11 @@ class DuesMatcher:
                     yield BankMatchProposal(shares, max(score, min(first.score, PROBABLE_SCORE) - 1), clues)
 
     def _build_due_share(self, due: MatchableDue, amount: Decimal) -> BankLineShare:
-        name = self._members[due.party_id].name
-        return BankLineShare(
-            MatchKind.PAYMENT, amount, due.party_id, due.id, name=name, number=due.reference, left=due.left - amount
-        )
+        return build_receivable_share(due, amount, self._members[due.party_id].name)
 
 
-def build_recorded_payment_share(payment: MatchablePayment) -> BankLineShare:
-    """Build the share that matches a bank line with an already recorded payment."""
-    return BankLineShare(
-        MatchKind.PAYMENT, payment.amount, payment_id=payment.id, name=payment.name, number=payment.number
-    )
+def _is_called_in_time(due: MatchableDue, line: BankMovement) -> bool:
+    return (due.called_on - line.booked_on).days <= _ADVANCE_DAYS
 
 
 def build_payment_date_clue(payment: MatchablePayment, line: BankMovement, open_on: date) -> Clue:
@@ -298,11 +283,13 @@ def _find_proof(parsed: ParsedBankLine, candidate: MemberCandidate, quoted: Matc
 
     A reference is no proof if the payer is unknown, nor is the payer if the text mentions another purpose.
     """
-    if parsed.has_other_purpose(candidate.name_match):
+    if parsed.has_other_purpose and (quoted is None or quoted.category is CategoryKey.DUES):
         return None
     if quoted is not None:
-        return MatchProof.REFERENCE if candidate.is_payer or not (parsed.key or parsed.identifiers) else None
-    if candidate.is_identified and not (parsed.hint or parsed.references or INVOICE_PATTERN.search(parsed.folded)):
+        is_from_payer = candidate.is_payer or not (parsed.key or parsed.identifiers)
+        return MatchProof.REFERENCE if is_from_payer and _find_quoted_number(parsed.references, quoted) else None
+    is_about_more = (parsed.hint and not parsed.campaign_type) or parsed.references or parsed.damaged_references
+    if candidate.is_identified and not (is_about_more or INVOICE_PATTERN.search(parsed.folded)):
         return MatchProof.EMAIL if parsed.line.is_online else MatchProof.PAYER
     return None
 
@@ -337,9 +324,18 @@ def _build_sum_clue(shares: Sequence[BankLineShare]) -> Clue:
     return Clue(ClueTopic.AMOUNT, "for", N_("{parts} = {total}"), values)
 
 
+def _find_quoted_number(references: Sequence[str], due: MatchableDue) -> str:
+    """Return a receivable's reference or invoice number, whichever is among ``references``, or an empty string."""
+    numbers = (due.reference, due.invoice)
+    return next((number for number in numbers if set(extract_references(normalize(number))) & set(references)), "")
+
+
 def _build_reference_clue(parsed: ParsedBankLine, candidate: MemberCandidate, quoted: MatchableDue | None) -> Clue:
     if quoted is not None:
-        return Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": quoted.reference})
+        if number := _find_quoted_number(parsed.references, quoted):
+            return Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": number})
+        number = _find_quoted_number(parsed.damaged_references, quoted)
+        return Clue(ClueTopic.REFERENCE, "open", N_("looks like “{name}”"), {"name": number})
     if candidate.quoted:
         return Clue(ClueTopic.REFERENCE, "open", N_("that of another of its calls"))
     if parsed.references:
@@ -391,7 +387,7 @@ def _propose_refunds(
         elif credit.amount == -line.amount:
             clue = Clue(ClueTopic.AMOUNT, "for", N_("typed as refunded on {day}"), {"day": credit.refunded_on})
             yield BankMatchProposal(
-                (share._replace(refund_id=credit.refund_id),), score + _RECORDED_BONUS, (*clues, clue)
+                (share._replace(transaction_id=credit.refund_id),), score + _RECORDED_BONUS, (*clues, clue)
             )
     if not rest:
         is_exact = held == -line.amount
@@ -401,108 +397,123 @@ def _propose_refunds(
         )
 
 
-_ORDER_SCORE, _POSSIBLE_SCORE = 90, 50
+_PURPOSE_BONUS, _OTHER_PURPOSE_PENALTY, _PURPOSE_SCORE, _TICKET_SCORE = 2, 20, 76, 90
 
 
-class TicketMatcher:
-    """Find the event registrations that a bank line may pay, from its amount and text."""
+class ReceivableMatcher:
+    """Match bank lines with what is owed besides dues, either way: places, grants, sales, bills and claims."""
 
-    def __init__(self, tickets: Iterable[ExpectedTicketPayment], deposit_slips: Sequence[UnmatchedDeposit]) -> None:
-        self._deposit_slips = deposit_slips
-        self._by_method: defaultdict[tuple[PaymentMethod, Decimal], list[ExpectedTicketPayment]] = defaultdict(list)
-        self._by_email: defaultdict[tuple[str, Decimal], list[ExpectedTicketPayment]] = defaultdict(list)
-        self._by_name: defaultdict[tuple[str, Decimal], list[tuple[str, ExpectedTicketPayment]]] = defaultdict(list)
-        self._by_ticket_number: dict[tuple[str, str, bool], ExpectedTicketPayment] = {}
-        for ticket in tickets:
-            if ticket.sold_as:
-                self._by_ticket_number[(*ticket.sold_as, ticket.price > 0)] = ticket
-                continue
-            if ticket.means:
-                self._by_method[ticket.means, ticket.price].append(ticket)
-                continue
-            if ticket.email:
-                self._by_email[normalize_payer_identifier(ticket.email), ticket.price].append(ticket)
-            for name in ticket.names:
-                parts = split_words(sort_name(name))
-                for run in list_word_runs(parts):
-                    if max(parts, key=len) in run:
-                        self._by_name[run, ticket.price].append((name, ticket))
+    def __init__(self, context: MatchingContext, payers: PayerIndex) -> None:
+        self._members = payers.members
+        receivables = [owed for owed in context.receivables if owed.left and owed.party_id in payers.members]
+        self._open: defaultdict[int, list[MatchableDue]] = defaultdict(list)
+        self._by_amount: defaultdict[Decimal, list[MatchableDue]] = defaultdict(list)
+        self._dues: defaultdict[int, list[MatchableDue]] = defaultdict(list)
+        self._by_ticket = {owed.ticket: owed for owed in receivables if owed.ticket}
+        self._grants = [owed for owed in receivables if owed.category is CategoryKey.GRANTS]
+        for owed in receivables:
+            self._by_amount[owed.left].append(owed)
+            for party_id in (owed.party_id, *owed.covered_ids):
+                self._open[party_id].append(owed)
+        for due in (due for due in context.dues if due.left > 0 and due.party_id in self._open):
+            self._dues[due.party_id].append(due)
 
-    def claim_sold_ticket(self, line: BankMovement) -> BankMatchProposal | None:
-        """Propose the ticket whose number an online line pays or refunds, and withhold it from later lines.
-
-        Returns None if there is no such ticket.
-        """
-        number = extract_ticket_number(line)
-        if (
-            not line.amount
-            or (ticket := self._by_ticket_number.pop((line.reference, number, line.amount > 0), None)) is None
-        ):
-            return None
-        quoted = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": number})
-        if abs(line.amount) > abs(ticket.price):
-            less = Clue(ClueTopic.AMOUNT, "against", N_("the place was sold for less: check its promo code"))
-            rest = build_category_share(line.amount - ticket.price, BankCategory.EVENT, ticket.title)
-            return BankMatchProposal((*_build_ticket_shares(ticket), rest), _POSSIBLE_SCORE, (quoted, less))
-        share = _build_ticket_shares(ticket)[0]._replace(amount=line.amount)
-        if line.amount != ticket.price:
-            more = Clue(ClueTopic.AMOUNT, "against", N_("the place was sold for more: check its promo code"))
-            return BankMatchProposal((share,), _POSSIBLE_SCORE, (quoted, more))
-        return BankMatchProposal((share,), _ORDER_SCORE, (quoted, _build_recorded_clue(ticket)), MatchProof.TICKET)
-
-    def propose(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
-        """Yield the ticket payments that a line may match. A match by name and amount is never certain."""
-        line = parsed.line
-        if line.is_online:
-            for ticket in self._by_email.get((normalize_payer_identifier(line.email), line.amount), ()):
-                if extract_ticket_number(line) and not any(is_same_name(line.payer, name) for name in ticket.names):
-                    continue  # the address is the buyer's, who may have ordered for someone else
-                clue = Clue(ClueTopic.PAYER, "for", N_("is registered, at this price"))
-                yield BankMatchProposal(_build_ticket_shares(ticket), _ORDER_SCORE, (clue,), MatchProof.TICKET)
+    def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
+        """Yield the receivables that a line may settle. A name and an amount are never certain."""
+        amount = parsed.line.amount
+        if (sold := self._by_ticket.get(parsed.ticket)) is not None and sold.left == amount:
+            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": parsed.ticket})
+            yield self._build([sold], _TICKET_SCORE, (clue,))._replace(proof=MatchProof.TICKET)
             return
-        if self._by_method:
-            yield from self._propose_deposits(parsed)
-        runs = list_word_runs(parsed.words) if self._by_name else ()
-        for name, ticket in dict.fromkeys(entry for run in runs for entry in self._by_name.get((run, line.amount), ())):
-            if parsed.mentions(name):
-                owed = N_("what {name} has to pay for it") if line.amount > 0 else N_("what {name} is to get back")
-                amount_clue = Clue(ClueTopic.AMOUNT, "for", owed, {"name": ticket.names[0]})
-                yield BankMatchProposal(
-                    _build_ticket_shares(ticket), PROBABLE_SCORE, (build_name_clue(name), amount_clue)
-                )
+        for candidate in candidates:
+            yield from self._propose_for(parsed, candidate)
+        if parsed.line.is_online or any(candidate.is_payer for candidate in candidates):
+            return
+        same = [owed for owed in self._by_amount.get(amount, ()) if not parsed.hint or owed.category is parsed.hint[0]]
+        word = (build_name_clue(parsed.hint[1].upper())._replace(about=ClueTopic.TEXT),) if parsed.hint else ()
+        for owed in same if len(same) <= _MAX_SAME_AMOUNT else ():
+            yield self._build([owed], _PURPOSE_SCORE if word else _AMOUNT_ONLY_SCORE, word)
+        if not same and parsed.hint and parsed.hint[0] is CategoryKey.GRANTS:
+            for owed in (grant for grant in self._grants if grant.left > amount):
+                yield self._build_part(owed, amount, _UNNAMED_SCORE, word)
 
-    def _propose_deposits(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
-        """Propose ticket money deposited alone or with a deposit slip of dues, or an outgoing cheque."""
-        line, is_unpaid = parsed.line, bool(BOUNCE_PATTERN.search(parsed.folded))
-        means = PaymentMethod.CHEQUE if is_unpaid else detect_payment_method(line.text)
-        deposit_slips = (
-            (BankLineShare(MatchKind.SLIP, deposit_slip.total, slip_id=deposit_slip.id, number=deposit_slip.number),)
-            for deposit_slip in (self._deposit_slips if means is PaymentMethod.CHEQUE else ())
-            if deposit_slip.total < line.amount
-            and abs(line.booked_on - deposit_slip.deposited_on).days <= USUAL_GAP_DAYS
-        )
-        for deposit_shares in ((), *deposit_slips):
-            for ticket in self._by_method.get((means, line.amount - sum(share.amount for share in deposit_shares)), ()):
-                if ticket.is_unpaid == is_unpaid and (ticket.since - line.booked_on).days <= USUAL_GAP_DAYS:
-                    named = [build_name_clue(name) for name in ticket.names if parsed.mentions(name)][:1]
-                    score = PROBABLE_SCORE + 2 if named else _POSSIBLE_SCORE if line.amount < 0 else PROBABLE_SCORE
-                    yield BankMatchProposal(
-                        (*deposit_shares, *_build_ticket_shares(ticket)), score, (*named, _build_recorded_clue(ticket))
-                    )
+    def _propose_for(self, parsed: ParsedBankLine, candidate: MemberCandidate) -> Iterator[BankMatchProposal]:
+        amount, stated = parsed.line.amount, parsed.stated_purpose
+        purpose = stated or (parsed.hint[0] if parsed.hint else None)
+        pool = [  # a ticket bears the address of its buyer, who may order for others
+            owed
+            for owed in self._open.get(candidate.party_id, ())
+            if owed.left * amount > 0
+            and (stated is None or owed.category is stated)
+            and not (parsed.ticket and owed.participant and not parsed.mentions(owed.participant))
+        ]
+        for owed in pool:
+            is_quoted, clues, proof = owed in candidate.quoted, candidate.clues, None
+            is_meant = is_quoted or (purpose is not None and owed.category is purpose)
+            change = _PURPOSE_BONUS if is_meant else -_OTHER_PURPOSE_PENALTY if purpose or candidate.quoted else -1
+            if is_quoted:
+                clues = (*clues, _build_reference_clue(parsed, candidate, owed))
+                proof = _find_proof(parsed, candidate, owed)
+            elif candidate.is_identified and stated is owed.category is CategoryKey.EVENTS:
+                proof = MatchProof.TICKET
+            if owed.left == amount:
+                yield self._build([owed], candidate.score + change, clues)._replace(proof=proof)
+            elif abs(amount) < abs(owed.left):
+                penalty = _EXCESS_PENALTY if is_meant else _PARTIAL_PENALTY
+                yield self._build_part(owed, amount, candidate.score + change - penalty, clues)
+        if len(pool) > _MAX_COMBINED_DUES and sum(owed.left for owed in pool) == amount:
+            yield self._build(pool, candidate.score, candidate.clues)
+        dues = self._dues.get(candidate.party_id, []) if pool and stated is None and amount > 0 else []
+        pool = [owed for owed in (*dues, *pool) if abs(owed.left) < abs(amount)][:_MAX_COMBINED_DUES]
+        for chosen in (chosen for size in range(2, len(pool) + 1) for chosen in combinations(pool, size)):
+            if sum(owed.left for owed in chosen) == amount and chosen[-1] not in dues:
+                yield self._build(chosen, candidate.score, candidate.clues)
+
+    def _build(self, chosen: Sequence[MatchableDue], score: int, clues: Sequence[Clue]) -> BankMatchProposal:
+        shares = tuple(build_receivable_share(owed, owed.left, self._members[owed.party_id].name) for owed in chosen)
+        exact = Clue(ClueTopic.AMOUNT, "for", N_("exactly what is left to pay"))
+        return BankMatchProposal(shares, score, (*clues, _build_sum_clue(shares) if shares[1:] else exact))
+
+    def _build_part(self, owed: MatchableDue, amount: Decimal, score: int, clues: Sequence[Clue]) -> BankMatchProposal:
+        clue = Clue(ClueTopic.AMOUNT, "open", N_("a part of the {owed} that are owed"), {"owed": abs(owed.left)})
+        share = build_receivable_share(owed, amount, self._members[owed.party_id].name)
+        return BankMatchProposal((share,), score, (*clues, clue))
 
 
-def extract_ticket_number(line: BankMovement) -> str:
-    """Return the ticket number in a line from a ticketing site, or an empty string."""
-    return match[1] if line.is_online and (match := TICKET_PATTERN.search(line.text)) else ""
+_NAMED_TYPED_SCORE, _NEAR_TYPED_SCORE, _FAR_TYPED_SCORE, _UNLIKELY_TYPED_SCORE = 94, 92, 72, 55
 
 
-def _build_recorded_clue(ticket: ExpectedTicketPayment) -> Clue:
-    if ticket.names:
-        return Clue(ClueTopic.AMOUNT, "for", N_("noted for the place of {name}"), {"name": ticket.names[0]})
-    values = {"number": len(ticket.registrations), "day": ticket.since}
-    return Clue(ClueTopic.AMOUNT, "for", N_("noted for {number} places, by {day}"), values)
+class TypedMatcher:
+    """Match bank lines with the income, expenses and transfers entered by hand.
 
+    A nearby one outranks any habit or keyword, which would record the money twice.
+    """
 
-def _build_ticket_shares(ticket: ExpectedTicketPayment) -> tuple[BankLineShare, ...]:
-    whole = build_category_share(ticket.price, BankCategory.EVENT, ticket.title)
-    return tuple(whole._replace(amount=amount, registration_id=id_) for id_, amount in ticket.registrations) or (whole,)
+    def __init__(self, context: MatchingContext) -> None:
+        self._by_amount: defaultdict[Decimal, list[TypedTransaction]] = defaultdict(list)
+        for typed in context.typed:
+            self._by_amount[typed.amount].append(typed)
+
+    def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
+        """Yield the transactions of the line's amount; certain only by name, date and account."""
+        line, payer_ids = parsed.line, {candidate.party_id for candidate in candidates if candidate.is_payer}
+        same = sorted(self._by_amount.get(line.amount, ()), key=lambda typed: abs(typed.booked_on - line.booked_on))
+        same = [
+            typed for typed in same if typed.account_id == line.account_id or (typed.is_movable and not line.is_online)
+        ]
+        for rank, typed in enumerate(same[:_MAX_SAME_AMOUNT]):
+            if (days := abs(line.booked_on - typed.booked_on).days) > MAX_GAP_DAYS:
+                return
+            is_near, is_here = days <= USUAL_GAP_DAYS, typed.account_id == line.account_id
+            names = [name for name in (typed.payer, typed.name) if parsed.mentions(name)][:1]
+            if (payer_ids and not names and typed.party_id not in payer_ids) or days > _CASHING_DAYS:
+                score = _UNLIKELY_TYPED_SCORE
+            elif is_near and is_here:
+                score = _NAMED_TYPED_SCORE if names else _NEAR_TYPED_SCORE
+            else:
+                score = _FAR_TYPED_SCORE
+            dated = Clue(ClueTopic.DATE, "for" if is_near else "open", N_("typed for {day}"), {"day": typed.booked_on})
+            moved = Clue(ClueTopic.TEXT, "open", N_("typed in another account: it moves to this one"))
+            clues = (*map(build_name_clue, names), dated, *(() if is_here else (moved,)))
+            proof = MatchProof.TYPED if score == _NAMED_TYPED_SCORE else None
+            yield BankMatchProposal((build_typed_share(typed),), score - rank, clues, proof)

@@ -5,34 +5,36 @@ A proposal is certain if it has a proof and no alternative scores nearly as well
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
-from itertools import accumulate
+from itertools import accumulate, combinations
 from operator import attrgetter
 
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
-from secretariat.features.accounting.rules.bank_lines import CHEQUE_PATTERN, PAYOUT_PATTERN, BankCategory, MatchKind
 from secretariat.features.bank.rules.line_text_parsing import (
     BOUNCE_PATTERN,
+    CASH_PATTERN,
+    CHEQUE_PATTERN,
     DIRECT_DEBIT_PATTERN,
+    PAYOUT_PATTERN,
     REFUND_PATTERN,
+    SAVINGS_PATTERN,
     ParsedBankLine,
     extract_references,
-    normalize_payer_identifier,
 )
 from secretariat.features.bank.rules.match_finders import (
     MAX_GAP_DAYS,
     USUAL_GAP_DAYS,
     CreditRefundMatcher,
     DuesMatcher,
-    TicketMatcher,
+    ReceivableMatcher,
+    TypedMatcher,
     build_payment_date_clue,
-    build_recorded_payment_share,
-    extract_ticket_number,
 )
 from secretariat.features.bank.rules.matching_types import (
     CERTAIN_SCORE,
@@ -43,15 +45,21 @@ from secretariat.features.bank.rules.matching_types import (
     BankMovement,
     Clue,
     ClueTopic,
+    Counterpart,
     MatchablePayment,
     MatchingContext,
+    MatchKind,
     MatchProof,
     PastMatch,
     UnmatchedDeposit,
     build_category_share,
     build_name_clue,
+    build_payment_share,
+    build_slip_share,
+    build_typed_share,
 )
 from secretariat.features.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.features.finance.rules import AccountKind, CategoryKey
 
 _MAX_PROPOSALS, _MAX_CANDIDATES, _MAX_PAST_MATCHES = 5, 3, 12
 _SURE_SCORE, _GOOD_SCORE, _HINT_SCORE, _WEAK_SCORE = 99, 90, 74, 50
@@ -61,6 +69,11 @@ _PAYOUT_DAYS = 45
 _LATE_ENTRY_DAYS = 60  # a deposit slip may be entered this long after its bank line
 _CHEQUE_DIGITS = 7
 _OTHER_CHEQUE_PENALTY = 35  # applied when the text contains a different cheque number
+_HELLOASSO = Counterpart("HelloAsso", account_kind=AccountKind.ONLINE)
+_TRANSFER_HINTS: dict[AccountKind | None, tuple[re.Pattern[str], int]] = {
+    AccountKind.CASH: (CASH_PATTERN, PROBABLE_SCORE),
+    AccountKind.SAVINGS: (SAVINGS_PATTERN, _HINT_SCORE),
+}
 _PAID_ON = attrgetter("paid_on")
 
 
@@ -69,7 +82,7 @@ def propose_matches(
 ) -> dict[int, tuple[BankMatchProposal, ...]]:
     """Return the ranked match proposals of each bank line, by line id.
 
-    No two lines get a certain match with the same due, payment or deposit slip.
+    No two lines get a certain match with the same receivable or transaction.
     """
     matcher = _Matcher(context)
     return {line.id: matcher.rank_proposals(line) for line in sorted(lines, key=attrgetter("booked_on", "id"))}
@@ -113,7 +126,12 @@ class _Matcher:
         self._paid: defaultdict[tuple[object, Decimal], list[MatchablePayment]] = defaultdict(
             list
         )  # by member, and by cheque
-        self._tickets = TicketMatcher(context.tickets, context.deposit_slips)
+        self._receivables, self._typed = ReceivableMatcher(context, self._payers), TypedMatcher(context)
+        self._categories, self._accounts, self._slips = context.categories, context.accounts, context.deposit_slips
+        self._purposes = {payment.id: payment.purposes for payment in context.payments}
+        self._ticket_refunds = {(typed.ticket, typed.amount): typed for typed in context.typed if typed.ticket}
+        self._in_hand: list[MatchablePayment] = []
+        self._by_order: defaultdict[str, list[MatchablePayment]] = defaultdict(list)
         self._habits: defaultdict[tuple[str, bool], list[PastMatch]] = defaultdict(list)
         self._claimed: set[object] = set()  # probably matched by an earlier line
         self._taken: set[object] = set()  # certainly matched by an earlier line
@@ -122,70 +140,42 @@ class _Matcher:
         for payment in sorted(context.payments, key=_PAID_ON):
             if payment.is_awaited:
                 self._awaited[payment.amount].append(payment)
+                self._by_order[payment.reference].append(payment)
+                if payment.is_cheque and payment.account_id is None and payment.ended_on is None:
+                    self._in_hand.append(payment)
             if payment.is_gone or payment.refunded == payment.amount:
                 continue
-            for key in (*(payment.party_ids or [None]), *filter(None, [payment.cheque_number.lstrip("0")])):
+            for key in (
+                *(payment.party_ids or [None]),
+                *filter(None, [payment.cheque_number.lstrip("0"), *payment.tickets]),
+            ):
                 for amount in {payment.amount, payment.amount - payment.refunded}:
                     self._paid[key, amount].append(payment)
             if payment.is_cheque:
                 self._cheques[payment.amount].append(payment)
         for past_match in context.lessons:
-            if past_match.heading is not None:
+            if past_match.counterpart is not None:
                 self._habits[ParsedBankLine(past_match.line).key, past_match.line.amount > 0].append(past_match)
-                self._claimed.add((normalize_payer_identifier(past_match.line.email), past_match.label))
 
     def rank_proposals(self, line: BankMovement) -> tuple[BankMatchProposal, ...]:
         """Return a line's best proposals, and reserve the records of the first against later lines."""
-        if (sold := self._tickets.claim_sold_ticket(line)) is not None:
-            return (sold._replace(score=_SURE_SCORE) if sold.proof else sold,)
         parsed = ParsedBankLine(line)
-        candidates = self._payers.find_candidates(parsed)
-        proposals, ticket_proposals = (
-            [*self._propose_from_history(parsed, candidates), *self._propose_from_keyword(parsed)],
-            [*self._tickets.propose(parsed)],
-        )
-        # past matches name an old event and pay no ticket
-        if line.amount > 0 and ticket_proposals and not line.is_online:
-            proposals = [
-                proposal
-                for proposal in proposals
-                if proposal.shares[0].heading is not BankCategory.EVENT or proposal.score < PROBABLE_SCORE
-            ]
-        proposals += (*ticket_proposals, *self._propose_fee_or_payout(parsed))
-        if line.amount > 0 and extract_ticket_number(line):  # a ticket is not dues, unless the user picks the member
-            proposals = [*ticket_proposals, *self._propose_from_keyword(parsed)]
-        elif (heading := parsed.campaign_heading) is not None:
-            clue = Clue(ClueTopic.TEXT, "for", N_("“{name}” is in the text"), {"name": parsed.campaign_type})
-            share = build_category_share(
-                line.amount, heading if heading.allows_amount(line.amount) else BankCategory.OTHER
-            )
-            proposals = [BankMatchProposal((share,), _HINT_SCORE, (clue,))]
-            proposals += (
-                ticket_proposals
-                if ticket_proposals and heading is BankCategory.EVENT
-                else self._propose_from_history(parsed, candidates)
-            )
-        elif line.amount > 0 and parsed.campaign_type:  # a membership, whatever the campaign is called
-            proposals = [*self._owing.propose(parsed, candidates)]
-        elif line.amount > 0:
-            proposals += (*self._propose_dues(parsed, candidates), *self._propose_deposits(parsed, candidates))
-        elif line.amount < 0:
-            proposals += self._propose_reversals(parsed, candidates)
+        proposals = self._iter_proposals(parsed, self._payers.find_candidates(parsed))
         best: dict[tuple[BankLineShare, ...], BankMatchProposal] = {}
         for proposal in sorted(proposals, key=lambda item: (-item.score, item.proof is None)):
-            if self._taken.isdisjoint(_build_claim_keys(line, proposal)):
+            if self._taken.isdisjoint(_build_claim_keys(proposal)):
                 best.setdefault(proposal.shares, proposal._replace(score=min(proposal.score, CERTAIN_SCORE - 1)))
         ranked = list(best.values())[:_MAX_PROPOSALS]
         if not ranked:
             return ()
-        first, claims = ranked[0], _build_claim_keys(line, ranked[0])
+        first, claims = ranked[0], _build_claim_keys(ranked[0])
         if first.proof and not self._claimed.isdisjoint(claims):
             twice = Clue(ClueTopic.DATE, "against", PAID_TWICE_MESSAGE)
             ranked[0] = first._replace(clues=(*first.clues[:3], twice))
         elif first.proof and not any(_is_rival(first, other) for other in ranked[1:]):
             ranked[0] = first._replace(score=_SURE_SCORE)
             self._owing.settle(first.shares[0])
-            self._taken.update(claims if first.proof is not MatchProof.TICKET else ())
+            self._taken.update(claims)
         if first.score >= _RIVAL_SCORE:
             self._claimed.update(claims)
         return tuple(ranked)
@@ -200,25 +190,121 @@ class _Matcher:
             MemberCandidate(party_id),
         )
         candidate.is_chosen, candidate.score = True, _GOOD_SCORE
-        proposals = (
-            self._owing.propose(parsed, [candidate])
-            if line.amount > 0
-            else self._propose_reversals(parsed, [candidate])
-        )
+        proposals = [*self._receivables.propose(parsed, [candidate])]
+        if line.amount > 0:
+            proposals += self._owing.propose_recorded_payments(parsed, candidate)
+            proposals += self._propose_dues(parsed, [candidate])
+        else:
+            proposals += self._propose_reversals(parsed, [candidate])
         member_proposals = (proposal for proposal in proposals if proposal.clues[0] == candidate.clues[0])
         return tuple(sorted(member_proposals, key=lambda proposal: -proposal.score)[:_MAX_PROPOSALS])
+
+    def _iter_proposals(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        """Yield all that a line may be. Where a website's file gives its type, nothing else is recorded."""
+        line = parsed.line
+        if sold := [*self._propose_recorded_order(parsed)]:
+            yield from sold
+            return
+        yield from self._typed.propose(parsed, candidates)
+        yield from self._propose_fee_or_transfer(parsed, candidates)
+        if line.amount < 0:
+            yield from self._propose_reversals(parsed, candidates)
+        else:
+            for candidate in candidates:
+                for proposal in self._owing.propose_recorded_payments(parsed, candidate):
+                    yield proposal if self._fits_purpose(parsed, proposal) else proposal._replace(proof=None)
+            yield from self._propose_deposits(parsed, candidates)
+        if not 0 < parsed.extra_gift < line.amount:
+            yield from self._propose_new(parsed, candidates)
+            return
+        gift = self._build_income(parsed.extra_gift, self._categories[CategoryKey.GIFTS], candidates)
+        rest = ParsedBankLine(line._replace(amount=line.amount - parsed.extra_gift))
+        rest.hint = None  # the word « don » is accounted for
+        for proposal in self._propose_new(rest, candidates):
+            yield proposal._replace(shares=(*proposal.shares, gift), proof=None)
+
+    def _fits_purpose(self, parsed: ParsedBankLine, proposal: BankMatchProposal) -> bool:
+        """Return whether the recorded payment of a proposal is for what a website's file says, if it says anything."""
+        purposes = self._purposes.get(proposal.shares[0].transaction_id or 0, ())
+        return parsed.stated_purpose is None or parsed.stated_purpose in purposes
+
+    def _propose_new(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        purpose, amount = parsed.stated_purpose, parsed.line.amount
+        settling = [*self._receivables.propose(parsed, candidates)]
+        yield from settling
+        if amount > 0 and purpose in (None, CategoryKey.DUES):
+            yield from self._propose_dues(parsed, candidates)
+        if purpose is CategoryKey.DUES:
+            return
+        for proposal in self._propose_from_history(parsed, candidates):
+            if not settling:
+                yield (
+                    proposal
+                    if purpose is None or proposal.shares[0].category_key is purpose
+                    else proposal._replace(proof=None)
+                )
+            else:  # a habit would leave a bill or a place unpaid
+                yield proposal._replace(
+                    score=min(proposal.score, max(other.score for other in settling) + 1, _HINT_SCORE), proof=None
+                )
+        if hint := (purpose, parsed.campaign_type or f"billet {parsed.ticket}") if purpose else parsed.hint:
+            clue = build_name_clue(hint[1] if purpose else hint[1].upper())
+            clue = clue._replace(about=ClueTopic.TEXT, verdict="for" if purpose else "open")
+            share = self._build_income(amount, self._categories[hint[0]], candidates)
+            payer_clues = next((other.clues for other in candidates if other.party_id == share.party_id), ())
+            yield BankMatchProposal((share,), _HINT_SCORE if purpose else _HINT_SCORE - 4, (*payer_clues, clue))
+
+    def _build_income(
+        self, amount: Decimal, counterpart: Counterpart, candidates: Sequence[MemberCandidate], label: str = ""
+    ) -> BankLineShare:
+        """Build a classed share; an income is put under its payer, if the line identifies exactly one."""
+        share = build_category_share(amount, counterpart, label)
+        payers = [candidate for candidate in candidates if candidate.is_payer and candidate.party_id > 0]
+        payers = [payer for payer in payers if payer.name_match] or payers
+        if amount < 0 or counterpart.account_kind or len(payers) != 1:
+            return share
+        return share._replace(party_id=payers[0].party_id, name=self._payers.members[payers[0].party_id].name)
+
+    def _propose_recorded_order(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
+        """Propose the payment or refund that the list of participants recorded for the same ticket or order."""
+        line, clue = parsed.line, build_name_clue(parsed.ticket or parsed.line.reference)
+        clue = clue._replace(about=ClueTopic.REFERENCE)
+        if (refund := self._ticket_refunds.pop((parsed.ticket, line.amount), None)) is not None:
+            yield BankMatchProposal((build_typed_share(refund),), _GOOD_SCORE, (clue,), MatchProof.TICKET)
+            return
+        payments = self._by_order.get(line.reference, []) if line.is_online and line.reference else []
+        payments = [payment for payment in payments if not parsed.ticket or parsed.ticket in payment.tickets]
+        total = sum((payment.amount for payment in payments), Decimal(0))
+        if not payments or line.amount <= 0:
+            return
+        shares = tuple(map(build_payment_share, payments))
+        if total == line.amount:
+            if self._taken.isdisjoint(_build_claim_keys(BankMatchProposal(shares, 0))):
+                yield BankMatchProposal(shares, _GOOD_SCORE, (clue,), MatchProof.TICKET)
+            return
+        rest, is_gift = line.amount - total, line.amount - total == parsed.extra_gift
+        share = build_category_share(rest, self._categories[CategoryKey.GIFTS if is_gift else CategoryKey.EVENTS])
+        if is_gift:
+            yield BankMatchProposal((*shares, share), _GOOD_SCORE, (clue,))
+        else:
+            message = N_("the place was sold for {amount}: check its promo code")
+            other = Clue(ClueTopic.AMOUNT, "against", message, {"amount": total})
+            yield BankMatchProposal((*shares, share), _WEAK_SCORE, (clue, other))
 
     def _propose_dues(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
-        """Yield the dues that a line may pay, ranked below the gift when its label mentions only a gift."""
-        donor_ids = {candidate.party_id for candidate in candidates if parsed.is_gift_only(candidate.name_match)}
+        """Yield the dues that a line may pay, ranked below another purpose if its label names only that."""
         for proposal in self._owing.propose(parsed, candidates):
-            # A payment entered by hand keeps its rank, or the money would be counted twice.
-            if proposal.shares[0].party_id in donor_ids and proposal.shares[0].payment_id is None:
-                yield proposal._replace(score=proposal.score * _RIVAL_SCORE // _SURE_SCORE)
-            else:
-                yield proposal
+            yield (
+                proposal._replace(score=proposal.score * _RIVAL_SCORE // _SURE_SCORE)
+                if parsed.excludes_dues
+                else proposal
+            )
 
     def _propose_from_history(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -226,10 +312,10 @@ class _Matcher:
         """Propose the category last given to the same text; certain if it was used consistently in two months."""
         amount = parsed.line.amount
         past_matches = self._habits.get((parsed.key, amount > 0), [])[-_MAX_PAST_MATCHES:] if parsed.key else []
-        if not past_matches or (last := past_matches[-1]).heading is None:
+        if not past_matches or (last := past_matches[-1]).counterpart is None:
             return
         if (
-            last.heading is BankCategory.TRANSFER
+            last.counterpart.account_kind
             and amount > 0
             and not parsed.line.is_online
             and PAYOUT_PATTERN.search(parsed.folded)
@@ -238,33 +324,29 @@ class _Matcher:
         is_from_member = any(candidate.is_payer or candidate.quoted for candidate in candidates)
         # Only direct debits and fees may vary in amount: purchases from one shop can be for anything.
         leeway = (
-            abs(amount) / 4 if DIRECT_DEBIT_PATTERN.search(parsed.folded) or last.heading is BankCategory.FEES else 0
+            abs(amount) / 4
+            if DIRECT_DEBIT_PATTERN.search(parsed.folded) or last.counterpart.key is CategoryKey.BANK_FEES
+            else 0
         )
         is_habit = (
-            len({(match.heading, match.label) for match in past_matches}) == 1
+            len({(match.counterpart, match.label) for match in past_matches}) == 1
             and len({match.line.booked_on.replace(day=1) for match in past_matches}) > 1
             and any(abs(amount - match.line.amount) <= leeway for match in past_matches)
             and not is_from_member
         )
         clue = Clue(ClueTopic.TEXT, "for", N_("the same was classed so on {day}"), {"day": last.line.booked_on})
         share, score = (
-            build_category_share(amount, last.heading, last.label),
+            self._build_income(amount, last.counterpart, candidates, last.label),
             _HINT_SCORE if is_from_member else _GOOD_SCORE,
         )
         yield BankMatchProposal((share,), score, (clue,), MatchProof.HABIT if is_habit else None)
-
-    def _propose_from_keyword(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
-        if parsed.hint is not None:
-            heading, word = parsed.hint
-            clue = Clue(ClueTopic.TEXT, "open", N_("“{name}” is in the text"), {"name": word.upper()})
-            yield BankMatchProposal((build_category_share(parsed.line.amount, heading),), _HINT_SCORE - 4, (clue,))
 
     def _propose_deposits(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
     ) -> Iterator[BankMatchProposal]:
         """Propose deposit slips with the line's total and, if it names no member, payments of a nearby date."""
         line, is_cheques = parsed.line, bool(CHEQUE_PATTERN.search(parsed.folded))
-        same_total = self._deposit_slips.get(line.amount, ())
+        same_total = () if line.is_online else self._deposit_slips.get(line.amount, ())
         deposit_slips = [
             deposit
             for deposit in same_total
@@ -286,17 +368,19 @@ class _Matcher:
                 if is_named
                 else Clue(ClueTopic.REFERENCE, "open", N_("none in the text")),
             )
-            share = BankLineShare(MatchKind.SLIP, line.amount, slip_id=deposit_slip.id, number=deposit_slip.number)
+            share = build_slip_share(deposit_slip)
             score = CERTAIN_SCORE if is_named else (_GOOD_SCORE if is_cheques else _WEAK_SCORE) - rank
             yield BankMatchProposal((share,), score, clues, MatchProof.NUMBER if is_named else None)
-        if not (
+        if is_cheques and not (deposit_slips or line.is_online):
+            yield from self._propose_mixed_deposits(line)
+        is_anonymous = not (
             parsed.hint or line.is_online or any(candidate.is_payer or candidate.name_match for candidate in candidates)
-        ):
+        )
+        near = _find_payments_near(self._awaited.get(line.amount, []), line.booked_on, USUAL_GAP_DAYS, USUAL_GAP_DAYS)
+        near = [payment for payment in near if payment.account_id in (None, line.account_id)]
+        if near:
             stranger = Clue(ClueTopic.NAME, "against", N_("the text names somebody else"))
             others = (stranger,) if parsed.payer_key and not is_cheques else ()
-            near = _find_payments_near(
-                self._awaited.get(line.amount, []), line.booked_on, USUAL_GAP_DAYS, USUAL_GAP_DAYS
-            )
             for payment in near:
                 score = (
                     (PROBABLE_SCORE if len(near) == 1 else _HINT_SCORE)
@@ -306,23 +390,54 @@ class _Matcher:
                 dated = build_payment_date_clue(payment, line, self._open_on)
                 if parsed.mentions(payment.name):
                     yield BankMatchProposal(
-                        (build_recorded_payment_share(payment),),
+                        (build_payment_share(payment),),
                         max(score, PROBABLE_SCORE),
                         (build_name_clue(payment.name), dated),
                     )
-                else:
-                    yield BankMatchProposal((build_recorded_payment_share(payment),), score, (*others, dated))
+                elif is_anonymous:
+                    yield BankMatchProposal((build_payment_share(payment),), score, (*others, dated))
 
-    def _propose_fee_or_payout(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
-        """Propose a HelloAsso fee or a HelloAsso payout."""
+    def _propose_mixed_deposits(self, line: BankMovement) -> Iterator[BankMatchProposal]:
+        """Propose slips and cheques on no slip that add up to a line; failing that, a slip and something else."""
+        near = (slip for slip in self._slips if abs(line.booked_on - slip.deposited_on).days <= USUAL_GAP_DAYS)
+        slips = [build_slip_share(slip) for slip in near if slip.total < line.amount][-_MAX_CANDIDATES:]
+        cheques = [build_payment_share(cheque) for cheque in self._in_hand if cheque.paid_on <= line.booked_on]
+        counts = {total: count for count, total in enumerate(accumulate(cheque.amount for cheque in cheques), 1)}
+        is_found = False
+        for chosen in (chosen for size in range(len(slips) + 1) for chosen in combinations(slips, size)):
+            rest = line.amount - sum(slip.amount for slip in chosen)
+            singles = [[cheque] for cheque in cheques if cheque.amount == rest][:_MAX_CANDIDATES]
+            for added in [[]] if not rest else [cheques[: counts[rest]]] if rest in counts else singles:
+                if len(shares := (*chosen, *added)) > 1:
+                    is_found, values = True, {"parts": tuple(share.amount for share in shares), "total": line.amount}
+                    clue = Clue(ClueTopic.AMOUNT, "for", N_("{parts} = {total}"), values)
+                    yield BankMatchProposal(shares, PROBABLE_SCORE + 2, (clue,))
+        for slip in () if is_found else slips:
+            rest = line.amount - slip.amount
+            clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the slip: say what it is"), {"rest": rest})
+            other = build_category_share(rest, self._categories[CategoryKey.OTHER_INCOME])
+            yield BankMatchProposal((slip, other), _WEAK_SCORE, (clue,))
+
+    def _propose_fee_or_transfer(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose a HelloAsso fee or payout, cash paid in or drawn, or a transfer with another account."""
         line = parsed.line
         if line.is_online and line.amount < 0 and not line.email:
             clue = Clue(ClueTopic.AMOUNT, "for", N_("kept of a payment before it was paid out"))
             yield BankMatchProposal(
-                (build_category_share(line.amount, BankCategory.FEES),), CERTAIN_SCORE, (clue,), MatchProof.FEE
+                (build_category_share(line.amount, self._categories[CategoryKey.BANK_FEES]),),
+                CERTAIN_SCORE,
+                (clue,),
+                MatchProof.FEE,
             )
-        if line.amount > 0 and not line.is_online and PAYOUT_PATTERN.search(parsed.folded):
-            share = build_category_share(line.amount, BankCategory.TRANSFER, "HelloAsso")
+        if line.is_online:
+            return
+        others = [account for account in self._accounts if account.account_id != line.account_id]
+        if line.amount > 0 and PAYOUT_PATTERN.search(parsed.folded):
+            online = [account for account in others if account.account_kind is AccountKind.ONLINE]
+            named = [account for account in online if parsed.mentions(account.name)]
+            share = build_category_share(line.amount, (named or online or [_HELLOASSO])[0])
             if days := self._payouts.find_period(line):
                 message, values = N_("the payments from {first} to {last}"), {"first": days[0], "last": days[1]}
                 yield BankMatchProposal(
@@ -331,6 +446,12 @@ class _Matcher:
             else:
                 clue = Clue(ClueTopic.AMOUNT, "against", N_("no payments of HelloAsso add up to it: import them"))
                 yield BankMatchProposal((share,), CERTAIN_SCORE if parsed.hint else _HINT_SCORE, (clue,))
+        elif not (parsed.hint or any(candidate.is_payer for candidate in candidates)):
+            for account in others:
+                pattern, score = _TRANSFER_HINTS.get(account.account_kind, (None, 0))
+                if pattern and (match := pattern.search(parsed.folded)):
+                    clue = build_name_clue(match[0].upper())._replace(about=ClueTopic.TEXT)
+                    yield BankMatchProposal((build_category_share(line.amount, account),), score, (clue,))
 
     def _propose_reversals(
         self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
@@ -342,6 +463,11 @@ class _Matcher:
             clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": word})
             scored_payments += (
                 (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((word, -line.amount), ())
+            )
+        if parsed.ticket:
+            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": parsed.ticket})
+            scored_payments += (
+                (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((parsed.ticket, -line.amount), ())
             )
         penalty = 0 if is_bounce or REFUND_PATTERN.search(parsed.folded) else USUAL_GAP_DAYS
         for candidate in candidates:
@@ -371,13 +497,17 @@ class _Matcher:
                 other = Clue(ClueTopic.REFERENCE, "against", message, {"number": payment.cheque_number})
                 score, clues = score - _OTHER_CHEQUE_PENALTY, (*clues[:2], other)
             if payment.paid_on <= max(line.booked_on, self._open_on):
-                yield _build_reversal_proposal(
-                    line, payment, MatchKind.BOUNCE if is_bounce else MatchKind.REFUND, score, clues
-                )
+                kind = MatchKind.BOUNCE if is_bounce else MatchKind.REFUND
+                yield _build_reversal_proposal(line, payment, kind, score, clues, self._categories)
 
 
 def _build_reversal_proposal(
-    line: BankMovement, payment: MatchablePayment, kind: MatchKind, score: int, clues: Sequence[Clue]
+    line: BankMovement,
+    payment: MatchablePayment,
+    kind: MatchKind,
+    score: int,
+    clues: Sequence[Clue],
+    categories: Mapping[CategoryKey, Counterpart],
 ) -> BankMatchProposal:
     """Build the proposal that a payment bounced or was refunded.
 
@@ -390,7 +520,7 @@ def _build_reversal_proposal(
         message = N_("{amount} of it had been refunded: noted as an expense, to be asked back")
         clue = Clue(ClueTopic.AMOUNT, "open", message, {"amount": payment.refunded})
         return BankMatchProposal(
-            (share, build_category_share(lost, BankCategory.OTHER, f"{payment.name} {payment.number}")),
+            (share, build_category_share(lost, categories[CategoryKey.OTHER_EXPENSES], payment.number)),
             score,
             (*clues, clue),
         )
@@ -414,14 +544,12 @@ def _find_payments_near(
     return list(reversed(payments[max(first, last - _MAX_CANDIDATES) : last]))
 
 
-def _build_claim_keys(line: BankMovement, proposal: BankMatchProposal) -> list[object]:
+def _build_claim_keys(proposal: BankMatchProposal) -> list[object]:
     """Return keys for the records in a proposal that only one bank line can match."""
-    if proposal.proof is MatchProof.TICKET:
-        return [(normalize_payer_identifier(line.email), proposal.shares[0].label)]
     return [
-        (share.kind, share.party_id, share.due_id, share.payment_id, share.slip_id, share.refund_id)
+        (share.kind, share.party_id, share.receivable_id, share.payment_id, share.transaction_id, share.amount > 0)
         for share in proposal.shares
-        if share.left == 0 or share.payment_id or share.slip_id or share.refund_id
+        if share.left == 0 or share.payment_id or share.transaction_id
     ]
 
 
@@ -433,10 +561,10 @@ def _is_rival(first: BankMatchProposal, other: BankMatchProposal) -> bool:
     share = other.shares[0]
     if first.proof is MatchProof.NUMBER:
         return other.proof is not None
-    if share.kind is MatchKind.CLASSED and other.score < PROBABLE_SCORE:  # only a keyword supports it
-        return False
-    if share.payment_id is not None and other.score > _WEAK_SCORE:
-        return True
+    if (share.transaction_id or share.payment_id) and other.score > _WEAK_SCORE:
+        return first.proof is not MatchProof.TYPED or other.score >= PROBABLE_SCORE
+    if share.kind is MatchKind.CLASSED and (other.score < PROBABLE_SCORE or first.proof is MatchProof.TYPED):
+        return False  # only a keyword supports it, or a habit that would record the money twice
     is_same_member = share.party_id is not None and share.party_id == first.shares[0].party_id
     if first.proof is MatchProof.REFERENCE and (is_same_member or other.score < PROBABLE_SCORE):
         return False

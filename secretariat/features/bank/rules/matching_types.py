@@ -2,15 +2,46 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from typing import Any, Literal, NamedTuple
 
 from secretariat.core.i18n import N_, TextChoices
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules import AccountKind, CategoryKey
+
+
+class MatchKind(enum.StrEnum):
+    """List the things that all or part of a bank line can stand for."""
+
+    PAYMENT = "payment"
+    """Money that settles what is owed either way, or that is kept as credit."""
+    SLIP = "slip"
+    CLASSED = "classed"
+    """An income, an expense or a transfer."""
+    IGNORED = "ignored"
+    BOUNCE = "bounce"
+    """A payment returned unpaid by the bank."""
+    REFUND = "refund"
+    """A payment refunded by the association."""
+    CREDIT = "credit"
+    """Refunded credit; the original payment remains valid."""
+
+
+class Counterpart(NamedTuple):
+    """Describe a category or, with ``account_kind``, the other account of a transfer.
+
+    An account without an id is created when it is first used.
+    """
+
+    name: str
+    category_id: int | None = None
+    key: CategoryKey | None = None
+    is_income: bool | None = None
+    account_id: int | None = None
+    account_kind: AccountKind | None = None
 
 
 class BankMovement(NamedTuple):
@@ -25,10 +56,14 @@ class BankMovement(NamedTuple):
     email: str = ""
     reference: str = ""
     is_online: bool = False
+    account_id: int = 0
 
 
 class MatchableMember(NamedTuple):
-    """Describe a possible payer; ``people`` are contact names, ``identifiers`` the IBAN and e-mails."""
+    """Describe a possible payer; ``people`` are contact names, ``identifiers`` the IBAN and e-mails.
+
+    A debtor or creditor who is not in the directory has a negative id.
+    """
 
     id: int
     name: str
@@ -36,10 +71,11 @@ class MatchableMember(NamedTuple):
     parent_id: int | None = None
     people: tuple[str, ...] = ()
     identifiers: tuple[str, ...] = ()
+    is_member: bool = True
 
 
 class MatchableDue(NamedTuple):
-    """Describe a due with its unpaid amount (``left``) and agreed instalments (``parts``)."""
+    """Describe a due or another receivable, with its signed unpaid amount (``left``) and instalments (``parts``)."""
 
     id: int
     party_id: int
@@ -49,8 +85,11 @@ class MatchableDue(NamedTuple):
     left: Decimal
     invoice: str = ""
     parts: tuple[Decimal, ...] = ()
-    label: str = ""  # of the year
-    covered_ids: tuple[int, ...] = ()  # the other members of a household that shares it
+    label: str = ""  # the year of a due, the description of another receivable
+    covered_ids: tuple[int, ...] = ()  # who else may pay it: the rest of a household, a participant's organisation
+    category: CategoryKey | None = CategoryKey.DUES
+    ticket: str = ""  # the number of a place at a ticket site
+    participant: str = ""  # who has a place, which their organisation may owe
 
 
 class UncalledDue(NamedTuple):
@@ -73,6 +112,7 @@ class MatchablePayment(NamedTuple):
 
     ``is_awaited``: it has no bank line or deposit slip yet. ``is_spare``: it is allocated to no due. ``ended_on``: date
     on which it was reversed. ``is_gone``: the reversal has its bank line. ``refunded``: amount refunded earlier.
+    ``account_id`` is None if it is in the default account of its method, so that any account's line may confirm it.
     """
 
     id: int
@@ -91,6 +131,10 @@ class MatchablePayment(NamedTuple):
     ended_on: date | None = None
     is_gone: bool = False
     refunded: Decimal = Decimal(0)
+    account_id: int | None = None
+    reference: str = ""
+    tickets: tuple[str, ...] = ()
+    purposes: tuple[CategoryKey | None, ...] = (CategoryKey.DUES,)
 
 
 class UnmatchedDeposit(NamedTuple):
@@ -101,6 +145,24 @@ class UnmatchedDeposit(NamedTuple):
     deposited_on: date
     total: Decimal
     cheque_count: int
+
+
+class TypedTransaction(NamedTuple):
+    """Describe an income, an expense or one side of a transfer that no line of ``account_id`` has confirmed.
+
+    ``is_movable`` means that this is the default account, so that another bank account's line may confirm it.
+    """
+
+    id: int
+    account_id: int
+    booked_on: date
+    amount: Decimal
+    name: str
+    counterpart: Counterpart | None = None
+    party_id: int | None = None
+    payer: str = ""
+    is_movable: bool = False
+    ticket: str = ""
 
 
 class MatchableCredit(NamedTuple):
@@ -123,31 +185,12 @@ class MemberHeldCheque(NamedTuple):
     until: date
 
 
-class ExpectedTicketPayment(NamedTuple):
-    """Describe one expected payment for an event; ``registrations`` holds ``(id, part of the price)`` pairs.
-
-    A transfer matches by one of the ``names``. Money handed over matches by payment method (``means``) from the date
-    ``since``. A negative price is a refund, or a bounced cheque if ``is_unpaid``. ``sold_as`` is the ``(order number,
-    ticket number)`` of a ticket sold online.
-    """
-
-    email: str
-    price: Decimal
-    title: str
-    registrations: tuple[tuple[int, Decimal], ...] = ()
-    names: tuple[str, ...] = ()
-    means: PaymentMethod | None = None
-    since: date = date.min
-    is_unpaid: bool = False
-    sold_as: tuple[str, str] | None = None
-
-
 class PastMatch(NamedTuple):
-    """Describe an earlier bank line with the members that it paid for, or with its single category."""
+    """Describe an earlier bank line with the members that it paid for, or with its single counterpart."""
 
     line: BankMovement
     party_ids: tuple[int, ...] = ()
-    heading: BankCategory | None = None
+    counterpart: Counterpart | None = None
     label: str = ""
 
 
@@ -155,8 +198,8 @@ class PastMatch(NamedTuple):
 class MatchingContext:
     """Hold everything that bank lines may be matched with.
 
-    ``dues`` and ``lessons`` (past matches) are sorted oldest first. ``kept`` lists held cheques, and ``online``
-    HelloAsso's daily totals. ``open_on`` is the first date that is not locked.
+    ``dues`` and ``lessons`` (past matches) are sorted oldest first. ``receivables`` holds all but dues, ``kept`` held
+    cheques, and ``online`` HelloAsso's daily totals. ``open_on`` is the first date that is not locked.
     """
 
     members: Sequence[MatchableMember] = ()
@@ -166,7 +209,10 @@ class MatchingContext:
     deposit_slips: Sequence[UnmatchedDeposit] = ()
     credits: Sequence[MatchableCredit] = ()
     kept: Sequence[MemberHeldCheque] = ()
-    tickets: Sequence[ExpectedTicketPayment] = ()
+    receivables: Sequence[MatchableDue] = ()
+    typed: Sequence[TypedTransaction] = ()
+    categories: Mapping[CategoryKey, Counterpart] = field(default_factory=dict)
+    accounts: Sequence[Counterpart] = ()
     lessons: Sequence[PastMatch] = ()
     online: Sequence[tuple[date, Decimal]] = ()
     open_on: date = date.min
@@ -199,6 +245,7 @@ class MatchProof(TextChoices):
     NUMBER = "number", N_("Number and amount")
     HABIT = "habit", N_("As in {month}")
     TICKET = "ticket", N_("Registration found")
+    TYPED = "typed", N_("Typed already")
     PAYOUT = "payout", N_("Sum of HelloAsso")
     FEE = "fee", N_("Fee of a payment")
 
@@ -213,28 +260,37 @@ class Clue(NamedTuple):
 
 
 class BankLineShare(NamedTuple):
-    """Assign a signed part of a bank line to a record or a category.
+    """Assign a signed part of a bank line to the existing transaction ``transaction_id``, or to a new one.
 
-    A payment share refers to an existing payment, or to the member and optional due of a new one. Without a due, the
-    oldest dues are paid first and the rest becomes credit. ``is_called`` first creates a new member's due. A credit
-    share refers to an existing refund, or to the payment holding the credit. A ticket share refers to its registration.
-    ``name``, ``number`` and ``left`` (the due's balance afterwards) are for display.
+    A new payment names its receivable, or its member: the oldest dues are then paid first and the rest becomes credit.
+    ``is_called`` first creates a new member's due; ``is_credit`` pays no due. A bounce or a refund names the payment
+    that it follows. A classed share has a counterpart, and may name a party and an event. ``name``, ``number`` and
+    ``left`` (the receivable's balance afterwards) are for display.
     """
 
     kind: MatchKind
     amount: Decimal
     party_id: int | None = None
-    due_id: int | None = None
+    receivable_id: int | None = None
     payment_id: int | None = None
-    slip_id: int | None = None
-    heading: BankCategory | None = None
+    transaction_id: int | None = None
+    counterpart: Counterpart | None = None
     label: str = ""
     name: str = ""
     number: str = ""
     left: Decimal | None = None
     is_called: bool = False
-    refund_id: int | None = None
-    registration_id: int | None = None
+    is_credit: bool = False
+    event_id: int | None = None
+
+    @property
+    def category_key(self) -> CategoryKey | None:
+        return self.counterpart.key if self.counterpart else None
+
+    @property
+    def account_kind(self) -> AccountKind | None:
+        """Return the kind of the other account, if this is a transfer."""
+        return self.counterpart.account_kind if self.counterpart else None
 
 
 class BankMatchProposal(NamedTuple):
@@ -252,7 +308,9 @@ class BankMatchProposal(NamedTuple):
     @property
     def lacks_payments(self) -> bool:
         """Return whether this is a HelloAsso payout whose individual payments were not imported."""
-        return self.shares[0].heading is BankCategory.TRANSFER and any(clue.verdict == "against" for clue in self.clues)
+        return self.shares[0].account_kind is AccountKind.ONLINE and any(
+            clue.verdict == "against" for clue in self.clues
+        )
 
 
 def needs_explicit_choice(proposals: Sequence[BankMatchProposal]) -> bool:
@@ -265,17 +323,20 @@ def needs_explicit_choice(proposals: Sequence[BankMatchProposal]) -> bool:
     return bool(scores) and (scores[0] < NAMED_SCORE or scores[1:] == scores[:1] or proposals[0].lacks_payments)
 
 
-def merge_ticket_shares(shares: Sequence[BankLineShare]) -> list[BankLineShare]:
-    """Merge the ticket shares of each event into one share, for display."""
-    merged: dict[object, BankLineShare] = {}
-    for index, share in enumerate(shares):
-        key = share.label if share.registration_id else index
-        merged[key] = (
-            build_category_share(merged[key].amount + share.amount, BankCategory.EVENT, share.label)
-            if key in merged
-            else share
-        )
-    return list(merged.values())
+def attribute_to_payer(share: BankLineShare, proposals: Sequence[BankMatchProposal]) -> BankLineShare:
+    """Put an income under the person whom a line's proposals recognise as its payer, if there is exactly one."""
+    topics = (ClueTopic.NAME, ClueTopic.PAYER)
+    names = {
+        part.party_id: part.name
+        for proposal in proposals
+        if any(clue.about in topics and clue.verdict == "for" for clue in proposal.clues)
+        for part in proposal.shares
+        if part.party_id
+    }
+    if len(names) != 1 or share.amount <= 0 or share.account_kind:
+        return share
+    ((party_id, name),) = names.items()
+    return share._replace(party_id=party_id, name=name)
 
 
 def build_name_clue(name: str) -> Clue:
@@ -283,6 +344,38 @@ def build_name_clue(name: str) -> Clue:
     return Clue(ClueTopic.NAME, "for", N_("“{name}” is in the text"), {"name": name})
 
 
-def build_category_share(amount: Decimal, heading: BankCategory, label: str = "") -> BankLineShare:
-    """Build a share that assigns an amount other than dues to a category."""
-    return BankLineShare(MatchKind.CLASSED, amount, heading=heading, label=label)
+def build_category_share(amount: Decimal, counterpart: Counterpart, label: str = "") -> BankLineShare:
+    """Build a share that assigns an amount to a category, or to another account."""
+    return BankLineShare(MatchKind.CLASSED, amount, counterpart=counterpart, label=label)
+
+
+def build_receivable_share(receivable: MatchableDue, amount: Decimal, name: str) -> BankLineShare:
+    """Build a share that settles all or part of a receivable; only a due has no label."""
+    return BankLineShare(
+        MatchKind.PAYMENT,
+        amount,
+        receivable.party_id if receivable.party_id > 0 else None,
+        receivable.id,
+        label="" if receivable.category is CategoryKey.DUES else receivable.label,
+        name=receivable.participant or name,
+        number=receivable.reference,
+        left=receivable.left - amount,
+    )
+
+
+def build_payment_share(payment: MatchablePayment) -> BankLineShare:
+    """Build the share that confirms a recorded payment."""
+    return BankLineShare(
+        MatchKind.PAYMENT, payment.amount, transaction_id=payment.id, name=payment.name, number=payment.number
+    )
+
+
+def build_slip_share(slip: UnmatchedDeposit) -> BankLineShare:
+    """Build the share that confirms a deposit slip."""
+    return BankLineShare(MatchKind.SLIP, slip.total, transaction_id=slip.id, number=slip.number)
+
+
+def build_typed_share(typed: TypedTransaction) -> BankLineShare:
+    """Build the share that confirms an income, an expense or a transfer."""
+    share = BankLineShare(MatchKind.CLASSED, typed.amount, transaction_id=typed.id, counterpart=typed.counterpart)
+    return share._replace(label=typed.name, name=typed.payer)

@@ -83,7 +83,9 @@ class PayerIndex:
         self.members = {member.id: member for member in context.members}
         self._names = MemberNameIndex(context.members)
         self._dues_by_reference = {
-            key: due for due in context.dues for key in extract_references(normalize(f"{due.reference} {due.invoice}"))
+            key: due
+            for due in (*context.dues, *context.receivables)
+            for key in extract_references(normalize(f"{due.reference} {due.invoice}"))
         }
         self._by_identifier: defaultdict[str, dict[int, date | None]] = defaultdict(dict)
         self._by_payer_key: defaultdict[str, dict[int, date | None]] = defaultdict(dict)
@@ -104,20 +106,24 @@ class PayerIndex:
                     self._by_payer_key[parsed.payer_key].update(paid)
 
     def find_candidates(self, parsed: ParsedBankLine) -> list[MemberCandidate]:
-        """Return the members that a bank line may concern, most likely first."""
+        """Return the members that a bank line may concern, most likely first.
+
+        Drops the line's hint if its word is part of a name, as in « DON BOSCO ».
+        """
         candidates: dict[int, MemberCandidate] = {}
 
         def get_candidate(party_id: int) -> MemberCandidate:
             return candidates.setdefault(party_id, MemberCandidate(party_id))
 
-        for due in dict.fromkeys(
-            self._dues_by_reference[reference]
-            for reference in parsed.references
-            if reference in self._dues_by_reference
-        ):
+        references = dict.fromkeys((*parsed.references, *parsed.damaged_references))
+        for due in dict.fromkeys(filter(None, map(self._dues_by_reference.get, references))):
             get_candidate(due.party_id).quoted.append(due)
         for party_id, name_match in self._names.find_matches(parsed).items():
             get_candidate(party_id).name_match = name_match
+        if parsed.hint is not None:
+            matches = filter(None, (candidate.name_match for candidate in candidates.values()))
+            names = (match.word_indexes for match in matches if match.score > PARTIAL_NAME_SCORE)
+            parsed.hint = parsed.find_hint(frozenset[int]().union(*names))
         identified = [
             self._by_identifier[identifier] for identifier in parsed.identifiers if identifier in self._by_identifier
         ]

@@ -12,15 +12,16 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_money
-from secretariat.core.money import Currency
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
-from secretariat.features.bank.rows import ReconciliationLineRow
+from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.features.bank.rows import MatchChoices, ReconciliationLineRow
+from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
 from secretariat.features.bank.rules.matching_types import (
     BankLineShare,
     BankMatchProposal,
+    Counterpart,
+    MatchKind,
+    attribute_to_payer,
     build_category_share,
-    merge_ticket_shares,
     needs_explicit_choice,
 )
 from secretariat.features.bank.service import BankService
@@ -28,10 +29,12 @@ from secretariat.features.bank.text import (
     format_bank_amount,
     format_match_clue,
     format_share_labels,
+    format_shares_summary,
     get_input_currency,
 )
 from secretariat.features.bank.ui.auto_matches import build_key_hints
 from secretariat.features.bank.ui.statement_line_columns import get_confidence_pill
+from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui import theme
@@ -89,12 +92,13 @@ class _ScoreRing(QWidget):
 def build_share_row(share: BankLineShare, currency: str) -> QWidget:
     """Build a widget showing a share's beneficiary, its amount and the remaining balance of its due."""
     name, noted = format_share_labels(share)
+    tag = share.number if share.receivable_id else noted
     left = (
         []
         if share.left is None
         else [
             label(
-                _("{amount} left", amount=format_bank_amount(share.left, currency)),
+                _("{amount} left", amount=format_bank_amount(abs(share.left), currency)),
                 "small",
                 tone="warn" if share.left else "ok",
             )
@@ -102,8 +106,8 @@ def build_share_row(share: BankLineShare, currency: str) -> QWidget:
     )
     return wrap_layout(
         row(
-            Pill(share.number if share.due_id else noted),
-            (ElidedLabel(name), 1),
+            *([Pill(tag)] if tag else []),
+            (ElidedLabel(" · ".join(filter(None, (name, noted if tag != noted and share.label else "")))), 1),
             label(format_bank_amount(share.amount, currency), "strong"),
             *left,
             spacing=10,
@@ -124,7 +128,7 @@ class ProposalCard(CardPanel):
         self.title = ElidedLabel(_format_title(proposal.shares), "strong")
         key = [KeyCap(str(rank))] if buttons is None else []
         body = column(row((self.title, 1), *key, Pill(*state)), spacing=4)
-        for share in merge_ticket_shares(proposal.shares):
+        for share in proposal.shares:
             body.addWidget(build_share_row(share, currency))
         clues = column(spacing=4)
         for clue in proposal.clues:
@@ -143,49 +147,111 @@ class ProposalCard(CardPanel):
 
 def _format_title(shares: Sequence[BankLineShare]) -> str:
     first, members = shares[0], {share.party_id for share in shares if share.party_id}
-    if len(members) > 1:
+    if len(members) > 1 and not any(share.label for share in shares):
         return ngettext("Paid for {count} member", "Paid at once for {count} members", len(members))
     if first.kind is MatchKind.BOUNCE:
         return _("The payment of {name} came back", name=first.name)
-    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT) and first.refund_id is None:
+    if first.kind in (MatchKind.REFUND, MatchKind.CREDIT) and first.transaction_id is None:
         return _("Refund to {name}", name=first.name)
-    if first.payment_id or first.refund_id:
+    if all(share.transaction_id for share in shares):
         return _("Typed already: nothing is recorded twice")
     return " + ".join(dict.fromkeys(format_share_labels(share)[0] for share in shares))
+
+
+def _list_counterparts(choices: MatchChoices, line: ReconciliationLineRow) -> list[tuple[Counterpart, str]]:
+    """List a line's categories, those of its own side first, and the other accounts, each with its label."""
+    offered = (item for item in choices.counterparts if item.account_id != line.account_id)
+    ranks = {line.line.amount > 0: 0, None: 1}
+    return [
+        (item, format_share_labels(build_category_share(line.line.amount, item))[0])
+        for item in sorted(offered, key=lambda item: ranks.get(item.is_income, 2))
+    ]
+
+
+_DUES, _OWED, _TYPED = "dues", "owed", "typed"
 
 
 class _ShareEditor(QWidget):
     """Edit one part of a bank line; the amount is entered without a sign."""
 
-    def __init__(self, share: BankLineShare, payers: Sequence[PayerRow], currency: Currency, sign: int) -> None:
+    def __init__(
+        self, share: BankLineShare, line: ReconciliationLineRow, payers: Sequence[PayerRow], choices: MatchChoices
+    ) -> None:
         super().__init__()
-        self._initial_share, self._sign = share, sign
-        options: list[tuple[BankCategory | None, str]] = [(None, _("Payment of dues"))] if sign > 0 else []
-        options += (
-            (category, _(category.label))
-            for category in BankCategory
-            if category.allows_amount(Decimal(sign)) or category is share.heading
-        )
-        self.kind = with_accessible_name(ComboField(options), _("What it is"), width=170)
-        self.kind.set_value(share.heading or (None if sign > 0 else BankCategory.OTHER))
+        self._initial_share, self._sign = share, 1 if line.line.amount > 0 else -1
+        self._counterparts = _list_counterparts(choices, line)
+        if share.counterpart and not share.transaction_id and share.counterpart not in dict(self._counterparts):
+            self._counterparts.append((share.counterpart, share.counterpart.name))
+        records = [(record, day) for record, day in choices.records if record.amount * self._sign > 0]
+        self._records = [record for record, _day in records]
+        self._options: dict[object, list[tuple[int | None, str]]] = {_OWED: [(None, "")], _TYPED: [(None, "")]}
+        for index, (record, day) in enumerate(records):
+            amount = format_bank_amount(abs(record.amount), line.currency)
+            text = f"{format_shares_summary([record])} · {amount} · {format_short_date(day)}"
+            self._options[_OWED if record.receivable_id else _TYPED].append((index, text))
+        options: list[tuple[object, str]] = [(_DUES, _("Payment of dues"))] if self._sign > 0 else []
+        owed = _("Place, invoice or subsidy") if self._sign > 0 else _("Bill or expense claim")
+        options += (item for item in ((_OWED, owed), (_TYPED, _("Typed already"))) if self._options[item[0]][1:])
+        options += enumerate(text for _item, text in self._counterparts)
+        self.kind = with_accessible_name(ComboField(options), _("What it is"), width=190)
+        self.record = with_accessible_name(ComboField(), _("Which one"))
+        self.event_field = with_accessible_name(ComboField([(None, _("No event")), *choices.events]), _("Event"))
         self.member, self.description = (
             with_accessible_name(PayerEdit(), _("Member")),
             make_placeholder_edit(_("In a few words")),
         )
         self.member.set_payers(payers)
         self.member.set_value(share.party_id)
-        self.description.setText(share.label)
         self.amount = with_accessible_name(
-            MoneyEdit(abs(share.amount) or None, currency=currency), _("Amount"), width=120
+            MoneyEdit(abs(share.amount) or None, currency=get_input_currency(line.currency)), _("Amount"), width=120
         )
         self.remove = icon_button("x", _("Remove this part"))
-        self.setLayout(row(self.kind, (self.member, 1), (self.description, 1), self.amount, self.remove))
+        self.fields = (
+            self.kind,
+            self.member,
+            self.record,
+            self.description,
+            self.event_field,
+            self.amount,
+            self.remove,
+        )
+        self.setLayout(row(self.kind, *((field, 1) for field in self.fields[1:5]), self.amount, self.remove))
+        self._show_share(share)
         self.kind.currentIndexChanged.connect(lambda _index: self._update_visible_fields())
+        self.record.activated.connect(lambda _index: self._take_record_amount())
+
+    def _show_share(self, share: BankLineShare) -> None:
+        ids = [(record.receivable_id, record.transaction_id) for record in self._records]
+        is_record = (share.receivable_id, share.transaction_id) in ids
+        if is_record or (share.kind is MatchKind.PAYMENT and share.label):
+            self.kind.set_value(_TYPED if share.transaction_id else _OWED)
+        elif share.counterpart is not None and not share.transaction_id:
+            self.kind.set_value([item for item, _text in self._counterparts].index(share.counterpart))
+            self.description.setText(share.label)
+            self.event_field.set_value(share.event_id)
         self._update_visible_fields()
+        if is_record:
+            self.record.set_value(ids.index((share.receivable_id, share.transaction_id)))
+
+    def _get_counterpart(self) -> Counterpart | None:
+        return self._counterparts[self.kind.value()][0] if isinstance(self.kind.value(), int) else None
 
     def _update_visible_fields(self) -> None:
-        self.member.setVisible(self.kind.value() is None)
-        self.description.setVisible(self.kind.value() is not None)
+        kind, counterpart = self.kind.value(), self._get_counterpart()
+        is_gift = counterpart is not None and counterpart.key is CategoryKey.GIFTS and self._sign > 0
+        self.record.set_options(self._options.get(kind, ()))
+        self.record.setVisible(kind in self._options)
+        self.member.setVisible(kind == _DUES or is_gift)
+        self.description.setVisible(counterpart is not None and not is_gift)
+        has_events = self.event_field.count() > 1
+        self.event_field.setVisible(has_events and not is_gift and bool(counterpart and counterpart.category_id))
+
+    def _take_record_amount(self) -> None:
+        if (index := self.record.value()) is not None:
+            record, typed = self._records[index], self.amount.value()
+            self.amount.set_value(
+                min(abs(record.amount), typed) if typed and record.receivable_id else abs(record.amount)
+            )
 
     def read_share(self) -> BankLineShare | None:
         """Return the entered share, or None without an amount.
@@ -196,20 +262,30 @@ class _ShareEditor(QWidget):
         try:
             if not (amount := self.amount.checked_value()):
                 return None
-            if (heading := self.kind.value()) is not None:
-                registration_id = self._initial_share.registration_id if heading is BankCategory.EVENT else None
-                return build_category_share(amount * self._sign, heading, self.description.text())._replace(
-                    registration_id=registration_id
-                )
+            if self.kind.value() in self._options:
+                field = self.record
+                if (index := self.record.value()) is None:
+                    raise UserError(N_("Choose what this part pays."))
+                return self._records[index]._replace(amount=amount * self._sign)
             field = self.member
-            if (party_id := self.member.checked_value()) is None:
+            party_id = None if self.member.isHidden() else self.member.checked_value()
+            name = self.member.text().partition(" · ")[0] if party_id else ""
+            if (counterpart := self._get_counterpart()) is not None:
+                share = build_category_share(amount * self._sign, counterpart, self.description.text())
+                if party_id is None and self._initial_share.counterpart and self.member.isHidden():
+                    party_id, name = self._initial_share.party_id, self._initial_share.name
+                event_id = None if self.event_field.isHidden() else self.event_field.value()
+                return share._replace(party_id=party_id, name=name, event_id=event_id)
+            if party_id is None:
                 raise UserError(N_("Choose who pays."))
         except UserError:
             field.setFocus()
             raise
-        if party_id == self._initial_share.party_id and amount <= self._initial_share.amount:
-            return self._initial_share._replace(amount=amount)
-        return BankLineShare(MatchKind.PAYMENT, amount, party_id, name=self.member.text().partition(" · ")[0])
+        initial = self._initial_share
+        is_dues = initial.kind is MatchKind.PAYMENT and not initial.label
+        if is_dues and party_id == initial.party_id and amount <= initial.amount:
+            return initial._replace(amount=amount)
+        return BankLineShare(MatchKind.PAYMENT, amount, party_id, name=name)
 
 
 class LineSplitCard(CardPanel):
@@ -223,12 +299,12 @@ class LineSplitCard(CardPanel):
         line: ReconciliationLineRow,
         shares: Sequence[BankLineShare],
         payers: Sequence[PayerRow],
-        currency: Currency,
+        choices: MatchChoices,
     ) -> None:
         super().__init__(_("Share otherwise"), spacing=8)
         self.setProperty("chosen", True)
-        self._payers, self._currency = payers, currency
-        self._total, self._sign = abs(line.line.amount), 1 if line.line.amount > 0 else -1
+        self._line, self._payers, self._choices = line, payers, choices
+        self._total = abs(line.line.amount)
         self.parts: list[_ShareEditor] = []
         self._rows, self.rest, self.problem = column(spacing=6), label("", "strong"), ResultStrip("bad")
         self.add_button = button(_("Add a part"), "link", icon="plus", on=self._add_rest)
@@ -240,30 +316,29 @@ class LineSplitCard(CardPanel):
             self.problem,
             row(self.save, KeyCap("Ctrl+Return"), None, self._cancel_button),
         )
-        editable_shares = [share for share in shares if share.party_id or share.heading]
+        editable_shares = [
+            share for share in shares if share.kind in (MatchKind.PAYMENT, MatchKind.CLASSED, MatchKind.SLIP)
+        ]
         for share in editable_shares or [BankLineShare(MatchKind.PAYMENT, self._total)]:
             self._add_part(share)
 
     def take_focus(self) -> None:
         """Focus the first field that needs input."""
         first = self.parts[0]
-        (first.member if first.kind.value() is None and first.member.value() is None else first.amount).setFocus()
+        empty = (field for field in (first.member, first.record) if not field.isHidden() and field.value() is None)
+        next(empty, first.amount).setFocus()
 
     def _compute_remainder(self) -> Decimal:
         return self._total - sum((part.amount.value() or 0 for part in self.parts), Decimal(0))
 
     def _add_part(self, share: BankLineShare) -> None:
-        part = _ShareEditor(share, self._payers, self._currency, self._sign)
+        part = _ShareEditor(share, self._line, self._payers, self._choices)
         self.parts.append(part)
         self._rows.addWidget(part)
         set_shown(part, True)
         part.amount.value_changed.connect(lambda _amount: self._show_remainder())
         part.remove.clicked.connect(lambda: self._remove(part))
-        order = [
-            field
-            for editor in self.parts
-            for field in (editor.kind, editor.member, editor.description, editor.amount, editor.remove)
-        ]
+        order = [field for editor in self.parts for field in editor.fields]
         set_tab_order(self, (*order, self.add_button, self.save, self._cancel_button))
         self._show_remainder()
 
@@ -279,7 +354,9 @@ class LineSplitCard(CardPanel):
         self._show_remainder()
 
     def _show_remainder(self) -> None:
-        self.rest.setText(_("Left to share: {amount}", amount=format_money(self._compute_remainder(), self._currency)))
+        self.rest.setText(
+            _("Left to share: {amount}", amount=format_bank_amount(self._compute_remainder(), self._line.currency))
+        )
         theme.set_prop(self.rest, tone="warn" if self._compute_remainder() else "ok")
         self.problem.set_result("bad", "")
 
@@ -308,11 +385,11 @@ class LineSplitCard(CardPanel):
             self.focusNextChild()
 
 
-_CATEGORY_ICONS = {
-    BankCategory.GRANT: "bank",
-    BankCategory.EVENT: "calendar",
-    BankCategory.GIFT: "star",
-    BankCategory.FEES: "card",
+_QUICK_CATEGORIES = {
+    CategoryKey.GRANTS: (N_("Grant"), "bank"),
+    CategoryKey.EVENTS: (N_("Event"), "calendar"),
+    CategoryKey.GIFTS: (N_("Gift"), "star"),
+    CategoryKey.BANK_FEES: (N_("Bank fees"), "card"),
 }
 _UNSHIFTED = "&é\"'("  # the keys 1 to 5 without Shift on a French keyboard
 
@@ -337,6 +414,9 @@ class LineMatchPane(Panel):
         self.proposals: Sequence[BankMatchProposal] = ()
         self.split_card: LineSplitCard | None = None
         self._payers: Sequence[PayerRow] = ()
+        self._choices = MatchChoices()
+        self._counterparts: list[tuple[Counterpart, str]] = []
+        self._suggested: int | None = None
         self._rank: int | None = None
         self._visible_cards: Sequence[QWidget] = ()
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
@@ -364,7 +444,9 @@ class LineMatchPane(Panel):
             ),
             build_key_hints(
                 *zip(
-                    self._keys, (_(category.label) for category in (*_CATEGORY_ICONS, BankCategory.OTHER)), strict=True
+                    self._keys,
+                    (*(_(text) for text, _icon in _QUICK_CATEGORIES.values()), _("Something else")),
+                    strict=True,
                 )
             ),
         )
@@ -381,13 +463,14 @@ class LineMatchPane(Panel):
         self.member.value_changed.connect(self._on_member_chosen)
         self.description = make_placeholder_edit(_("What it is: rent, insurance…"))
         self.description.returnPressed.connect(self._categorise_as_other)
-        transfer = button(_(BankCategory.TRANSFER.label), on=partial(self._categorise, BankCategory.TRANSFER))
+        self.description.textEdited.connect(self._suggest_counterpart)
+        self.counterpart = with_accessible_name(ComboField(), _("Category"), width=220)
         self._other = wrap_layout(
-            row((self.description, 1), button(_("Class it"), on=self._categorise_as_other), transfer)
+            row((self.description, 1), self.counterpart, button(_("Class it"), on=self._categorise_as_other))
         )
         self.category_buttons = {
-            category: button(_(category.label), icon=icon, on=partial(self._categorise, category), compact=True)
-            for category, icon in _CATEGORY_ICONS.items()
+            key: button(_(text), icon=icon, on=partial(self._categorise, key), compact=True)
+            for key, (text, icon) in _QUICK_CATEGORIES.items()
         }
         buttons = [*self.category_buttons.values(), button(_("Other…"), on=self._show_description_field, compact=True)]
         card = CardPanel(spacing=8, margins=(16, 10, 16, 12))
@@ -413,6 +496,10 @@ class LineMatchPane(Panel):
         self._payers = payers
         self.member.set_payers(payers)
 
+    def set_choices(self, choices: MatchChoices) -> None:
+        """Set the categories, accounts and records that a line can be given by hand."""
+        self._choices = choices
+
     def set_narrow(self, is_narrow: bool) -> None:
         """Switch the narrow layout, in which notices cover the key hints rather than the clues."""
         self._hints.setProperty("is_needed", not is_narrow)
@@ -436,8 +523,8 @@ class LineMatchPane(Panel):
             self._other.hide()
             self._hints.setCurrentIndex(0)
         movement = line.line
-        for heading, category_button in self.category_buttons.items():
-            category_button.setVisible(heading.allows_amount(movement.amount))
+        for key, category_button in self.category_buttons.items():
+            category_button.setVisible(self._find_quick_category(key) is not None)
         self._text.setText(movement.text)
         self._subtitle.setText(
             " · ".join(filter(None, (format_date(movement.booked_on), movement.payer, movement.email, movement.iban)))
@@ -510,7 +597,7 @@ class LineMatchPane(Panel):
         card = CardPanel(
             _("Noted on {day} by {name}", day=format_date(line.matched_on), name=line.matched_by), spacing=8
         )
-        card.add(*(build_share_row(share, line.currency) for share in merge_ticket_shares(line.shares)))
+        card.add(*(build_share_row(share, line.currency) for share in line.shares))
         buttons = (
             []
             if line.is_locked
@@ -538,17 +625,52 @@ class LineMatchPane(Panel):
         if rank != self._rank and rank < len(self.proposals):
             self._show_proposals(self.proposals, rank)
 
-    def _categorise(self, heading: BankCategory, description: str = "") -> None:
+    def _find_quick_category(self, key: CategoryKey) -> Counterpart | None:
+        """Return the category of a button, unless it is hidden or the line spends what can only be received."""
+        if self.row is None or (self.row.line.amount < 0 and key in (CategoryKey.GRANTS, CategoryKey.GIFTS)):
+            return None
+        return next((item for item in self._choices.counterparts if item.key is key), None)
+
+    def _categorise(self, key: CategoryKey) -> None:
+        """Put the line in a category, but first ask which place or grant it pays if some are awaited."""
+        if self.row is None or (counterpart := self._find_quick_category(key)) is None:
+            return
+        amount = self.row.line.amount
+        if amount > 0 and key in self._choices.awaited:
+            self._edit_shares([BankLineShare(MatchKind.PAYMENT, amount, label=counterpart.name)])
+        elif key is CategoryKey.EVENTS and self._choices.events:
+            self._edit_shares([self._build_share(counterpart)])
+        else:
+            self._request_match((self._build_share(counterpart),))
+
+    def _build_share(self, counterpart: Counterpart, description: str = "") -> BankLineShare:
         assert self.row is not None
-        if heading.allows_amount(self.row.line.amount):
-            self._request_match((build_category_share(self.row.line.amount, heading, description),))
+        return attribute_to_payer(build_category_share(self.row.line.amount, counterpart, description), self.proposals)
 
     def _show_description_field(self) -> None:
+        assert self.row is not None
+        self._counterparts = _list_counterparts(self._choices, self.row)
+        self.counterpart.set_options(list(enumerate(text for _item, text in self._counterparts)))
+        self._suggested = self.counterpart.value()
+        self._suggest_counterpart(self.description.text())
         self._other.show()
         self._focus_field(self.description)
 
+    def _suggest_counterpart(self, text: str) -> None:
+        """Select the category that the description names, else a sundry one, unless the user has chosen another."""
+        if self.row is None or self.counterpart.value() != self._suggested:
+            return
+        offered, amount = [item for item, _text in self._counterparts], self.row.line.amount
+        key = CategoryKey.OTHER_INCOME if amount > 0 else CategoryKey.OTHER_EXPENSES
+        chosen = find_named_counterpart(offered, text, amount) or next(
+            (item for item in offered if item.key is key), None
+        )
+        self._suggested = offered.index(chosen) if chosen else 0
+        self.counterpart.set_value(self._suggested)
+
     def _categorise_as_other(self) -> None:
-        self._categorise(BankCategory.OTHER, self.description.text())
+        if (index := self.counterpart.value()) is not None:
+            self._request_match((self._build_share(self._counterparts[index][0], self.description.text()),))
 
     def _ignore(self) -> None:
         assert self.row is not None
@@ -559,9 +681,13 @@ class LineMatchPane(Panel):
         self._scroll.ensureWidgetVisible(self._manual_card)
 
     def _open_split_editor(self) -> None:
+        is_slip = bool(self.proposals) and self.proposals[0].shares[0].kind is MatchKind.SLIP
+        rank = 0 if self._rank is None and is_slip else self._rank
+        self._edit_shares(self.proposals[rank].shares if self.proposals and rank is not None else ())
+
+    def _edit_shares(self, shares: Sequence[BankLineShare]) -> None:
         assert self.row is not None
-        shares = self.proposals[self._rank].shares if self.proposals and self._rank is not None else ()
-        self.split_card = LineSplitCard(self.row, shares, self._payers, get_input_currency(self.row.currency))
+        self.split_card = LineSplitCard(self.row, shares, self._payers, self._choices)
         self.split_card.submitted.connect(self._request_match)
         self.split_card.closed.connect(self.on_escape)
         self._set_cards(self.split_card)
@@ -622,7 +748,7 @@ class LineMatchPane(Panel):
                 zip(
                     self._keys,
                     (
-                        *(partial(self._categorise, category) for category in _CATEGORY_ICONS),
+                        *(partial(self._categorise, category) for category in _QUICK_CATEGORIES),
                         self._show_description_field,
                     ),
                     strict=True,
@@ -637,7 +763,9 @@ class LineMatchPane(Panel):
         if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             if not event.isAutoRepeat():
                 focus.click()
-        elif focus in (self.member, self.description) and event.key() == Qt.Key.Key_Escape:
+        elif focus is self.counterpart and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            self._categorise_as_other()
+        elif focus in (self.member, self.description, self.counterpart) and event.key() == Qt.Key.Key_Escape:
             self.on_escape()
-        elif focus in (self.member, self.description) or not self.handle_key(event):
+        elif focus in (self.member, self.description, self.counterpart) or not self.handle_key(event):
             super().keyPressEvent(event)

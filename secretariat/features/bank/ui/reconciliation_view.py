@@ -36,6 +36,7 @@ from secretariat.features.bank.text import (
     PER_FILE_QUESTIONS,
     format_accepted_lines,
     format_bank_import_result,
+    format_late_booking,
     format_match_confirmation,
     format_skipped_line_notices,
 )
@@ -286,7 +287,8 @@ class BankView(Page):
     def _show(self, detail: BankOverview) -> None:
         is_first, was_busy, has_new_lines = self._account is None, self._is_busy, self._has_new_lines
         self.detail, self._is_busy = detail, self._is_busy and not self._is_fresh
-        self.import_panel.accounts = [account.account for account in detail.accounts if not account.account.is_online]
+        self.import_panel.accounts = [account for account in detail.importable if not account.is_online]
+        self.line.set_choices(detail.choices)
         name = self._imported_account or (self._account.account.name if self._account else "")
         ranked = sorted(detail.accounts, key=lambda account: (account.account.name != name, not account.waiting_count))
         is_new, self._imported_account, self._account = (
@@ -493,6 +495,8 @@ class BankView(Page):
 
     def _match(self, lines: Sequence[tuple[ReconciliationLineRow, tuple[BankLineShare, ...]]], message: str) -> None:
         bank = self._context.opened.service(BankService)
+        if late := format_late_booking(lines):
+            message = f"{message.rstrip('.')}.{late}"
         self._run_action(
             lambda: bank.match([MatchLine(line_id=match_row.id, shares=shares) for match_row, shares in lines]), message
         )

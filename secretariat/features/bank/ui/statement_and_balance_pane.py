@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QAbstractItemView
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_month_year, format_short_date
-from secretariat.features.accounting.rules.bank_lines import BankCategory
 from secretariat.features.bank.rows import BankAccountDetail, StatementRow
 from secretariat.features.bank.text import format_bank_amount, format_statement_issue, get_input_currency
 from secretariat.features.bank.ui.statement_line_columns import build_bank_line_columns
@@ -224,7 +223,7 @@ def _build_summary_figures(detail: BankAccountDetail, last: StatementRow) -> lis
         gross, fees_text = (format_bank_amount(value, detail.currency) for value in (last.total - fees, abs(fees)))
         return [
             (ngettext("{count} payment", "{count} payments", count), gross),
-            (_(BankCategory.FEES.label), fees_text),
+            (_("Bank fees"), fees_text),
             *paid,
         ]
     closing_on = last.closing_on or last.last_on

@@ -10,14 +10,13 @@ from decimal import Decimal
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.features.accounting.rules.bank_lines import MatchKind
 from secretariat.features.bank.rows import BankAccountDetail, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import split_bank_prefix
 from secretariat.features.bank.rules.matching_types import (
     PAID_TWICE_MESSAGE,
     PROBABLE_SCORE,
     BankMatchProposal,
-    merge_ticket_shares,
+    MatchKind,
 )
 from secretariat.features.bank.text import format_bank_amount, format_match_proof, format_share_labels
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
@@ -89,7 +88,9 @@ def format_certain_count(count: int) -> str:
 
 def format_match_kind_counts(rows: Sequence[ReconciliationLineRow]) -> str:
     """Summarise proposed matches by kind, e.g. « 36 cotisations, 1 remise de chèques »."""
-    counts = Counter(row.proposals[0].shares[0].kind for row in rows)
+    counts = Counter(
+        MatchKind.CLASSED if share.label else share.kind for share in (row.proposals[0].shares[0] for row in rows)
+    )
     dues, deposit_slips, others = (counts[kind] for kind in (MatchKind.PAYMENT, MatchKind.SLIP, MatchKind.CLASSED))
     labels = (
         (dues, ngettext("{count} payment of dues", "{count} payments of dues", dues)),
@@ -129,13 +130,17 @@ def _get_status_pill(row: ReconciliationLineRow) -> BankPillState:
     if row.shares:
         return pgettext("bank line", "Ignored"), "neutral", "none"
     first = row.proposals[0] if row.proposals else None
-    if first is None or (first.shares[0].kind is MatchKind.CLASSED and first.score < PROBABLE_SCORE):
+    if first is None or (
+        first.shares[0].kind is MatchKind.CLASSED
+        and not first.shares[0].transaction_id
+        and first.score < PROBABLE_SCORE
+    ):
         return _("To class"), "neutral", "none"
     if first.shares[0].kind is MatchKind.BOUNCE:
         return pgettext("cheque", "Unpaid"), "bad", "act"
     if any(clue.message == PAID_TWICE_MESSAGE for clue in first.clues):
         return _("Twice"), "bad", "act"
-    return (_("To share"), "warn", "part") if len(merge_ticket_shares(first.shares)) > 1 else get_confidence_pill(first)
+    return (_("To share"), "warn", "part") if len(first.shares) > 1 else get_confidence_pill(first)
 
 
 def _format_day_month(day: date | None) -> str:

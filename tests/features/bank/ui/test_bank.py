@@ -12,21 +12,20 @@ from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_date, format_month_year
-from secretariat.core.money import EUR
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
 from secretariat.features.accounting.routes import AccountingRoute
-from secretariat.features.accounting.rules.bank_lines import BankCategory, MatchKind
 from secretariat.features.bank.demo import import_sample_statement
-from secretariat.features.bank.rules.matching_types import build_category_share
+from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.bank.ui.line_match_pane import LineSplitCard
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.grants import granted
+from tests.helpers.services.tickets_sample import prepare_workshop, registrations_by_name
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -116,12 +115,12 @@ def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands:
     )
     assert owing(app) == dues[7:]
     classed = [
-        (share.heading, share.label)
+        (share.category_key, share.label)
         for row in app.service(BankService).matched_lines()
         for share in row.shares
-        if share.heading
+        if share.category_key
     ]
-    assert classed == [(BankCategory.EVENT, ""), (BankCategory.GRANT, ""), (BankCategory.OTHER, "Loyer")]
+    assert classed == [(CategoryKey.EVENTS, ""), (CategoryKey.GRANTS, ""), (CategoryKey.RENT, "Loyer")]
 
 
 def test_a_doubled_key_or_click_decides_nothing_that_was_not_seen(
@@ -202,14 +201,24 @@ def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
     ) == (12, 5)
 
 
-def test_a_share_that_is_typed_over_still_pays_its_place(opened: MainWindow, view: BankView) -> None:
-    row = next(
-        unmatched for unmatched in get_app(opened).service(BankService).unmatched_lines() if unmatched.line.amount > 0
-    )
-    share = build_category_share(row.line.amount, BankCategory.EVENT, "Atelier")._replace(registration_id=7)
-    card = LineSplitCard(row, [share], (), EUR)
-    card.setParent(view)
-    assert card.parts[0].read_share() == share
+def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUser) -> None:
+    """TRE-08."""
+    app = get_app(opened)
+    event_id = prepare_workshop(app)
+    app.events.register(RegisterParticipant(event_id=event_id, name="Nadia Nasri"))
+    price = registrations_by_name(app, event_id)["Nadia Nasri"].price
+    import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{price:.0f},00")
+    opened.go_to(BankLinesRoute())
+    hands.wait(READ_MS)
+    press(hands, "N", "E", "Ctrl+Return")
+    card = shown(opened).line.split_card
+    assert card is not None
+    assert card.problem.text.text() == "Choisissez ce que règle cette part."
+    assert_accessible(card)
+    places = card.parts[0].record
+    places.setCurrentIndex(places.findText("Nadia Nasri", Qt.MatchFlag.MatchContains))
+    press(hands, "Ctrl+Return")
+    assert registrations_by_name(app, event_id)["Nadia Nasri"].paid == price
 
 
 def test_who_accepts_what_a_colleague_just_did_is_told(
@@ -275,7 +284,7 @@ def test_a_narrow_window_has_one_column_and_the_same_keys(
 def test_the_keys_that_are_shown_work_after_a_click_on_the_name_of_the_part(
     opened: MainWindow, hands: SimulatedUser, view: BankView
 ) -> None:
-    for part in ("payments", "bank"):
+    for part in ("accountant", "bank"):
         hands.click(opened.subtabs._tabs[part])
         hands.wait(READ_MS)
     press(hands, "Return")
@@ -305,7 +314,7 @@ def test_a_doubled_key_answers_no_question_and_a_file_is_removed_from_its_menu(
     view.account_pane.files_menu.close()
     hands.wait(READ_MS)
     assert (len(app.service(BankService).lines()), notice(opened)) == (3, "Relevé « autre.csv » retiré")
-    assert not view.line.category_buttons[BankCategory.GRANT].isVisible(), "money that was spent is no grant"
+    assert not view.line.category_buttons[CategoryKey.GRANTS].isVisible(), "money that was spent is no grant"
 
 
 def test_the_demonstration_offers_a_statement_to_try(opened: MainWindow, hands: SimulatedUser) -> None:
@@ -380,11 +389,12 @@ def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindo
     assert opened.subtabs.current() == "debts"
 
 
-def test_the_grant_that_a_line_pays_is_told(opened: MainWindow, hands: SimulatedUser, tmp_path: Path) -> None:
+def test_a_line_pays_the_grant_of_its_funder(opened: MainWindow, hands: SimulatedUser, tmp_path: Path) -> None:
     app, file = get_app(opened), tmp_path / "mai.csv"
     granted(app, 4321, funder="Ademe")
     file.write_text(f"Date;Libellé;Débit;Crédit\n{app.today};VIR ADEME;;4321,00", encoding="utf-8")
     opened.go_to(BankLinesRoute(file))
     hands.wait(READ_MS)
-    press(hands, "N", "S")
-    assert "pour « Animation" in notice(opened)
+    press(hands, "Return")
+    assert "Ademe" in notice(opened)
+    assert app.service(BankService).matched_lines()[0].shares[0].kind is MatchKind.PAYMENT

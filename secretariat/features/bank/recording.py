@@ -1,0 +1,292 @@
+"""Confirm or create the transactions that bank lines stand for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from sqlalchemy import select
+
+from secretariat.core.errors import NotFoundError, UserError, ValidationError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.text_normalization import collapse_spaces, normalize
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.accounting.bank_matches import (
+    iter_id_filters,
+    load_transfer_splits,
+    move_to_account,
+    redate_transaction,
+    tick_transaction,
+)
+from secretariat.features.accounting.models import BankLine, BankMatch
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date
+from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bank.queries.matching_context import iter_uncalled_dues_plans, select_bank_movements
+from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
+from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
+from secretariat.features.dues.queries import load_open_charges
+from secretariat.features.dues.rules import split_payment
+from secretariat.features.dues.service.due_creation import insert_planned_dues
+from secretariat.features.finance.models import Account, Payment, Receivable, Reversal, Transaction
+from secretariat.features.finance.mutations import (
+    SplitDraft,
+    add_account,
+    add_transaction,
+    refund_credit,
+    reverse_payment,
+    take_payment_number,
+)
+from secretariat.features.finance.queries.receivable_balances import BalanceSql
+from secretariat.features.finance.rules import (
+    LATEST,
+    ZERO,
+    AccountKind,
+    CategoryKey,
+    PaymentMethod,
+    PaymentReversal,
+    ReceivableKind,
+)
+from secretariat.features.members.models import Party
+
+
+class AlreadyMatchedError(UserError):
+    """Raised when another workstation has already matched the line or its target."""
+
+
+class _Link(NamedTuple):
+    transaction_id: int | None
+    is_recorded: bool = True
+    typed_on: date | None = None
+
+
+class BankMatchRecorder:
+    """Validate and apply the bank matches of one action.
+
+    Raises ``AlreadyMatchedError``, ``ValidationError``, or ``UserError`` if a line no longer exists.
+    """
+
+    def __init__(self, unit: WriteUnit, commands: Sequence[MatchLine], today: date) -> None:
+        self._unit, self._commands, self._today = unit, commands, today
+        self._currency, self._open_on = load_currency(unit.session), load_first_unlocked_date(unit.session)
+        self.lines: dict[int, BankMovement] = {}
+        self.has_taken_numbers = False
+        self._claimed: set[tuple[int, int]] = set()
+        for condition in iter_id_filters(BankLine.id, [command.line_id for command in commands]):
+            done = select(BankLine.booked_on, BankMatch.matched_by).join(BankMatch).where(condition)
+            if (existing := unit.session.execute(done.limit(1)).first()) is not None:
+                message = N_("The line of {day} was explained meanwhile, by {name}: look at the list again.")
+                raise AlreadyMatchedError(message, day=format_short_date(existing[0]), name=existing[1])
+            movements = map(BankMovement._make, unit.session.execute(select_bank_movements().where(condition)))
+            self.lines |= {line.id: line for line in movements}
+        if len(self.lines) != len(commands):
+            raise NotFoundError(N_("This line is no longer there, or was named twice: look at the list again."))
+        shares = [share for command in commands for share in command.shares]
+        self._call_newcomers({share.party_id: share.amount for share in shares if share.is_called})
+        self._balances: dict[int, Decimal] = {}
+        for condition in iter_id_filters(Receivable.id, {share.receivable_id or 0 for share in shares}):
+            # Lock first: another workstation may be paying them.
+            unit.session.execute(select(Receivable.id).where(condition).order_by(Receivable.id).with_for_update())
+            ledger = BalanceSql(Receivable, LATEST, condition)
+            self._balances |= dict(unit.session.execute(ledger.select(Receivable.id, ledger.balance)).all())
+
+    def _call_newcomers(self, amounts: dict[int | None, Decimal]) -> None:
+        for campaign, plan in iter_uncalled_dues_plans(self._unit.session, self._today) if amounts else ():
+            priced = (due for (party_id, price), due in plan.by_price.items() if amounts.get(party_id) == price)
+            if new_dues := (*(due for due in plan.dues if due.party_id in amounts), *priced):
+                first = min(map(self._get_booking_date, self.lines.values()))  # so that no payment predates its due
+                called_on = min(max(first, campaign.called_on), self._today)
+                insert_planned_dues(self._unit, campaign, replace(plan, dues=new_dues), called_on)
+
+    def apply(self) -> list[int]:
+        """Record the transactions and the matches, and return the ids of the matches."""
+        rows: list[dict[str, Any]] = []
+        for command in self._commands:
+            line = self.lines[command.line_id]
+            common = {"line_id": line.id, "matched_by": self._unit.actor, "matched_on": self._today}
+            links = self._iter_links(line, command.shares)
+            rows += (common | link._asdict() | {"rank": rank} for rank, link in enumerate(links))
+        return self._unit.insert_rows(BankMatch, rows)
+
+    def _iter_links(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Iterator[_Link]:
+        if rest := line.amount - sum(share.amount for share in shares):
+            raise _refuse(N_("{rest} are left to share: the amounts must add up to the line."), rest=self._format(rest))
+        if all(share.kind is MatchKind.IGNORED for share in shares):
+            yield _Link(None, is_recorded=False)
+            return
+        if self._unit.get(Account, line.account_id).currency not in ("", self._currency.code):
+            raise _refuse(N_("This account is in another currency, so it stays out of the accounts. Ignore the line."))
+        new = [share for share in shares if not share.transaction_id]
+        personal = [share for share in new if share.kind is MatchKind.PAYMENT or _is_personal_income(share)]
+        if personal:
+            yield _Link(self._record(line, personal).id)
+        for share in (share for share in shares if share not in personal):
+            if share.transaction_id is not None:
+                yield from self._confirm(line, self._unit.get(Transaction, share.transaction_id), share.amount)
+            elif share.kind is MatchKind.CLASSED:
+                yield _Link(self._record(line, [share]).id)
+            elif share.kind is MatchKind.CREDIT:
+                yield _Link(self._refund_credit(line, share).id)
+            else:
+                yield from self._reverse(line, share)
+
+    def _get_booking_date(self, line: BankMovement) -> date:
+        """Return the line's date, or today if it is announced for later, or the first open date if it is locked."""
+        return max(min(line.booked_on, self._today), self._open_on)
+
+    def _record(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Transaction:
+        """Record one transaction for some shares; money from somebody is a numbered payment."""
+        amount = sum((share.amount for share in shares), ZERO)
+        party_ids = {share.party_id for share in shares if share.party_id or share.kind is MatchKind.PAYMENT}
+        party_id = next(iter(party_ids)) if len(party_ids) == 1 else None
+        splits = [split for share in shares for split in self._build_splits(share, may_keep_credit=bool(party_id))]
+        settled = [self._unit.get(Receivable, split.receivable_id) for split in splits if split.receivable_id]
+        is_personal = any(share.kind is MatchKind.PAYMENT or _is_personal_income(share) for share in shares)
+        is_grant = bool(settled) and all(owed.kind is ReceivableKind.GRANT for owed in settled)
+        transaction = Transaction()
+        if amount > 0 and is_personal and not is_grant:
+            transaction = Payment(number=take_payment_number(self._unit, self._today))
+            self.has_taken_numbers = True
+        transaction.account_id, transaction.paid_on = line.account_id, self._get_booking_date(line)
+        transaction.amount, transaction.method, transaction.is_cleared = amount, _detect_method(line), True
+        transaction.party_id, transaction.reference = party_id, collapse_spaces(line.reference or line.text)
+        if party_id is None:
+            name = settled[0].counterparty if len(settled) == 1 else ""
+            transaction.payer = (name or extract_payer_name(line) or "?") if is_personal else line.payer
+        labels = dict.fromkeys(collapse_spaces(share.label) for share in shares if share.counterpart)
+        # The text may name somebody, and a description is kept when a person is anonymised.
+        text = "" if party_id or transaction.payer else line.text
+        transaction.description = ", ".join(filter(None, labels)) or text
+        return add_transaction(self._unit, transaction, splits)
+
+    def _build_splits(self, share: BankLineShare, *, may_keep_credit: bool) -> list[SplitDraft]:
+        if share.counterpart is not None and share.counterpart.account_kind is not None:
+            return [SplitDraft(share.amount, account_id=self._get_account_id(share.counterpart))]
+        if share.counterpart is not None:
+            return [SplitDraft(share.amount, category_id=share.counterpart.category_id, event_id=share.event_id)]
+        if share.receivable_id is not None:
+            left = self._balances.get(share.receivable_id, ZERO)
+            if not left or not 0 < share.amount / left <= 1:
+                raise _refuse(N_("Less than that is owed: it was paid or changed in the meantime."))
+            self._balances[share.receivable_id] = left - share.amount
+            return [SplitDraft(share.amount, share.receivable_id)]
+        session, party_id = self._unit.session, share.party_id or 0
+        session.execute(select(Receivable.id).where(Receivable.party_id == party_id).with_for_update())
+        charges = () if share.is_credit else load_open_charges(session, [party_id]).get(party_id, ())
+        charges = tuple(
+            replace(charge, paid=charge.amount - self._balances.setdefault(charge.id, charge.balance))
+            for charge in charges
+        )
+        split = split_payment(share.amount, charges)
+        if split.rest and not may_keep_credit:
+            name, owed = self._unit.get(Party, party_id).name, self._format(share.amount - split.rest)
+            raise _refuse(N_("{name} owes {owed} only: lower its share."), name=name, owed=owed)
+        for due_id, part in split.parts.items():
+            self._balances[due_id] -= part
+        return [SplitDraft(part, due_id) for due_id, part in split.shares]
+
+    def _get_account_id(self, counterpart: Counterpart) -> int:
+        kind = counterpart.account_kind or AccountKind.ONLINE
+        return (
+            counterpart.account_id
+            or self._unit.session.scalar(select(Account.id).filter_by(kind=kind, name=counterpart.name).limit(1))
+            or add_account(self._unit, kind, counterpart.name).id
+        )
+
+    def _refund_credit(self, line: BankMovement, share: BankLineShare) -> Transaction:
+        day, method = self._get_booking_date(line), _detect_method(line)
+        try:
+            refund = refund_credit(self._unit, share.payment_id or 0, -share.amount, day, method, line.account_id)
+        except ValidationError as error:
+            raise ValidationError({"shares": error.errors["amount"]}) from error
+        refund.is_cleared = True
+        return refund
+
+    def _reverse(self, line: BankMovement, share: BankLineShare) -> Iterator[_Link]:
+        """Confirm that a payment went back if that was entered already, or else record it."""
+        payment, day = self._unit.get(Payment, share.payment_id or 0), self._get_booking_date(line)
+        _check_counts(payment)
+        if day < payment.paid_on:
+            raise _refuse(N_("The payment {number} was received after this line."), number=payment.number)
+        if (reversal := self._unit.session.scalar(select(Reversal).filter_by(payment_id=payment.id))) is not None:
+            yield from self._confirm(line, reversal, share.amount)
+            return
+        is_bounce = share.kind is MatchKind.BOUNCE
+        reason = _("Returned unpaid by the bank") if is_bounce else _("Refunded")
+        ending = PaymentReversal.BOUNCED if is_bounce else PaymentReversal.REFUNDED
+        reversal = reverse_payment(self._unit, payment, reason, self._today, day, ending)
+        assert reversal is not None
+        self._check_amount(payment.number, reversal.amount, share.amount)
+        reversal.account_id, reversal.is_cleared = line.account_id, True
+        yield _Link(reversal.id)
+
+    def _confirm(self, line: BankMovement, transaction: Transaction, amount: Decimal) -> Iterator[_Link]:
+        """Tick an existing transaction, in the line's account and if possible on its date."""
+        unit, day = self._unit, self._get_booking_date(line)
+        unit.session.execute(select(Transaction.id).where(Transaction.id == transaction.id).with_for_update())
+        original = unit.get(Transaction, transaction.payment_id or transaction.id)
+        name = original.number or f"« {transaction.description or self._format(abs(transaction.amount))} »"
+        other_side = load_transfer_splits(unit, transaction, line.account_id)
+        matched = select(BankLine.account_id).join(BankMatch).where(BankMatch.transaction_id == transaction.id)
+        account_ids = set(unit.session.scalars(matched)) | {id_ for key, id_ in self._claimed if key == transaction.id}
+        is_here = bool(other_side) or transaction.account_id == line.account_id
+        if line.account_id in account_ids or (account_ids and not is_here):
+            raise AlreadyMatchedError(N_("{number} has its line already: look at the list again."), number=name)
+        self._claimed.add((transaction.id, line.account_id))
+        _check_counts(transaction)
+        if transaction.slip_id is not None:
+            raise _refuse(N_("The payment {number} is on a slip: match the slip."), number=name)
+        self._check_amount(name, -sum(split.amount for split in other_side) or transaction.amount, amount)
+        tick_transaction(unit, transaction, line.account_id, is_cleared=True)
+        if not is_here and (transfer := move_to_account(unit, transaction, line.account_id, day)):
+            yield _Link(transfer.id)
+        typed_on, opened_on = transaction.booked_on or day, unit.get(Account, line.account_id).opened_on
+        is_transfer = isinstance(transaction, Payment) and transaction.method is PaymentMethod.TRANSFER
+        is_dated_by_bank = is_transfer or isinstance(transaction, Reversal)
+        # The opening balance includes all earlier transactions, and the bank's did not include this one.
+        was_in_transit = opened_on is not None and typed_on < opened_on <= line.booked_on
+        is_moved = (
+            not account_ids
+            and line.booked_on >= self._open_on
+            and (day < typed_on or is_dated_by_bank or was_in_transit)
+        )
+        yield _Link(transaction.id, False, redate_transaction(unit, transaction, day) if is_moved else None)
+
+    def _check_amount(self, name: str, expected: Decimal, amount: Decimal) -> None:
+        if amount != expected:
+            raise _refuse(
+                N_("{number} is of another amount: {amount}."), number=name, amount=self._format(abs(expected))
+            )
+
+    def _format(self, amount: Decimal) -> str:
+        return format_money(amount, self._currency)
+
+
+def _is_personal_income(share: BankLineShare) -> bool:
+    is_income = share.kind is MatchKind.CLASSED and share.amount > 0 and share.account_kind is None
+    return is_income and (share.party_id is not None or share.category_key is CategoryKey.GIFTS)
+
+
+def _check_counts(transaction: Transaction) -> None:
+    if transaction.booked_on is None and transaction.cancelled_on is None:
+        raise _refuse(
+            N_("The cheque {number} is kept: first note that it went to the bank."), number=transaction.number
+        )
+    if transaction.booked_on is None:
+        raise _refuse(N_("{number} was cancelled meanwhile: look at the list again."), number=transaction.number)
+
+
+def _detect_method(line: BankMovement) -> PaymentMethod:
+    text = normalize(line.text)
+    if line.is_online or text.startswith(("cb ", "carte ", "paiement cb", "paiement par carte")):
+        return PaymentMethod.CARD
+    if CHEQUE_PATTERN.search(text):
+        return PaymentMethod.CHEQUE
+    return PaymentMethod.DEBIT if line.amount < 0 and DIRECT_DEBIT_PATTERN.search(text) else PaymentMethod.TRANSFER
+
+
+def _refuse(message: str, **values: object) -> ValidationError:
+    return ValidationError({"shares": UserError(message, **values)})
