@@ -106,9 +106,11 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift
 from secretariat.features.gifts.models import TaxEntitlement
+from secretariat.features.grants.commands import ShareExpenses
+from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.forms import open_grant_answers_form
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
@@ -201,6 +203,7 @@ from tests.helpers.discovery import (
     list_calls,
     name_pattern,
 )
+from tests.helpers.services.grants import book
 from tests.helpers.ui import project_forms, rare_forms
 from tests.helpers.ui.every_form import minutes, the_limits
 from tests.helpers.ui.forms import (
@@ -215,7 +218,6 @@ from tests.helpers.ui.forms import (
     open_press_page,
 )
 from tests.helpers.ui.gift_forms import open_gifts_page
-from tests.helpers.ui.grants import grants
 from tests.helpers.ui.rare_forms import show_awarded_grant
 from tests.helpers.ui.registration_forms import edit_registration, show_priced_registration
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -730,7 +732,14 @@ def _an_amendment(here: MinutesLocation) -> None:
 
 
 def _an_expense(window: MainWindow) -> None:
-    view = grants(window, 1)
+    app, view = window.context.opened, show_awarded_grant(window)
+    if not view.dossier.detail.costs:  # the year's first expenses are paid in April
+        shares = ((view.row.action, 60), ("Salon du numérique", 25))
+        expense_id = book(app, -900, CategoryKey.SALARIES, view.row.today)
+        app.service(GrantsService).share_expenses(
+            ShareExpenses(subsidy_id=view.row.id, expense_ids=(expense_id,), shares=shares)
+        )
+        settle(window)
     view.edit_expense(min(view.dossier.detail.costs, key=lambda cost: cost.id))
 
 
@@ -771,6 +780,12 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
         {"gap_percent": "33"},
     ),
     (secretariat.features.grants.ui.forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
+    (
+        secretariat.features.grants.ui.forms,
+        lambda window: show_awarded_grant(window).edit_budget(),
+        {"10": "500"},
+        {"11": "700"},
+    ),
     (secretariat.features.grants.ui.forms, _an_expense, {"percent": "55"}, {"percent0": "20"}),
     (
         secretariat.features.grants.ui.forms,

@@ -460,7 +460,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, subsidies": [
         (open_grant_form, lambda window: grants(window).new_record()),
         (open_grant_step_form, lambda window: grants(window, 5).open_sent_date_form()),
-        (open_expense_shares_form, lambda window: grants(window, 1).edit_expense(None)),
+        (open_expense_shares_form, lambda window: grants(window, 5).edit_expense(None)),
         (open_action_budget_form, lambda window: grants(window, 5).edit_budget()),
         (
             open_expense_import_form,
