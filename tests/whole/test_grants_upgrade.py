@@ -37,7 +37,7 @@ def _fill(connection: sa.Connection) -> None:
         "association",
         time_zone="Europe/Paris",
         currency="EUR",
-        year_kind="calendar",
+        year_kind="civil",
         year_start_month=1,
         territory="metropole",
         enabled_features='["grants"]',

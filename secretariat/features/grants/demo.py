@@ -40,6 +40,7 @@ _EXPENSES = (
     ("Communication", CategoryKey.ADVERTISING, 18_000, (50, 8_500), (40, 7_000), (10, 1_800)),
     ("Frais du siège", CategoryKey.OTHER_EXPENSES, 27_000, (35, 9_500), (10, 2_700), (20, 5_400)),
 )
+_HALF_YEAR_SALES = 62_000  # pays for what the funders do not
 _REPORT = {
     "reached": "Dirigeants et salariés des entreprises adhérentes, étudiants, élus.",
     "places": "Toute l’année, sur tout le territoire et en ligne.",
@@ -160,6 +161,12 @@ class _DemoGrantBuilder:
         """
         for index, subsidy_id in enumerate(ids):
             self.save_budget(subsidy_id, year, {key: parts[index][1] for _label, key, _paid, *parts in _EXPENSES})
+        sales = SplitDraft(_HALF_YEAR_SALES * self._units, category_id=self._category_ids[CategoryKey.SERVICES])
+        for on in (date(year, 3, 25), date(year, 9, 25)):
+            if on <= self._today:
+                self._app.finance.save_transaction(
+                    SaveTransaction(paid_on=on, splits=(sales,), description="Stands et prestations")
+                )
         for day, (label, key, paid, *parts) in enumerate(_EXPENSES, 20):
             split = SplitDraft(-(paid * percent // 200) * self._units, category_id=self._category_ids[key])
             expense_ids = tuple(

@@ -24,7 +24,6 @@ from secretariat.features.finance.queries.receivable_balances import load_amount
 from secretariat.features.finance.rules import AdjustmentKind, CategoryKey
 from secretariat.features.finance.service import record_transaction
 from secretariat.features.grants import queries
-from secretariat.features.grants.commands import SaveGrantInstalment
 from secretariat.features.grants.models import ActionBudget, Funder, Grant
 from secretariat.features.grants.queries import book
 from secretariat.features.grants.rows import GrantRow
@@ -173,14 +172,16 @@ def _load_receivables(unit: WriteUnit, row: GrantRow) -> list[GrantReceivable]:
     return list(unit.session.scalars(select(GrantReceivable).filter_by(grant_id=row.id).order_by(GrantReceivable.id)))
 
 
-def record_payment(unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment, amount: Decimal, on: date) -> int:
+def record_payment(
+    unit: WriteUnit, row: GrantRow, transaction_id: int | None, account_id: int | None, amount: Decimal, on: date
+) -> int:
     """Make a new or existing transaction pay a grant, oldest year first, and return its id.
 
     Raises ``UserError`` for a change to a transaction that holds something else too, or was seen on a statement.
     """
     session, receivables = unit.session, _load_receivables(unit, row)
-    existing = None if command.transaction_id is None else unit.get(Transaction, command.transaction_id)
-    splits = session.scalars(select(Split).filter_by(transaction_id=command.transaction_id or 0)).all()
+    existing = None if transaction_id is None else unit.get(Transaction, transaction_id)
+    splits = session.scalars(select(Split).filter_by(transaction_id=transaction_id or 0)).all()
     own = [split for split in splits if split.receivable_id in {receivable.id for receivable in receivables}]
     replaced = own or [split for split in splits if split.category_id == receivables[0].finance_category_id]
     drafts = [
@@ -199,12 +200,12 @@ def record_payment(unit: WriteUnit, row: GrantRow, command: SaveGrantInstalment,
         new = SaveTransaction(
             paid_on=on,
             splits=tuple(drafts),
-            account_id=command.account_id,
+            account_id=account_id,
             description=row.title,
             payer=row.funder,
         )
         return record_transaction(unit, new).id
-    account_id = existing.account_id and (command.account_id or existing.account_id)
+    account_id = existing.account_id and (account_id or existing.account_id)
     if (amount, on, account_id) != (sum(split.amount for split in replaced), existing.booked_on, existing.account_id):
         check_changeable(existing, is_shared=is_shared)
         existing.amount, existing.paid_on, existing.booked_on, existing.account_id = amount, on, on, account_id

@@ -719,7 +719,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                     check_not_duplicate_payment(unit, row, amount, on, is_tied=command.transaction_id is not None)
                 given_up = _choose_given_up(unit, row, command, existing, left - amount)
                 give_up(unit, row, min(row.given_up, given_up), on)
-                last_id = record_payment(unit, row, command, amount, on) - 1
+                last_id = record_payment(unit, row, command.transaction_id, command.account_id, amount, on) - 1
                 give_up(unit, row, given_up, on)
                 if command.kind is GrantStepKind.BALANCE and given_up < left - amount:
                     return  # not the last payment after all, so no planned balance is done

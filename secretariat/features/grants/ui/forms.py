@@ -297,7 +297,7 @@ def open_action_budget_form(page: Page, overview: GrantsOverview, detail: GrantD
             subsidy_id=row.id, version=row.version, year=year, amounts={int(key): typed[key] for key in typed}
         ),
         send=page.context.opened.service(GrantsService).save_budget,
-        size=QSize(820, 640),
+        size=QSize(820, 560),
         draft_name=f"subsidy-budget:{row.id}:{year}",
     )
     dialog.begin(amounts)
