@@ -326,15 +326,17 @@ class TransactionsList(BookList[BookLine]):
             receipt = form.receipt_path if isinstance(form, TransactionForm) else None
             return form.build_command()
 
-        def save(command: SaveTransaction) -> tuple[int, date]:
-            return self.service.save(command, receipt), command.paid_on
+        def save(command: SaveTransaction) -> tuple[int, SaveTransaction]:
+            return self.service.save(command, receipt), command
 
         (beside or self).pane.edit_beside(form, titles[kind], build_command, save, then=self._show_saved)
 
-    def _show_saved(self, saved: tuple[int, date]) -> None:
-        transaction_id, self.last_date = saved
-        if not (self.filter.first_on or date.min) <= self.last_date <= (self.filter.last_on or date.max):
-            self.narrow(**self.get_year(self.last_date)._asdict())
+    def _show_saved(self, saved: tuple[int, SaveTransaction]) -> None:
+        transaction_id, command = saved
+        if command.id is None:  # the next one is probably on the same statement
+            self.last_date = command.paid_on
+        if not (self.filter.first_on or date.min) <= command.paid_on <= (self.filter.last_on or date.max):
+            self.narrow(**self.get_year(command.paid_on)._asdict())
         if self.isVisible():
             self.live.call_when_loaded(lambda: self.list.table.select_id(transaction_id))
 
