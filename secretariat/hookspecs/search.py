@@ -28,6 +28,7 @@ class SearchGroup(TextChoices):
     WORKS = "works", N_("Activities and objectives")
     NOTES = "notes", N_("Notes")
     PAYMENTS = "payments", N_("Payments")
+    TRANSACTIONS = "transactions", N_("Transactions")
     DOCUMENTS = "documents", N_("Documents")
 
 

@@ -16,6 +16,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
+from secretariat.features.bookkeeping.ui.transaction_forms import ReceivableForm
 from secretariat.features.dues.ui.due_and_payment_side_forms import build_cancel_payment_form
 from secretariat.features.members.importing.importable_fields import FIELDS, MemberImportField
 from secretariat.ui.kit.record_form import RecordForm
@@ -46,6 +47,8 @@ MEANING = {
     **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), DateTense.PAST),
     **dict.fromkeys(("embargo_on", "repeat_until", "day"), DateTense.COMING),
     "noted_on": DateTense.PAST,
+    "opened_on": DateTense.PAST,
+    (ReceivableForm, "called_on"): DateTense.PAST,
     "aid_on": DateTense.PAST,
     "voted_on": DateTense.PAST,
     "closes_on": DateTense.COMING,

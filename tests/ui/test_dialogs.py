@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.routes import MembersImportRoute, StatutesRoute
+from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
 from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.rates_view import NewRateDialog, NewSeasonDialog, open_new_season_dialog
@@ -224,6 +225,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.open_step_tool(MeetingStep.ROLL)),
     FormDialog: on_members(lambda acts, _rows: acts.change_state()),
     MemberConflictDialog: conflict,
+    ConversionNotesDialog: lambda window: ConversionNotesDialog(window.current_page(), ("Une note.",)).open(),
     GrantDossierDialog: lambda window: grants(window, 5).open_dossier(),
     GrantFilesDialog: lambda window: grants(window, 1).open_files(),
     TimelineEntryDialog: on_members(

@@ -20,6 +20,8 @@ from pytestqt.qtbot import QtBot
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.bookkeeping.ui.accountant_page
+import secretariat.features.bookkeeping.ui.accounts_and_categories
+import secretariat.features.bookkeeping.ui.transaction_forms
 import secretariat.features.charters.ui.forms
 import secretariat.features.committees.ui.editors
 import secretariat.features.committees.ui.page
@@ -80,6 +82,7 @@ from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAc
 from secretariat.features.association.commands import SetStatute, SetTemplate
 from secretariat.features.association.models import Association, AssociationSignatory
 from secretariat.features.bank.commands import MatchLine
+from secretariat.features.bookkeeping.transaction_routes import AccountListRoute
 from secretariat.features.charters.commands import RecordLobbyingApproach, RecordSignatures
 from secretariat.features.charters.models import CharterSignature
 from secretariat.features.committees.commands import EndMandate, NameOfficers, RecordDeclaration
@@ -107,6 +110,7 @@ from secretariat.features.events.commands.tickets import (
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.finance.rules import CategoryKey, PaymentMethod
+from secretariat.features.finance.models import Account, Transaction
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift
 from secretariat.features.gifts.models import TaxEntitlement
 from secretariat.features.grants.commands import ShareExpenses
@@ -205,6 +209,7 @@ from tests.helpers.discovery import (
 )
 from tests.helpers.services.grants import book
 from tests.helpers.ui import project_forms, rare_forms
+from tests.helpers.ui.book_driver import show_book
 from tests.helpers.ui.every_form import minutes, the_limits
 from tests.helpers.ui.forms import (
     WindowAction,
@@ -433,6 +438,19 @@ def edit_entitlement(window: MainWindow) -> int:
     return 1
 
 
+def edit_transaction(window: MainWindow) -> int:
+    shown = show_book(window).transactions
+    row = next(row for row in shown.rows if row.expense and row.transaction.name)
+    shown.edit(row)
+    return row.id
+
+
+def edit_account(window: MainWindow) -> int:
+    shown = show_book(window, AccountListRoute()).accounts
+    shown.edit(shown.rows[0])
+    return shown.rows[0].id
+
+
 EDITORS = (
     Edited(
         form_source=secretariat.features.gifts.ui.forms,
@@ -441,6 +459,20 @@ EDITORS = (
         typed="signatory_name",
         other="signatory_title",
         opener=edit_entitlement,
+        form_source=secretariat.features.bookkeeping.ui.transaction_forms,
+        tab="accounts",
+        kind=Transaction,
+        typed="note",
+        other="description",
+        opener=edit_transaction,
+    ),
+    Edited(
+        form_source=secretariat.features.bookkeeping.ui.accounts_and_categories,
+        tab="accounts",
+        kind=Account,
+        typed="name",
+        other="number",
+        opener=edit_account,
     ),
     Edited(
         form_source=secretariat.features.charters.ui.forms,

@@ -31,6 +31,8 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.features.bank.ui.statement_and_balance_pane import AccountPane
 from secretariat.features.bookkeeping.ui.accountant_page import PeriodField
+from secretariat.features.bookkeeping.ui.accounts_and_categories import open_opening_balances_form
+from secretariat.features.bookkeeping.ui.transaction_forms import BookForm
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, OtherMemberLine
@@ -84,6 +86,8 @@ ELSEWHERE = {
     LabelSheetDialog: "below: gives a paper, and records nothing",
     OfficeElectionForm: "test_office_election_dialog.py: it needs a meeting that was held and is not signed",
     CommitteesPage._ask_past_day: "test_committees_page.py: one date, of a ratification or a declaration",
+    BookForm: "the base of three forms that are walked",
+    open_opening_balances_form: "test_transactions_page.py: the demonstration has its opening balances",
     OfficersForm: "test_first_assembly.py: the demonstration has its officers",
     ask_missing_sender: "test_first_assembly.py: the demonstration has its address",
     WorkstationSection: "no button: each field holds as soon as it is chosen",
@@ -91,6 +95,7 @@ ELSEWHERE = {
 MONEY_ELSEWHERE = {
     AccountPane: "test_bank.py: the balance, with a doubled key",
     secretariat.features.bank.ui.line_match_pane._ShareEditor: "test_bank.py: shares, with a double click",
+    BookForm.add_amount: "in the forms of that file",
     BracketRow: "sent with the form of the scale",
     ImportRateRow: "sent with the import",
     RateLine: "sent with the page that holds the rates",

@@ -31,6 +31,7 @@ import secretariat.db.verified_copy
 import secretariat.features.accounting.documents
 import secretariat.features.accounting.service
 import secretariat.features.association.default_letter_texts
+import secretariat.features.bookkeeping.ui.transactions_list
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.page
 import secretariat.features.evoting.service
@@ -131,6 +132,7 @@ OPENERS = {
     secretariat.features.meetings.ui.meeting_actions: "a new copy of a document",
     secretariat.features.member_directory.ui.note_and_attachment_actions: "a new copy of a file of a record",
     secretariat.features.evoting.ui.export_import_dialog: "a new copy of a file of votes",
+    secretariat.features.bookkeeping.ui.transactions_list: "a new copy of a receipt",
     secretariat.features.charters.ui.page: "a new copy of a proof or a document",
     secretariat.ui.pdf_preview_and_printing: "a PDF that was just written",
     secretariat.features.search.ui.open_document: "a new copy of a document",

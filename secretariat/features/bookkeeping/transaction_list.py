@@ -207,7 +207,7 @@ def iter_transaction_entries(session: Session, _now: datetime, _today: date) -> 
         label, name = transaction.description, party_name or transaction.payer
         detail = join_details(format_money(abs(transaction.amount), currency), name)
         yield SearchEntry(
-            SearchGroup.PAYMENTS,
+            SearchGroup.TRANSACTIONS,
             TransactionsRoute(TransactionFilter(ids=(transaction.id,)), label),
             SearchEntrySource(label, detail),
             label,

@@ -83,12 +83,14 @@ class Menus:
 
     def _add_action(self, menu: QMenu, entry: MenuAction) -> None:
         if entry.name not in self.actions:
-            action = self.actions[entry.name] = QAction(entry.text, self._window)
-            action.setShortcuts([QKeySequence(key) for key in entry.keys])
+            action = self.actions[entry.name] = QAction(self._window)
             action.setAutoRepeat(False)  # holding Ctrl+Z would undo hours of work
             _connect(action, entry.run)
             self._window.addAction(action)  # its keys also work while the menus are hidden
-        menu.addAction(self.actions[entry.name])
+        action = self.actions[entry.name]
+        action.setText(entry.text)  # a tab's number changes when an earlier one is hidden
+        action.setShortcuts([QKeySequence(key) for key in entry.keys])
+        menu.addAction(action)
         self._entries.append((menu.title(), entry))
 
     def _add_choice(self, menu: QMenu, choice: MenuChoice) -> None:

@@ -67,6 +67,7 @@ class BookDriver:
                 index = next(index for index, option in enumerate(options) if option.startswith(text))
                 control.setCurrentIndex(index)
                 control.activated.emit(index)
+                self.hands.wait()
             else:
                 self.hands.type(text)
 

@@ -19,7 +19,19 @@ import secretariat.ui
 from secretariat.core.routes import CommitteesRoute, DuesRoute
 from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.association.rules import MeetingKind
+from secretariat.features.bookkeeping.transaction_routes import (
+    AccountListRoute,
+    FinanceCategoriesRoute,
+    NewReceivableRoute,
+)
 from secretariat.features.bookkeeping.ui.accountant_page import AccountingExportView, open_unlock_dialog
+from secretariat.features.bookkeeping.ui.accounts_and_categories import AccountsList, FinanceCategoriesList
+from secretariat.features.bookkeeping.ui.transaction_forms import (
+    ReceivableForm,
+    TransactionForm,
+    TransferForm,
+    ask_new_category,
+)
 from secretariat.features.charters.ui.forms import build_approach_form, build_signature_form, open_charter_dialog
 from secretariat.features.committees.ui.editors import CommitteeEditor, MandateEditor
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
@@ -41,6 +53,8 @@ from secretariat.features.events.ui.registration_and_ticket_forms import (
     open_ticket_payment_form,
     open_ticket_types_form,
 )
+from secretariat.features.finance.routes import NewTransactionRoute
+from secretariat.features.finance.rules import CategoryKind
 from secretariat.features.grants.ui.forms import (
     open_action_budget_form,
     open_expense_import_form,
@@ -476,6 +490,22 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, scale": [(ScaleView, in_scales)],
     "dues, rate": [(NewRateDialog, lambda window: NewRateDialog(window, window.context, "EUR", None).open())],
     "dues, unlocking": [(open_unlock_dialog, unlocking)],
+    "accounts": [
+        (TransactionForm, lambda window: window.go_to(NewTransactionRoute())),
+        (TransferForm, lambda window: window.go_to(NewTransactionRoute(kind=None))),
+        (ReceivableForm, lambda window: window.go_to(NewReceivableRoute())),
+    ],
+    "accounts, lists": [
+        (AccountsList.edit, lambda window: call_on_page(window, AccountListRoute(), lambda page: page.new_record())),
+        (
+            FinanceCategoriesList.edit,
+            lambda window: call_on_page(window, FinanceCategoriesRoute(), lambda page: page.new_record()),
+        ),
+        (
+            ask_new_category,
+            lambda window: ask_new_category(window.current_page(), CategoryKind.INCOME, lambda *_new: None),
+        ),
+    ],
     "events": [(EventForm, lambda window: window.new_record())],
     "events, copy": [(open_duplicate_dialog, duplicate_a_training)],
     "events, half-day": [(open_half_day_form, open_first_half_day)],

@@ -25,6 +25,7 @@ _ICONS = {
     SearchGroup.OCCASIONS: "meeting",
     SearchGroup.NOTES: "note",
     SearchGroup.PAYMENTS: "euro",
+    SearchGroup.TRANSACTIONS: "bank",
     SearchGroup.DOCUMENTS: "folder",
     SearchGroup.WORKS: "star",
 }

@@ -81,7 +81,7 @@ def test_opening_balances_are_asked_for_until_given_and_are_one_undo_step(book: 
     book.click(book.page.opening_button)
     book.save()
     assert book.form.invalid_keys() == ("balance_1",)
-    for text in ("1200", "45", "3000"):
+    for text in ("01/09/2026", "1200", "45", "3000"):
         book.hands.type(text)
         book.hands.press("Return")
     assert (book.balances(), book.page.opening_strip.isVisible()) == ("1200 · 3000 · 45", False)
@@ -121,7 +121,7 @@ def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_categ
     book.save(category_id="Dons")
     assert book.lines("label", "category", "income") == ["Alice Martin Cotisations, Dons 100"]
     assert (book.page.book.owed, book.balances()) == ((), "0 · 0 · 100")
-    assert [cheque.amount for cheque in book.app.dues.undeposited_cheques().cheques] == [100]
+    assert book.app.dues.undeposited_cheques().total == 100
 
 
 def test_a_cheque_needs_a_name_which_may_be_anybodys(book: BookDriver) -> None:
@@ -130,7 +130,12 @@ def test_a_cheque_needs_a_name_which_may_be_anybodys(book: BookDriver) -> None:
     assert book.form.invalid_keys() == ("party_id",)
     book.save(party_id="Jeanne Moreau", cheque_number="123")
     (row,) = book.app.finance.transactions(TransactionFilter())
-    assert (row.party_id, row.name, row.cheque_number, row.account) == (None, "Jeanne Moreau", "123", "Chèques à encaisser")
+    assert (row.party_id, row.name, row.cheque_number, row.account) == (
+        None,
+        "Jeanne Moreau",
+        "123",
+        "Chèques à encaisser",
+    )
 
 
 def test_a_claim_is_paid_from_its_list_and_an_expense_of_its_amount_offers_it(book: BookDriver) -> None:
@@ -208,10 +213,14 @@ def test_an_expense_of_another_year_is_shown_once_saved(book: BookDriver) -> Non
 
 def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) -> None:
     services = get_category_id(book, CategoryKey.SERVICES)
-    sale = SaveReceivable(called_on=TODAY, amount=Decimal(100), category_id=services, description="Stage", counterparty="X")
+    sale = SaveReceivable(
+        called_on=TODAY, amount=Decimal(100), category_id=services, description="Stage", counterparty="X"
+    )
     sale_id = book.app.finance.save_receivable(sale)
     with book.app.store.write("TVA") as unit:
-        unit.add(ReceivableAdjustment(receivable_id=sale_id, kind=AdjustmentKind.VAT, amount=Decimal(20), noted_on=TODAY))
+        unit.add(
+            ReceivableAdjustment(receivable_id=sale_id, kind=AdjustmentKind.VAT, amount=Decimal(20), noted_on=TODAY)
+        )
     show_book(book.window, ReceivablesRoute())
     for label in ("Stage", "TVA"):
         book.run_action(label, "Noter le paiement")
