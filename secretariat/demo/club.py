@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import date, time, timedelta
 from decimal import Decimal
@@ -126,7 +127,7 @@ def build_club_demo(app: Application, random: Random, progress: Progress) -> Non
     )
     season = app.association.period()
     club = _ClubBuilder(app, random, app.today, season, app.association.period(season.starts_on - timedelta(days=1)))
-    steps = (
+    steps: tuple[Callable[[], None], ...] = (
         club.add_members,
         club.add_dues,
         partial(create_demo_book, app, is_club=True),

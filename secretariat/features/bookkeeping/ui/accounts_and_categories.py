@@ -98,7 +98,8 @@ class AccountsList(BookList[AccountRow]):
 
     def list_actions(self, row: AccountRow) -> list[MenuItem]:
         route = TransactionsRoute(TransactionFilter(account_id=row.id))
-        actions = [self.get_edit_action(row), (_("See the transactions"), partial(self.context.go_to, route), True)]
+        actions = [self.get_edit_action(row)]
+        actions.append((_("See the transactions"), partial(self.context.go_to, route), True))
         if row.kind is AccountKind.CHEQUES:
             return actions
         text = _("Reopen the account") if row.is_closed else _("Close the account")

@@ -263,7 +263,8 @@ class TransactionForm(BookForm):
             "paid_on", _("Date"), edited.booked_on if edited else self.setting.on, tense=DateTense.PAST, span=6
         )
         self.set_required("paid_on", True)
-        self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else settled and abs(settled.balance), 6)
+        amount = edited.amount if edited else settled.balance if settled else None
+        self.add_amount("amount", _("Amount"), amount and abs(amount), 6)
         if kind is CategoryKind.INCOME:
             self._add_person(_("Received from"))
         self._offers = ComboField(self._list_offers([settled] if settled else []))
