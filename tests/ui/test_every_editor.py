@@ -459,6 +459,8 @@ EDITORS = (
         typed="signatory_name",
         other="signatory_title",
         opener=edit_entitlement,
+    ),
+    Edited(
         form_source=secretariat.features.bookkeeping.ui.transaction_forms,
         tab="accounts",
         kind=Transaction,
