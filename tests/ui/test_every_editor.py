@@ -109,8 +109,8 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
-from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.features.finance.models import Account, Transaction
+from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift
 from secretariat.features.gifts.models import TaxEntitlement
 from secretariat.features.grants.commands import ShareExpenses

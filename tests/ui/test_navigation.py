@@ -130,8 +130,8 @@ def test_a_tab_returns_to_its_last_page_and_keys_go_through_the_row(opened: Main
     hands.press("Ctrl+1", "Ctrl+3")
     assert opened.page_key == "payments"
     hands.press("Ctrl+Tab", "Ctrl+Tab")
-    assert opened.page_key == "accountant"
-    hands.press("Ctrl+4", "Ctrl+F")
+    assert opened.page_key == "debts"
+    hands.press("Ctrl+5", "Ctrl+F")
     assert opened.subtabs is not None
     assert opened.subtabs.current() == "event_list"
 
