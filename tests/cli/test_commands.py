@@ -300,7 +300,9 @@ def test_a_payment_that_exceeds_the_dues_names_the_option_that_keeps_the_rest(ru
     amount = str(Decimal(late["balance"]) + 10).replace(".", ",")
     refused = run("--db", demo, "dues", "pay", late["number"], amount)
     assert (refused.code, len(refused.err.splitlines())) == (1, 1)
-    assert refused.err.endswith("gardez le reste en avoir. Pour le garder\u00a0: --credit.\n")
+    assert refused.err.endswith(
+        "gardez le reste en avoir. Pour le garder\u00a0: --credit. Si c’est un don\u00a0: --gift.\n"
+    )
     assert run("--db", demo, "dues", "pay", late["number"], amount, "--credit").code == 0
 
 

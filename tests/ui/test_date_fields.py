@@ -17,7 +17,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.features.bookkeeping.ui.transaction_forms import ReceivableForm
-from secretariat.features.dues.ui.due_and_payment_side_forms import build_cancel_payment_form
+from secretariat.features.dues.ui.due_and_payment_side_forms import build_bounce_form, build_cancel_payment_form
 from secretariat.features.members.importing.importable_fields import FIELDS, MemberImportField
 from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
@@ -74,6 +74,8 @@ MEANING = {
     **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), DateTense.EITHER),
     **dict.fromkeys(("joined_on", "effective_on"), DateTense.ENTRY),
     (build_cancel_payment_form, "ended_on"): DateTense.PAST,
+    (build_bounce_form, "ended_on"): DateTense.PAST,
+    "deposited_on": DateTense.PAST,
 }
 
 

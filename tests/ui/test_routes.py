@@ -66,6 +66,8 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
         "mailing_id": write_to(app, Channel.EMAIL) if kind is MailingRoute else 0,
         "year": app.association.period().year,
         "payment_ids": tuple(payment.id for payment in app.dues.payments()[:1]),
+        "receivable_ids": tuple(due.id for due in app.dues.campaign_detail().rows if due.paid)[:1],
+        "receivable_id": app.dues.debts()[0].id,
         "pledge_id": app.service(ChartersService).charters()[0].id,
         "release_id": app.service(PressService).releases()[0].id,
         "project_id": 1,

@@ -16,7 +16,7 @@ from secretariat.features.dues.rules.expected_payments import ScheduledInstalmen
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
-from secretariat.features.finance.rules import AdjustmentKind, PaymentMethod, PaymentReversal
+from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
 
 INVALID_PERCENT_MESSAGE = N_("Type a whole percentage from 1 to 100, for example 50.")
@@ -158,8 +158,9 @@ class CallMissingDues:
 class RecordPayment:
     """Record money received from a member, or from a ``payer`` who is not in the database.
 
-    ``allocation`` gives amounts by due id, possibly of other members; by default the payer's oldest dues are paid
-    first. An excess is rejected unless ``keep_credit`` keeps it for the member's next dues.
+    ``allocation`` gives amounts by receivable id, possibly of other people; by default the payer's oldest dues are
+    paid first, then places and sales. An excess is rejected unless it goes to ``rest_category`` (an id or a key), as a
+    gift does, or ``keep_credit`` keeps it for the member's next dues.
     Unless ``is_another`` is set, probable duplicates are rejected: the same amount on the same date, dues already
     covered by a held cheque, or a balance that no longer equals ``owed``. The same cheque of the same bank is always
     rejected. ``operation`` is an idempotency key. A cheque with a future ``deposit_from`` is held until it is put on a
@@ -180,6 +181,7 @@ class RecordPayment:
     note: str = ""
     allocation: Mapping[int, Decimal] | None = None
     keep_credit: bool = False
+    rest_category: CategoryKey | int | None = None
     owed: Decimal | None = None
     is_another: bool = False
 
@@ -222,6 +224,20 @@ class AllocatePaymentCredit:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class GiveCredit:
+    """Turn credit of the payment ``id`` into a gift from its payer. Raises ``ValidationError``."""
+
+    id: int
+    version: int
+    amount: Decimal
+    given_on: date
+
+    def __post_init__(self) -> None:
+        if self.amount <= 0:
+            raise ValidationError({"amount": UserError(N_("Type the amount."))})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AssignPayment:
     """Assign a payment to a member."""
 
@@ -244,7 +260,8 @@ class CancelPayment:
     """Cancel a payment with a reason; it keeps its number but no longer pays any due.
 
     ``ended_on`` is the bank date on which the money went back (default: today) and ``ending`` how it did. Without
-    either, the payment was an entry mistake and counts on no date outside locked periods.
+    either, the payment was an entry mistake and counts on no date outside locked periods. ``fee`` is what the bank
+    charged for a payment that bounced.
     """
 
     id: int
@@ -252,9 +269,13 @@ class CancelPayment:
     reason: str
     ended_on: date | None = None
     ending: PaymentReversal | None = None
+    fee: Decimal = ZERO
 
     def __post_init__(self) -> None:
         _check_reason(self)
+        if self.fee < 0 or (self.fee and self.ending is not PaymentReversal.BOUNCED):
+            message = N_("Type what the bank charged for the unpaid payment, or leave this empty.")
+            raise ValidationError({"fee": UserError(message)})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -349,9 +370,13 @@ class SetDueFollowUp:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordDebtorNote:
-    """Record a note of a conversation with a debtor; ``promised_on`` applies to all overdue dues."""
+    """Record a note of a conversation with a debtor; ``promised_on`` applies to all overdue dues.
+
+    Without ``is_about_dues``, it applies to the places and sales instead.
+    """
 
     party_id: int
+    is_about_dues: bool = True
     text: str
     promised_on: date | None = None
 

@@ -19,6 +19,7 @@ from secretariat.core.routes import DuesRoute, NewPaymentRoute, Route
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import (
     CallMissingDuesRoute,
+    CollectReceivableRoute,
     DuesScalesRoute,
     HeadcountsRoute,
     LateDuesRoute,
@@ -26,6 +27,7 @@ from secretariat.features.dues.routes import (
     NewDepositSlipRoute,
     SendDuesCallRoute,
     SendFormalNoticeRoute,
+    SendReceivableRemindersRoute,
     SendRemindersRoute,
 )
 from secretariat.features.dues.rows import CampaignDetail, CampaignRow
@@ -51,6 +53,7 @@ if TYPE_CHECKING:
 
 
 _PREPARE_DAYS = 45
+_MAX_NAMES = 3
 
 
 def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
@@ -101,6 +104,32 @@ def iter_debt_todos(debts: DebtsDetail) -> Iterator[TodoItem]:
             verb=_("See"),
             route=LateDuesRoute(),
         )
+
+
+def iter_other_debt_todos(debts: DebtsDetail, *, has_list: bool) -> Iterator[TodoItem]:
+    """Yield a to-do item for the places and sales that are late; ``has_list`` is whether « À encaisser » exists."""
+    if not (late := [debt for row in debts.others for debt in row.dues if debt.overdue]):
+        return
+    route: Route
+    verb, route = pgettext("dues", "Remind"), SendReceivableRemindersRoute()
+    if not (to_remind := debts.list_others_to_remind()):
+        verb, route = (_("See"), LateDuesRoute()) if has_list else (_("Collect"), CollectReceivableRoute(late[0].id))
+    names = list(dict.fromkeys(debt.name or debt.label for debt in late))
+    yield TodoItem(
+        key="other-debts",
+        urgency=Urgency.TODAY if to_remind else Urgency.WEEK,
+        owner=TodoOwner.TREASURER,
+        icon="euro",
+        tone="warn" if to_remind else "neutral",
+        title=_(
+            "{amount} to collect besides dues",
+            amount=format_money(sum((debt.overdue for debt in late), ZERO), debts.currency),
+        ),
+        detail=", ".join(names[:_MAX_NAMES]) + ("…" if len(names) > _MAX_NAMES else ""),
+        verb=verb,
+        route=route,
+        when=_("since {day}", day=format_short_day_month(min(debt.due_on for debt in late), debts.on)),
+    )
 
 
 def _build_letters_todo(

@@ -23,6 +23,8 @@ from secretariat.features.dues.routes import (
     SendDuesCorrectionsRoute,
     SendFormalNoticeRoute,
     SendReceiptsRoute,
+    SendReceivableReceiptsRoute,
+    SendReceivableRemindersRoute,
     SendRemindersRoute,
 )
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
@@ -224,10 +226,11 @@ PAGES.add(
 
 @TODO_ITEMS.implement(FEATURE, order=20)
 def _load_debt_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
-    from secretariat.features.dues.dashboard import iter_debt_todos
+    from secretariat.features.dues.dashboard import iter_debt_todos, iter_other_debt_todos
 
     app.dues.open_current_year()  # the window may have been open since last year
-    return iter_debt_todos(app.dues.debts_detail(now.date()))
+    debts = app.dues.debts_detail(now.date())
+    return (*iter_debt_todos(debts), *iter_other_debt_todos(debts, has_list=app.member_kind.has_organisations))
 
 
 @TODO_ITEMS.implement(FEATURE, order=21)
@@ -278,6 +281,10 @@ def _load_letters(app: Application, route: ComposerRoute, _added: Mapping[int, s
             return app.dues_letters.prepare_formal_notices(party_ids)
         case SendRemindersRoute(party_ids):
             return app.dues_letters.prepare_reminders(party_ids)
+        case SendReceivableRemindersRoute(receivable_ids):
+            return app.dues_letters.prepare_payment_reminders(receivable_ids)
+        case SendReceivableReceiptsRoute(receivable_ids):
+            return app.dues_letters.prepare_receivable_receipts(receivable_ids)
         case SendReceiptsRoute(payment_ids):
             return app.dues_letters.prepare_receipts(payment_ids)
         case SendDuesCertificatesRoute(year, party_ids):

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
-from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from secretariat.core.registry import Hook
@@ -14,7 +13,6 @@ if TYPE_CHECKING:
 
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import ReadUnit
-    from secretariat.features.dues.rows.deposit_slips_and_batches import UnpaidTicket
     from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
     from secretariat.features.mail.rows import Enclosure
 
@@ -31,8 +29,5 @@ CALL_ENCLOSURES: Hook[Callable[[Store, ReadUnit, int, Collection[int]], Iterable
 ASSEMBLY_VOTES: Hook[Callable[[Session, date], AssemblyVotes]] = Hook()
 """Return the resolutions that may adopt a scale, as of a date."""
 
-UNPAID_TICKETS: Hook[Callable[[Session], Mapping[int, Sequence[UnpaidTicket]]]] = Hook()
-"""Return by party id what is owed for events, so that this money is not entered as dues."""
-
-UNBANKED_TICKET_CHEQUES: Hook[Callable[[Session], Sequence[Decimal]]] = Hook()
-"""Return the amounts of the cheques received for events, which go to the bank without a deposit slip."""
+DEBTOR_EMAILS: Hook[Callable[[Session], Mapping[int, str]]] = Hook()
+"""Return by receivable id the e-mail address of a debtor who is not in the directory."""

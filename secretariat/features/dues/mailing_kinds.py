@@ -12,6 +12,7 @@ from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     has_cancelled_invoice,
     has_debt_changed,
     has_new_headcounts,
+    has_other_debt_changed,
     has_reversed_payment,
 )
 from secretariat.features.dues.routes import MemberDuesRoute
@@ -23,6 +24,7 @@ from secretariat.features.dues.text.letter_template_types import (
     DUES_REMINDER,
     FORMAL_NOTICE,
     HEADCOUNT_REQUEST,
+    PAYMENT_REMINDER,
     RECEIPT,
 )
 from secretariat.features.mail.composer_hookspecs import MAX_SAMPLE_RECIPIENTS, LetterTemplate
@@ -42,6 +44,8 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
         yield from map(letters.prepare_calls if template is DUES_CALL else letters.prepare_certificates, years)
     elif template in (DUES_REMINDER, FORMAL_NOTICE):
         yield letters.prepare_reminders() if template is DUES_REMINDER else letters.prepare_formal_notices()
+    elif template is PAYMENT_REMINDER:
+        yield letters.prepare_payment_reminders([debt.id for debt in app.dues.other_debts()[:MAX_SAMPLE_RECIPIENTS]])
     elif template is RECEIPT:
         yield letters.prepare_receipts([row.id for row in app.dues.payments()[:MAX_SAMPLE_RECIPIENTS]])
     elif years:
@@ -50,7 +54,7 @@ def _iter_samples(app: Application, template: TemplateType) -> Iterator[Correspo
 
 def find_dues_field_route(field: MergeField, _text: Correspondence, party_id: int) -> Route | None:
     """Return the member's dues as the place to edit a merge field that comes from them."""
-    return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES else None
+    return MemberDuesRoute(party_id) if field.origin is MergeFieldOrigin.DUES and party_id > 0 else None
 
 
 _declare = partial(LetterTemplate, group=N_("Dues"), iter_samples=_iter_samples, find_field_route=find_dues_field_route)
@@ -64,6 +68,7 @@ KINDS = (
     _declare(template=DUES_CORRECTION, stale_checks=_DEBT_CHECKS, is_for_organisations=True),
     _declare(template=DUES_REMINDER, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
     _declare(template=FORMAL_NOTICE, stale_checks=_DEBT_CHECKS, on_queued=check_no_concurrent_reminders),
+    _declare(template=PAYMENT_REMINDER, stale_checks={has_other_debt_changed: StaleReason.OWED}),
     _declare(template=RECEIPT, stale_checks=_PAYMENT_CHECKS),
     _declare(template=CERTIFICATE, stale_checks=_PAYMENT_CHECKS),
     MailingKind(name=COPY_MAILING_KIND, stale_checks={has_cancelled_invoice: StaleReason.OWED}),

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.i18n import N_, ngettext
 from secretariat.core.routes import EventRoute, EventsRoute, NewEventRoute
+from secretariat.features.dues.hookspecs import DEBTOR_EMAILS
 from secretariat.features.events import FEATURE
 from secretariat.features.events.routes import (
     CalendarRoute,
@@ -169,6 +170,13 @@ def _load_events_figure(app: Application, now: datetime) -> KeyFigure:
 
 
 KEY_FIGURES.add(FEATURE, KeyFigureSource("events", _load_events_figure), order=30)
+
+
+@DEBTOR_EMAILS.implement(FEATURE)
+def _load_guest_emails(session: Session) -> dict[int, str]:
+    from secretariat.features.events.queries.letter_recipients import load_guest_emails
+
+    return load_guest_emails(session)
 
 
 @MAILING_KINDS.implement(FEATURE, order=30)

@@ -31,7 +31,7 @@ from PySide6.QtGui import (
     QPaintEvent,
     QResizeEvent,
 )
-from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView, QMenu, QTableView, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView, QMenu, QTableView, QToolTip, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import name_key
@@ -712,6 +712,9 @@ class RowTableView(QTableView):
         elif key == Qt.Key.Key_F2 and row is not None:
             self.select_action_rows()
             self.edit_requested.emit(row)
+        elif key == Qt.Key.Key_Delete and not self._several and len(self.selected_rows()) > 1:
+            place = self.viewport().mapToGlobal(self.visualRect(self.currentIndex()).center())
+            QToolTip.showText(place, _("Select only one line for this action."), self)
         elif key == Qt.Key.Key_Delete and self.select_action_rows():
             call_unless_busy(self, lambda: self.remove_requested.emit(self.selected_rows()))
         elif is_heading and key in (Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Space):

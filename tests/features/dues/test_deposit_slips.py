@@ -197,12 +197,12 @@ def test_a_kept_cheque_is_received_from_its_deposit_slip_on_and_kept_again_when_
     clock.instant = JULY
     assert (app.dues.undeposited_cheques().since, due_of(app, company).balance) == (KEPT_UNTIL, 300)
     assert [share.left for share in app.dues.payment_batch([kept]).lines[0].shares] == [0]
-    before = dump_tables(app.store)["split"]
+    before = app.dues.payments(), app.finance.accounts()
     deposit_slip = app.dues.create_deposit_slip([kept])
     assert due_of(app, company).balance == 0
     assert company in {row.party_id for row in app.dues.debts(date(2027, 7, 4))}
     app.dues.undo_deposit_slip(deposit_slip.id)
-    assert dump_tables(app.store)["split"] == before
+    assert (tuple(replace(row, version=1) for row in app.dues.payments()), app.finance.accounts()) == before
 
 
 def test_a_kept_cheque_stays_in_sight_until_its_day_and_tells_what_was_paid_otherwise(

@@ -6,6 +6,8 @@ They use the same containers as other forms, so only double clicks and date fiel
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
 from decimal import Decimal
 from typing import Any
 
@@ -14,12 +16,15 @@ from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.bookkeeping.ui.accountant_page import open_account_numbers_dialog
 from secretariat.features.charters.ui.forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.routes import PaymentRoute
+from secretariat.features.dues.routes import NewDepositSlipRoute, PaymentRoute
+from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_assign_payment_form,
+    build_bounce_form,
     build_cancel_due_form,
     build_cancel_payment_form,
     build_follow_up_form,
+    build_gift_form,
     build_refund_form,
 )
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
@@ -102,11 +107,23 @@ def _mark_a_debtor_paid(window: MainWindow) -> None:
     ask_and_mark_paid(window, window.context, [window.context.opened.dues.debts()[0].party_id])
 
 
+def _date_a_deposit_slip(window: MainWindow) -> None:
+    app = window.context.opened
+    day, method = app.today - timedelta(days=1), PaymentMethod.CHEQUE
+    app.dues.record_payment(
+        RecordPayment(payer="Luc Roy", paid_on=day, amount=Decimal(9), method=method, is_another=True)
+    )
+    settle(window)
+    batch = _go_to(window, NewDepositSlipRoute()).batch
+    settle(window)
+    batch.print_deposit_slip()
+
+
 def _make_credit_opener(button: str) -> WindowAction:
     def opener(window: MainWindow) -> None:
         app = window.context.opened
         paid = RecordPayment(party_id=2, paid_on=app.today, amount=Decimal(9000), keep_credit=True, is_another=True)
-        payment_id = app.dues.record_payment(paid)
+        payment_id = app.dues.record_payment(replace(paid, method=PaymentMethod.CHEQUE) if button == "bounce" else paid)
         settle(window)
         getattr(_go_to(window, PaymentRoute(payment_id)).payments.inspector, button).click()
 
@@ -214,11 +231,13 @@ def open_grant_story(window: MainWindow) -> None:
 
 
 RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
-    "dues, paid": [(MarkPaidDialog, _mark_a_debtor_paid)],
+    "dues, paid": [(MarkPaidDialog, _mark_a_debtor_paid), (DepositSlipDialog, _date_a_deposit_slip)],
     "dues, rare": [
         (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),
         (build_cancel_due_form, _make_due_opener("Annuler la cotisation")),
         (build_refund_form, _with_values(_make_credit_opener("refund"), amount=Decimal(10))),
+        (build_gift_form, _with_values(_make_credit_opener("gift"), amount=Decimal(10))),
+        (build_bounce_form, _make_credit_opener("bounce")),
         (build_assign_payment_form, _make_credit_opener("assign")),
         (build_cancel_payment_form, _make_credit_opener("cancel")),
         (open_account_numbers_dialog, _with_values(open_account_numbers, **{"512000": "512100"})),

@@ -27,7 +27,9 @@ from secretariat.features.dues.rows import DueRow, format_due_status
 from secretariat.features.dues.rules import split_payment
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.finance.rules import ZERO, AdjustmentKind, PaymentMethod
+from secretariat.features.dues.text import describe_payment_parts
+from secretariat.features.finance.cli import find_by_name
+from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod
 from secretariat.features.mail.cli import send_letters
 from secretariat.features.members.cli import find_member_id
 from secretariat.features.members.rules import Channel
@@ -68,6 +70,10 @@ def add_commands(commands: Any) -> None:
     pay_parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("it is the cheque of this number"))
     pay_parser.add_argument("--bank", default="", metavar="TEXT")
     pay_parser.add_argument("--credit", action="store_true", help=_("keep what exceeds the dues as credit"))
+    pay_parser.add_argument("--gift", action="store_true", help=_("what exceeds the amount owed is a gift"))
+    pay_parser.add_argument("--category", default="", metavar=_("NAME"), help=_("or an income of this category"))
+    pay_parser.add_argument("--whole", action="store_true", help=_("the whole amount is that gift or income"))
+    pay_parser.add_argument("--account", default="", metavar=_("NAME"))
     pay_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     pay_parser.add_argument(
         "--for",
@@ -97,11 +103,15 @@ def add_commands(commands: Any) -> None:
 
 
 def list_debts(context: CommandContext, arguments: Any) -> None:
-    """Print the unpaid dues of all years as of a date, today by default."""
+    """Print the unpaid dues of all years, then the unpaid places and sales, as of a date, today by default."""
     app = context.app
-    rows = app.dues.debts(parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today)
+    on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    dues, others = app.dues.debts(on), app.dues.other_debts(on)
+    rows = (*dues, *others)
     if arguments.json:
-        echo_json_rows(rows, "number name names reference year label called paid balance overdue due_on standing")
+        echo_json_rows(
+            rows, "number name names reference year label called paid balance overdue due_on standing is_due"
+        )
         return
     currency_code = app.association.detail().currency
     echo_table(
@@ -118,9 +128,13 @@ def list_debts(context: CommandContext, arguments: Any) -> None:
             for row in rows
         ],
     )
-    count = len({party_id for row in rows for party_id in row.party_ids})
-    owed = format_money(sum((row.balance for row in rows), ZERO), currency_code)
+    count = len({party_id for row in dues for party_id in row.party_ids})
+    owed, other_owed = (
+        format_money(sum((row.balance for row in part), ZERO), currency_code) for part in (dues, others)
+    )
     echo(ngettext("{count} member owes {owed}.", "{count} members owe {owed}.", count, owed=owed))
+    if others:
+        echo(_("{amount} to collect besides dues", amount=other_owed))
 
 
 def list_dues(context: CommandContext, arguments: Any) -> None:
@@ -232,7 +246,14 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
     amount = parse_amount(arguments.amount, currency_unit)
     party_id = None if arguments.unknown else find_member_id(app, arguments.number)
     debtors = [find_member_id(app, number) for number in arguments.debtors]
-    charges = [due.charge for debtor in debtors for due in app.dues.payment_draft(debtor).dues]
+    drafts = [app.dues.payment_draft(debtor) for debtor in debtors]
+    charges = [due.charge for draft in drafts for due in (*draft.dues, *draft.others)]
+    category = (
+        find_by_name(app.dues.payment_destinations().categories, arguments.category).id if arguments.category else None
+    )
+    rest_category = category or (CategoryKey.GIFTS if arguments.gift else None)
+    if arguments.whole and (rest_category is None or debtors):
+        raise UserError(N_("--whole goes with --gift or --category, and without --for."))
     command = RecordPayment(
         party_id=party_id,
         payer=arguments.number if arguments.unknown else "",
@@ -242,21 +263,23 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
         cheque_number=arguments.cheque,
         bank=arguments.bank,
         reference=arguments.reference,
-        allocation=split_payment(amount, charges).parts if debtors else None,
+        allocation=split_payment(amount, charges).parts if debtors or arguments.whole else None,
+        rest_category=rest_category,
+        account_id=find_by_name(app.finance.accounts(), arguments.account).id if arguments.account else None,
         keep_credit=arguments.credit,
         is_another=arguments.again,
         deposit_from=parse_date(arguments.bank_from, DateTense.COMING, today) if arguments.bank_from else None,
         operation=arguments.operation,
     )
     try:
-        app.dues.record_payment(command)
+        payment_id = app.dues.record_payment(command)
     except OverpaidError as error:
-        raise OverpaidError(N_("{refusal} To keep it: --credit."), refusal=error) from error
+        raise OverpaidError(N_("{refusal} To keep it: --credit. If it is a gift: --gift."), refusal=error) from error
     except DuplicatePaymentError as error:
         raise DuplicatePaymentError(N_("{refusal} If this is another one: --again."), refusal=error) from error
     for debtor_id in debtors or filter(None, [party_id]):
         draft = app.dues.payment_draft(debtor_id)
-        owed = sum((due.charge.balance for due in draft.dues if due.reference), ZERO)
+        owed = sum((due.charge.balance for due in (*draft.dues, *draft.others) if due.reference), ZERO)
         echo(
             _(
                 "Payment recorded for {name}; left to pay: {balance}.",
@@ -264,7 +287,10 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
                 balance=format_money(owed, currency_unit),
             )
         )
-    if arguments.unknown:
+    (payment,) = app.dues.payments(ids=[payment_id])
+    if any(not part.is_due for part in payment.parts):
+        echo(_("Allocated to {references}", references=", ".join(describe_payment_parts(payment, currency_unit.code))))
+    elif arguments.unknown:
         echo(_("Payment recorded; “payments share” gives it to the dues that it is for."))
 
 
@@ -327,6 +353,7 @@ def add_letter_commands(commands: Any) -> None:
     """Register the ``calls``, ``reminders`` and ``receipts`` commands."""
     calls = add_command(commands, "calls", write_calls, _("write the calls for the dues of a year"), has_json=True)
     reminders = add_command(commands, "reminders", write_reminders, _("remind those who are late"), has_json=True)
+    reminders.add_argument("--other", action="store_true", help=_("for places and sales instead of dues"))
     reminders.add_argument("--notice", action="store_true", help=_("give formal notice to who had the reminders"))
     receipts = add_command(commands, "receipts", write_receipts, _("write receipts of payments"), has_json=True)
     receipts.add_argument("--certificate", action="store_true", help=_("certify that the dues of the year are paid"))
@@ -348,9 +375,10 @@ def write_calls(context: CommandContext, arguments: Any) -> None:
 def write_reminders(context: CommandContext, arguments: Any) -> None:
     """Print or send reminders, or formal notices, to members whose dues are late."""
     letters = context.app.dues_letters
-    _print_or_send(
-        context, letters.prepare_formal_notices() if arguments.notice else letters.prepare_reminders(), arguments
-    )
+    if arguments.notice and arguments.other:
+        raise UserError(N_("A formal notice is for dues only."))
+    prepare = letters.prepare_formal_notices if arguments.notice else letters.prepare_reminders
+    _print_or_send(context, letters.prepare_payment_reminders() if arguments.other else prepare(), arguments)
 
 
 def write_receipts(context: CommandContext, arguments: Any) -> None:

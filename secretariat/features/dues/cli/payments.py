@@ -16,12 +16,16 @@ from secretariat.features.dues.commands import (
     AllocatePaymentCredit,
     AssignPayment,
     CancelPayment,
+    GiveCredit,
     RecordChequeDeposit,
     RefundCredit,
 )
+from secretariat.features.dues.queries.other_debts import build_charge
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rules import split_payment
-from secretariat.features.finance.rules import PaymentReversal
+from secretariat.features.dues.text import describe_payment_parts
+from secretariat.features.finance.cli import find_by_name
+from secretariat.features.finance.rules import ZERO, PaymentReversal
 from secretariat.features.members.cli import find_member_id
 
 if TYPE_CHECKING:
@@ -30,7 +34,7 @@ if TYPE_CHECKING:
 
 _JSON_KEYS = (
     "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "
-    "kept_until slip=deposit_slip cancelled_on cancel_reason ending received"
+    "kept_until slip=deposit_slip cancelled_on cancel_reason ending received gift"
 )
 
 
@@ -49,7 +53,8 @@ def add_commands(commands: Any) -> None:
     refund_parser = add_command(
         payments, "refund", refund_credit, _("note that credit of a payment was paid back by transfer")
     )
-    for parser in (share_parser, assign_parser, bank_parser, cancel_parser, refund_parser):
+    give_parser = add_command(payments, "give", give_credit, _("turn the credit of a payment into a gift"))
+    for parser in (share_parser, assign_parser, bank_parser, cancel_parser, refund_parser, give_parser):
         parser.add_argument("number", metavar="PAI-…")
         parser.add_argument("--json", action="store_true")
     share_parser.add_argument("references", nargs="+", metavar="COT-…")
@@ -58,8 +63,9 @@ def add_commands(commands: Any) -> None:
     cancel_parser.add_argument(
         "--ending", choices=[ending.value for ending in PaymentReversal], help=_("unless it was a mistake")
     )
+    cancel_parser.add_argument("--fee", default="", metavar=_("AMOUNT"), help=_("what the bank charged if it bounced"))
     refund_parser.add_argument("amount", metavar=_("AMOUNT"))
-    for parser in (bank_parser, cancel_parser, refund_parser):
+    for parser in (bank_parser, cancel_parser, refund_parser, give_parser):
         parser.add_argument("--on", metavar=_("DATE"), default="")
 
 
@@ -69,7 +75,7 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         echo_json_rows(rows, _JSON_KEYS)
         return
-    allocation_texts = (_("Cancelled") if row.cancelled_on else row.allocated_to for row in rows)
+    allocation_texts = (_("Cancelled") if row.cancelled_on else _format_parts(row, currency_code) for row in rows)
     echo_table(
         (_("Receipt n°"), _("Date"), _("Member"), _("Amount"), _("Allocated to")),
         [
@@ -88,10 +94,11 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
 def allocate_payment(context: CommandContext, arguments: Any) -> None:
     """Allocate a payment's remaining credit to the given dues, oldest first."""
     app, row = context.app, find_payment_by_number(context.app, arguments.number)
-    debtor_ids = {find_due_by_reference(app, reference).party_id for reference in arguments.references}
+    others = {debt.reference: debt for debt in app.dues.other_debts() if debt.reference in arguments.references}
+    debtor_ids = {find_due_by_reference(app, text).party_id for text in arguments.references if text not in others}
     dues = [due for party_id in debtor_ids for due in app.dues.payment_draft(party_id).dues]
     charges = [due.charge for due in dues if due.reference in arguments.references]
-    parts = split_payment(row.credit, charges).parts
+    parts = split_payment(row.credit, [*charges, *map(build_charge, others.values())]).parts
     app.dues.allocate_payment_credit(AllocatePaymentCredit(id=row.id, version=row.version, allocation=parts))
     _echo_payment(app, arguments)
 
@@ -120,6 +127,7 @@ def cancel_payment(context: CommandContext, arguments: Any) -> None:
         "reason": arguments.reason,
         "ended_on": ended_on,
         "ending": arguments.ending and PaymentReversal(arguments.ending),
+        "fee": parse_amount(arguments.fee, get_currency(app.association.detail().currency)) if arguments.fee else ZERO,
     }
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, **fields))
     _echo_payment(app, arguments, _("Payment {number} cancelled", number=row.number))
@@ -132,6 +140,20 @@ def refund_credit(context: CommandContext, arguments: Any) -> None:
     amount = parse_amount(arguments.amount, get_currency(app.association.detail().currency))
     app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=amount, refunded_on=refunded_on))
     _echo_payment(app, arguments)
+
+
+def give_credit(context: CommandContext, arguments: Any) -> None:
+    """Turn all of a payment's credit into a gift."""
+    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    if not row.credit:
+        raise NotFoundError(N_("Nothing is left of the payment {number}."), number=row.number)
+    given_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    app.dues.give_credit(GiveCredit(id=row.id, version=row.version, amount=row.credit, given_on=given_on))
+    _echo_payment(app, arguments)
+
+
+def _format_parts(row: PaymentRow, currency_code: str) -> str:
+    return ", ".join(describe_payment_parts(row, currency_code, with_references=True))
 
 
 def find_payment_by_number(app: Application, number: str) -> PaymentRow:
@@ -153,7 +175,7 @@ def _echo_payment(app: Application, arguments: Any, message: str = "") -> None:
         or _(
             "{number} went to {references}; {credit} kept as credit.",
             number=row.number,
-            references=row.allocated_to or "—",
+            references=_format_parts(row, currency_code) or "—",
             credit=format_money(row.credit, currency_code),
         )
     )
@@ -171,6 +193,8 @@ def add_deposit_slip_commands(commands: Any) -> None:
         has_json=True,
     )
     make_parser.add_argument("numbers", nargs="*", metavar="PAI-…")
+    make_parser.add_argument("--on", metavar=_("DATE"), default="")
+    make_parser.add_argument("--account", metavar=_("NAME"), default="")
     print_parser = add_command(
         deposit_slips, "print", print_deposit_slip, _("write the two copies of a slip"), has_json=True
     )
@@ -214,9 +238,13 @@ def list_deposit_slips(context: CommandContext, arguments: Any) -> None:
 
 def create_deposit_slip(context: CommandContext, arguments: Any) -> None:
     """Put the given cheques, or all undeposited ones, on a new deposit slip."""
-    app, waiting = context.app, context.app.dues.undeposited_cheques()
+    app = context.app
+    on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    waiting = app.dues.undeposited_cheques(on)
     deposit_slip = app.dues.create_deposit_slip(
-        [find_payment_by_number(app, number).id for number in arguments.numbers] or waiting.ids
+        [find_payment_by_number(app, number).id for number in arguments.numbers] or waiting.ids,
+        find_by_name(app.finance.accounts(), arguments.account).id if arguments.account else None,
+        on,
     )
     if arguments.json:
         echo_json({"number": deposit_slip.number, "cheques": deposit_slip.cheque_count, "total": deposit_slip.total})

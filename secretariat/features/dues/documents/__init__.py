@@ -29,9 +29,9 @@ def build_dues_table(dues: Sequence[DueRow], currency: str) -> LetterTable:
 
     return LetterTable(
         titles=(
-            pgettext("one year", "Dues"),
+            pgettext("one year", "Dues") if dues[0].is_due else _("For"),
             _("Reference"),
-            _("Owed since") if all(due.is_automatic for due in dues) else _("Called on"),
+            _("Owed since") if all(due.is_automatic or not due.is_due for due in dues) else _("Called on"),
             _("Amount"),
             _("Received"),
             _("Left to pay"),
@@ -60,22 +60,20 @@ def build_dues_table(dues: Sequence[DueRow], currency: str) -> LetterTable:
 
 
 def build_payments_table(payments: Sequence[PaymentRow], currency: str) -> LetterTable:
-    """Build a letter table with one row per payment and per refund.
+    """Build a letter table with one row per payment and per refund, or per part if a payment is not only for dues.
 
     The payment number serves as the receipt number.
     """
     total = sum((payment.received for payment in payments), ZERO)
     rows: list[tuple[str, ...]] = []
     for payment in payments:
-        rows.append(
-            (
-                payment.number,
-                format_short_date(payment.paid_on),
-                format_payment_method(payment.method, payment.cheque_number),
-                payment.allocated_to or NOTHING,
-                format_money(payment.amount, currency),
-            )
-        )
+        parts = [(payment.allocated_to or NOTHING, payment.amount)]
+        if not all(part.is_due for part in payment.parts):
+            parts = [(part.reference if part.is_due else part.label, part.amount) for part in payment.parts]
+            if rest := payment.amount - sum(amount for _text, amount in parts):
+                parts.append((pgettext("payment", "Credit"), rest))
+        day, method = format_short_date(payment.paid_on), format_payment_method(payment.method, payment.cheque_number)
+        rows += [(payment.number, day, method, text, format_money(amount, currency)) for text, amount in parts]
         rows += [
             (
                 payment.number,

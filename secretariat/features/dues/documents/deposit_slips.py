@@ -8,11 +8,12 @@ from itertools import accumulate
 
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.core.locale_formatting import format_date, format_iban, format_money
+from secretariat.core.locale_formatting import format_date, format_iban, format_money, join_details
 from secretariat.core.money import get_currency
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.dues.rows.deposit_slips_and_batches import DepositSlipRow, PaymentBatchLine
+from secretariat.features.dues.text import describe_payment_parts
 from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face
@@ -77,12 +78,16 @@ _BLANK_LINE = "…" * 30
 
 
 def build_deposit_slip_document(
-    association: AssociationDetail, logo: bytes | None, deposit_slip: DepositSlipRow, lines: Sequence[PaymentBatchLine]
+    association: AssociationDetail,
+    logo: bytes | None,
+    deposit_slip: DepositSlipRow,
+    lines: Sequence[PaymentBatchLine],
+    account_name: str = "",
 ) -> DepositSlipContent:
     """Build a cheque deposit slip in two copies, for the bank and for the association.
 
-    The association's copy also lists the dues paid by each cheque. An unknown account is left blank to be filled in by
-    hand.
+    The association's copy also says what each cheque pays. An unknown account number is left blank to be filled in
+    by hand.
     """
     unit, account = get_currency(association.currency), deposit_slip.account or association.iban
     rows = [
@@ -106,7 +111,8 @@ def build_deposit_slip_document(
         PdfColumn(title=pgettext("payment", "Amount"), width=24, align=Align.RIGHT),
         PdfColumn(title=_("Running total"), width=26, align=Align.RIGHT),
     )
-    dues = ("\n".join(share.reference for share in line.shares) for line in lines)
+    dues = ("\n".join(describe_payment_parts(line, unit.code, with_references=True)) for line in lines)
+    number = format_iban(account) if account else _BLANK_LINE
     own_copy = DepositSlipCopy(
         name=_("Copy to keep"),
         columns=(*columns[:4], PdfColumn(title=_("Allocated to"), width=30), *columns[4:]),
@@ -117,7 +123,7 @@ def build_deposit_slip_document(
         title=_("Cheque deposit slip {number}", number=deposit_slip.number),
         facts=(
             _("Account holder: {name}", name=association.account_holder or association.name),
-            _("Account to credit: {account}", account=format_iban(account) if account else _BLANK_LINE),
+            _("Account to credit: {account}", account=join_details(account_name, number)),
             _("Day of the deposit: {day}", day=format_date(deposit_slip.deposited_on)),
         ),
         copies=(DepositSlipCopy(name=_("Copy for the bank"), columns=columns, rows=rows), own_copy),

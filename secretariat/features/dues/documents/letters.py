@@ -31,7 +31,13 @@ from secretariat.features.dues.text import (
     format_payments_total,
     format_reminders_phrase,
 )
-from secretariat.features.dues.text.letter_template_types import COUPON, DUES_TABLE, PAYMENT_INSTRUCTIONS, PAYMENTS
+from secretariat.features.dues.text.letter_template_types import (
+    COUPON,
+    DEBTS_TABLE,
+    DUES_TABLE,
+    PAYMENT_INSTRUCTIONS,
+    PAYMENTS,
+)
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.mail.correspondence import LetterCorrespondence
 from secretariat.features.mail.rows import Addressee
@@ -53,7 +59,7 @@ class DebtLetters(LetterCorrespondence):
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the debtor's dues table or payment instructions; return None for other placeholders."""
         debtor = self.debtors[addressee.party_id]
-        if placeholder == DUES_TABLE:
+        if placeholder in (DUES_TABLE, DEBTS_TABLE):
             return build_dues_table(debtor.dues, self.stationery.association.currency)
         if placeholder == PAYMENT_INSTRUCTIONS:
             return build_payment_instructions(
@@ -212,6 +218,21 @@ class ReminderLetters(DebtLetters):
 
 
 @dataclass(frozen=True, kw_only=True)
+class PaymentReminderLetters(ReminderLetters):
+    """Render the reminder for places and sales, which has one level and says nothing of membership."""
+
+    def is_member(self, addressee: Addressee) -> bool:
+        return bool(addressee.number)
+
+    def format_variant_name(self, addressee: Addressee) -> str:
+        return ""
+
+    def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        values = super().build_extra_values(addressee)
+        return {**values, "debts": values["dues"]}
+
+
+@dataclass(frozen=True, kw_only=True)
 class FormalNoticeLetters(ReminderLetters):
     """Render the formal notice that may precede a striking off; sent by registered letter, never by e-mail."""
 
@@ -232,9 +253,12 @@ class FormalNoticeLetters(ReminderLetters):
 
 @dataclass(frozen=True, kw_only=True)
 class ReceiptLetters(LetterCorrespondence):
-    """Render one receipt per member, numbered after the payments so that a reprint has the same numbers."""
+    """Render one receipt per payer, numbered after the payments so that a reprint has the same numbers."""
 
     payers: Mapping[int, Payer]
+
+    def is_member(self, addressee: Addressee) -> bool:
+        return bool(addressee.number)
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
         """Build the table of the addressee's payments; return None for other placeholders."""
@@ -243,12 +267,14 @@ class ReceiptLetters(LetterCorrespondence):
         return None
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
-        """Build the template values for the total paid, the dues, the credit and the balance owed."""
+        """Build the template values for the total paid, what it paid, the gift, the credit and the balance owed."""
         payer = self.payers[addressee.party_id]
+        credit = sum((payment.credit for payment in payer.payments), ZERO)
         return {
             "payments": format_payments_total(payer.payments, self._currency),
             "dues": format_dues_phrase(payer.dues, payer.reader),
-            "credit": self._format_money(sum((payment.credit for payment in payer.payments), ZERO)),
+            "credit": self._format_money(credit) if self.is_member(addressee) else "",  # others have no next dues
+            "gift": self._format_money(sum((payment.gift for payment in payer.payments), ZERO)),
             "owed": self._format_money(sum((due.balance for due in payer.dues), ZERO)),
         }
 

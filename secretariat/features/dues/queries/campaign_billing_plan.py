@@ -95,6 +95,7 @@ class CallTerms:
     scale_id: int
     prorata: Prorata
     campaign_id: int | None = None  # members already called by this campaign are skipped
+    today: date = date.max  # who joins later is known in advance, and is called with the others
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -266,7 +267,7 @@ def price_members(session: Session, terms: CallTerms, party_ids: Collection[int]
             amount=amount,
             starts_on=starts_on,
             ends_on=ends_on,
-            due_on=max(terms.due_on, starts_on),
+            due_on=max(terms.due_on, starts_on, joined_on if joined_on and joined_on > terms.today else starts_on),
             reduction=rule.name if rule else "",
             reduction_percent=rule.percent if rule else None,
             taken_off=amount - owed,
@@ -342,7 +343,9 @@ def _load_members_to_call(
         .where(
             Membership.state == State.ACTIVE,
             Party.is_archived.is_(False),
-            (Membership.joined_on.is_(None)) | (Membership.joined_on <= min(terms.called_on, terms.ends_on)),
+            Membership.joined_on.is_(None)
+            | (Membership.joined_on <= min(terms.called_on, terms.ends_on))
+            | ((Membership.joined_on > terms.today) & (Membership.joined_on <= terms.ends_on)),
             (Membership.left_on.is_(None)) | (Membership.left_on > terms.starts_on),
         )
         .order_by(Party.sort_key, Membership.id)

@@ -111,7 +111,7 @@ def count_uncalled_members(session: Session, campaign: CampaignRow, on: date) ->
         .where(
             Membership.state == State.ACTIVE,
             Party.is_archived.is_(False),
-            (Membership.joined_on.is_(None)) | (Membership.joined_on <= min(on, campaign.ends_on)),
+            (Membership.joined_on.is_(None)) | (Membership.joined_on <= campaign.ends_on),
             (Membership.left_on.is_(None)) | (Membership.left_on > campaign.starts_on),
             Membership.category_id.not_in(load_exempt_category_ids(session, on)),
             is_uncalled(campaign.id),

@@ -17,7 +17,8 @@ from secretariat.features.dues.queries.balance_sql import is_due_active, select_
 from secretariat.features.dues.queries.campaigns import load_campaign_rows
 from secretariat.features.dues.queries.due_balances import count_debtors, load_unpaid_dues
 from secretariat.features.dues.queries.household_dues import is_due_of
-from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors
+from secretariat.features.dues.queries.letter_recipients_and_staleness import load_debtors, load_other_debtors
+from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments_and_credits import load_payment_rows
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.debts import Debtor, DebtRow, DebtsDetail
@@ -61,10 +62,15 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
         (_build_debt_row(debtor, on, bounced_emails, credit_by_party, newcomer_ids) for debtor in all_debtors),
         key=lambda row: row.since,
     )
+    others = (
+        _build_debt_row(debtor, on, bounced_emails, credit_by_party, ())
+        for debtor in load_other_debtors(session, on, load_other_debts(session, on))
+    )
     latest = next(iter(load_campaign_rows(session)), None)
     settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, is_due_active(on)) if latest else None
     return DebtsDetail(
         rows=tuple(rows),
+        others=tuple(others),
         label=latest.label if latest else "",
         currency=load_currency(session).code,
         on=on,
@@ -74,7 +80,8 @@ def load_debts_detail(session: Session, on: date) -> DebtsDetail:
 
 def load_debtor_summary(session: Session, on: date) -> tuple[int, str]:
     """Return the number of debtors and the label of the latest campaign (empty if there is none)."""
-    return count_debtors(session, on), next((campaign.label for campaign in load_campaign_rows(session)), "")
+    count = count_debtors(session, on) + len({debt.party_id for debt in load_other_debts(session, on)})
+    return count, next((campaign.label for campaign in load_campaign_rows(session)), "")
 
 
 def load_member_payments(session: Session, party_id: int) -> tuple[PaymentRow, ...]:
@@ -103,7 +110,7 @@ def _build_debt_row(
     if late.dues and hold is None and not (has_email or reader.address_lines):
         hold = ReminderHold(ReminderHoldReason.NO_ADDRESS)
     return DebtRow(
-        id=reader.party_id,
+        id=reader.party_id if debtor.dues[0].is_due else -min(debt.id for debt in debtor.dues),
         number=reader.number,
         name=debtor.dues[-1].names if debtor.dues[-1].covered else reader.name,
         sort_key=reader.sort_key,
@@ -118,7 +125,7 @@ def _build_debt_row(
         held=hold,
         reminded=reminded,
         next_on=next_on,
-        phone=reader.facts[_PHONE_INDEX],
+        phone=reader.facts[_PHONE_INDEX] if reader.facts else "",
         bounced_on=debtor.bounce.on if debtor.bounce else None,
         credit=credit_by_party.get(reader.party_id, ZERO),
         covered_ids=frozenset(member.party_id for due in debtor.dues for member in due.covered),

@@ -11,9 +11,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import Campaign, Due
-from secretariat.features.dues.queries.balance_sql import DuesBalanceSql
-from secretariat.features.dues.queries.payments_and_credits import load_bank_names, load_open_charges
+from secretariat.features.dues.queries.other_debts import is_other_debt
+from secretariat.features.dues.queries.payments_and_credits import (
+    build_payment_part,
+    join_part_names,
+    load_bank_names,
+)
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
     HeldCheque,
@@ -25,6 +28,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
 from secretariat.features.finance.models import (
     DepositSlip,
     Payment,
+    Receivable,
     Split,
 )
 from secretariat.features.finance.queries.allocations import (
@@ -32,10 +36,12 @@ from secretariat.features.finance.queries.allocations import (
     load_allocations,
     select_splits,
 )
+from secretariat.features.finance.queries.receivable_balances import BalanceSql
 from secretariat.features.finance.rules import (
     LATEST,
     ZERO,
     PaymentMethod,
+    ReceivableKind,
 )
 from secretariat.features.members.models import Party
 
@@ -93,25 +99,33 @@ def load_undeposited_cheques(session: Session, on: date, excluded_ids: Collectio
     )
 
 
+def is_collected() -> ColumnElement[bool]:
+    """Build the SQL condition that a receivable is a due, a place or a sale."""
+    return (Receivable.kind == ReceivableKind.DUE) | is_other_debt()
+
+
+def load_open_balances(session: Session, receivable_ids: Collection[int]) -> dict[int, Decimal]:
+    """Load by id what is left to pay on the given receivables; zero for one that is cancelled."""
+    ledger = BalanceSql(Receivable, LATEST, Receivable.id.in_(receivable_ids))
+    return {id_: max(balance, ZERO) for id_, balance in session.execute(ledger.select(Receivable.id, ledger.balance))}
+
+
 def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
     """Load the cheques held for a later deposit, earliest deposit date first.
 
     Runs two SQL statements, or one if there is no such cheque.
     """
     query = (
-        select(Payment, func.coalesce(Party.name, Payment.payer), Due.id.label("due_id"), Split.amount, Due.party_id)
+        select(Payment, func.coalesce(Party.name, Payment.payer), Receivable.id, Split.amount, Receivable.party_id)
         .join(Split, Split.transaction_id == Payment.id)
         .outerjoin(Party, Party.id == Payment.party_id)
-        .outerjoin(Due, Due.id == Split.receivable_id)
+        .outerjoin(Receivable, (Receivable.id == Split.receivable_id) & is_collected())
         .where(Payment.booked_on.is_(None), Payment.cancelled_on.is_(None))
         .order_by(Payment.deposit_from, Payment.id)
     )
     if not (parts := session.execute(query).all()):
         return ()
-    charges = load_open_charges(session, (), {part.due_id for part in parts if part.due_id})
-    balances: dict[int | None, Decimal] = {
-        charge.id: charge.balance for party_charges in charges.values() for charge in party_charges
-    }
+    balances = load_open_balances(session, {part[2] for part in parts if part[2]})
     cheques: dict[int, HeldCheque] = {}
     for payment, name, due_id, amount, party_id in parts:
         previous, balance = cheques.get(payment.id), balances.get(due_id, ZERO)
@@ -130,22 +144,25 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
 def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[PaymentBatchLine, ...]:
     """Load the payments matching SQL conditions with their allocations, in order of entry."""
     of_payments = is_of_payments(select(Payment.id).where(*conditions).correlate(None))
-    ledger = DuesBalanceSql(LATEST, Due.id.in_(select_splits(Split.receivable_id).where(of_payments).correlate(None)))
-    columns = (Due.id, Due.party_id, Party.name, Campaign.label, Campaign.year, Due.reference)
-    rows = ledger.select_dues(*columns, ledger.balance.label("balance")).join(Party, Party.id == Due.party_id)
-    dues = {row.id: row for row in session.execute(rows)}
+    debtor = func.coalesce(Party.name, Receivable.counterparty, "")
+    splits = select_splits(Split.receivable_id, Split.category_id, Receivable.party_id, debtor).where(of_payments)
+    splits = join_part_names(splits).outerjoin(Party, Party.id == Receivable.party_id)
+    targets = {row[:2]: row[2:] for row in session.execute(splits)}
+    balances = load_open_balances(session, {receivable_id for receivable_id, _category_id in targets if receivable_id})
     shares: dict[int, list[PaymentShare]] = {}
     for allocation in load_allocations(session, of_payments):
-        if (due := dues.get(allocation.receivable_id)) is not None:
+        if not allocation.is_credit:
+            party_id, name, *names = targets[allocation.receivable_id, allocation.category_id]
+            balance = balances.get(allocation.receivable_id or 0, ZERO)
             shares.setdefault(allocation.payment_id, []).append(
-                PaymentShare(
-                    party_id=due.party_id,
-                    name=due.name,
-                    label=due.label or str(due.year),
-                    reference=due.reference,
-                    amount=allocation.amount,
+                copy_fields(
+                    PaymentShare,
+                    allocation,
+                    part=build_payment_part(allocation.amount, names),
+                    party_id=party_id,
+                    name=name,
                     # for a held cheque, the balance after its deposit
-                    left=max(due.balance - allocation.amount, ZERO) if allocation.is_held else due.balance,
+                    left=max(balance - allocation.amount, ZERO) if allocation.is_held else balance,
                 )
             )
     query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*conditions)

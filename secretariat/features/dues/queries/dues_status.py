@@ -19,7 +19,7 @@ from secretariat.features.dues.rules.expected_payments import find_next_due_date
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules import ENDED
 
-_CHARGE_FIELDS = [field.name for field in fields(Charge)]
+_CHARGE_FIELDS = [field.name for field in fields(Charge) if field.name != "is_due"]
 
 
 def load_dues_statuses(

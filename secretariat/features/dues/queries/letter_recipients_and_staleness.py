@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import func, select
+from sqlalchemy import case, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import alias
@@ -19,18 +19,28 @@ from secretariat.features.association.queries import (
     load_enabled_features,
     load_time_zone,
 )
-from secretariat.features.dues.hookspecs import PROBABLE_PAYMENTS
+from secretariat.features.dues.hookspecs import DEBTOR_EMAILS, PROBABLE_PAYMENTS
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import select_payments_of_dues
 from secretariat.features.dues.queries.due_balances import load_dues_paid_by
 from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.queries.payments_and_credits import load_open_charges, load_payment_rows
 from secretariat.features.dues.rows import DueRow, Payer
 from secretariat.features.dues.rows.debts import BouncedPayment, Debtor
-from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER, PastReminder, ReminderSchedule
+from secretariat.features.dues.rows.deposit_slips_and_batches import PayerKey, get_payer_key
+from secretariat.features.dues.rules.reminder_schedule import (
+    CALL,
+    NOTICE,
+    OTHER_REMINDER,
+    REMINDER,
+    PastReminder,
+    ReminderSchedule,
+)
 from secretariat.features.finance.models import (
     Invoice,
     Payment,
+    Receivable,
     Refund,
     Split,
     Transaction,
@@ -48,11 +58,13 @@ from secretariat.features.finance.rules import (
 )
 from secretariat.features.mail.models import Mailing, Message
 from secretariat.features.mail.queries import PendingMessage, has_changed_since_mailing
+from secretariat.features.mail.rows import build_guest_recipient
 from secretariat.features.mail.rules import SENT_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.features.members.models import Headcount, Membership
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
-from secretariat.features.members.rules import ENDED
+from secretariat.features.members.rows import MemberAddressee
+from secretariat.features.members.rules import ENDED, Channel
 
 
 def load_debtors(
@@ -62,13 +74,11 @@ def load_debtors(
 
     Runs nine SQL statements, and more with ``checks_bank``, which looks for payments not recorded yet.
     """
-    bank_dates: dict[int, date] = {}
-    for load_dates in PROBABLE_PAYMENTS.enabled(load_enabled_features(session)) if checks_bank else ():
-        bank_dates |= load_dates(session)
+    bank_dates = _load_bank_dates(session) if checks_bank else {}
     owed: dict[int, list[DueRow]] = {}
     for due in dues:
         owed.setdefault(due.party_id, []).append(due)
-    letters = _load_reminder_history(session)
+    letters = _load_reminder_history(session, (REMINDER, NOTICE))
     departures, cycle, bounces = (
         _load_departure_dates(session),
         load_reminder_schedule(session),
@@ -89,8 +99,60 @@ def load_debtors(
     return tuple(sorted(debtors, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
 
 
+def load_other_debtors(session: Session, on: date, debts: Iterable[DueRow]) -> tuple[Debtor, ...]:
+    """Load those who owe the given places and sales, members or not, sorted by name.
+
+    Only the latest reminder is in their history, so that no number of them leads to a formal notice.
+    """
+    owed: dict[int, list[DueRow]] = {}
+    for debt in debts:
+        owed.setdefault(debt.party_id, []).append(debt)
+    if not owed:
+        return ()
+    letters, bank_dates = _load_reminder_history(session, (OTHER_REMINDER,)), _load_bank_dates(session)
+    cycle = replace(load_reminder_schedule(session), after=timedelta(), count=2)
+    bounces = _load_bounced_payments(session, on)
+    readers = _load_readers(session, on, {key: (rows[0].name, rows) for key, rows in owed.items()})
+    debtors = (
+        Debtor(
+            reader=reader,
+            dues=tuple(owed[key]),
+            cycle=cycle,
+            bounces=tuple(bounces.get(max(key, 0), ())),
+            at_bank_on=bank_dates.get(key),
+            reminder_history=tuple(letters.get(key if key > 0 else reader.email, ())[-1:]),
+        )
+        for key, reader in readers.items()
+    )
+    return tuple(sorted(debtors, key=lambda debtor: (debtor.reader.sort_key, debtor.reader.party_id)))
+
+
+def _load_bank_dates(session: Session) -> dict[int, date]:
+    sources = PROBABLE_PAYMENTS.enabled(load_enabled_features(session))
+    return {party_id: day for load_dates in sources for party_id, day in load_dates(session).items()}
+
+
+def _load_debtor_emails(session: Session) -> dict[int, str]:
+    return {id_: email for load in DEBTOR_EMAILS.all() for id_, email in load(session).items() if email}
+
+
+def _load_readers(
+    session: Session, on: date, people: Mapping[int, tuple[str, Iterable[DueRow]]]
+) -> dict[int, MemberAddressee]:
+    """Load the addressees of ``people``, who are (name, debts) by party id or by negative stand-in id."""
+    party_ids = [key for key in people if key > 0]
+    readers = load_addressees(session, on, DUES_RECIPIENT_ROLES, party_ids, with_non_members=True)
+    emails = _load_debtor_emails(session) if len(party_ids) < len(people) else {}
+    for key, (name, debts) in people.items():
+        if key < 0:
+            own = (debt for debt in debts if get_payer_key(debt.party_id, debt.name) == get_payer_key(None, name))
+            email = next((emails[debt.id] for debt in own if debt.id in emails), "")
+            readers[key] = build_guest_recipient(key, name, email, is_person=bool(email))
+    return readers
+
+
 def _list_reminders(
-    letters: Mapping[int, list[PastReminder]], party_id: int, dues: Iterable[DueRow]
+    letters: Mapping[int | str, list[PastReminder]], party_id: int, dues: Iterable[DueRow]
 ) -> tuple[PastReminder, ...]:
     """List a debtor's reminders, with those sent to a member who held one of the household's dues before."""
     own = letters.get(party_id, [])
@@ -99,19 +161,24 @@ def _list_reminders(
 
 
 def _load_bounced_payments(session: Session, on: date) -> dict[int, list[BouncedPayment]]:
-    """Load the payments that bounced up to a date, by the debtor's party id."""
+    """Load the payments that bounced up to a date, by the debtor's party id; 0 if there is none."""
     payment = alias(Payment, "original")
     query = (
         select_splits(
-            Due.party_id, Due.id, Transaction.booked_on, payment.amount, payment.method, payment.cheque_number
+            Receivable.party_id,
+            Receivable.id,
+            Transaction.booked_on,
+            payment.amount,
+            payment.method,
+            payment.cheque_number,
         )
         .join(payment, payment.id == Transaction.payment_id)
-        .join(Due, Due.id == Split.receivable_id)
+        .join(Receivable, Receivable.id == Split.receivable_id)
         .where(Transaction.kind == TransactionKind.REVERSAL, payment.ending == PaymentReversal.BOUNCED, is_booked(on))
     )
     bounces: defaultdict[int, list[BouncedPayment]] = defaultdict(list)
     for party_id, due_id, ended_on, amount, method, number in session.execute(query):
-        bounces[party_id].append(BouncedPayment(due_id, ended_on, amount, method, number))
+        bounces[party_id or 0].append(BouncedPayment(due_id, ended_on, amount, method, number))
     return bounces
 
 
@@ -124,33 +191,44 @@ def load_reminder_schedule(session: Session) -> ReminderSchedule:
 def load_payers(
     session: Session, on: date, payment_ids: Collection[int], *, are_debtors: bool = False
 ) -> tuple[Payer, ...]:
-    """Load the members who made the payments, sorted by name.
+    """Load those who made the payments, sorted by name; one who is not in the directory has a negative id.
 
     With ``are_debtors``, load the members whose dues were paid instead. Cancelled payments and held cheques are
     ignored.
     """
     payments = {row.id: row for row in reversed(load_payment_rows(session, ids=payment_ids)) if row.is_received}
     dues = {row.id: row for row in load_dues_paid_by(session, payment_ids, on)}
-    links = [
-        (payments[allocation.payment_id], dues.get(allocation.receivable_id or 0))
-        for allocation in load_allocations(session, is_of_payments(list(payments)))
-    ]
+    allocations = load_allocations(session, is_of_payments(list(payments)))
+    other_ids = {part.receivable_id for part in allocations if part.receivable_id and not part.is_credit} - dues.keys()
+    if other_ids and not are_debtors:
+        dues |= {row.id: row for row in load_other_debts(session, on, Receivable.id.in_(other_ids), settled=other_ids)}
     ids_by_party: dict[int, tuple[set[int], set[int]]] = {}
-    for payment, due in links:
+    stand_in_ids: dict[PayerKey, int] = {}
+    for allocation in allocations:
+        payment, due = payments[allocation.payment_id], dues.get(allocation.receivable_id or 0)
         party_ids = [payment.party_id]
+        if payment.party_id is None and payment.name and payment.parts:
+            party_ids = [stand_in_ids.setdefault(get_payer_key(None, payment.name), -payment.id)]
         if are_debtors:
             party_ids = [due.party_id, *(other.party_id for other in due.covered if not other.has_left)] if due else []
         for party_id in filter(None, party_ids):
             of_payments, of_dues = ids_by_party.setdefault(party_id, (set(), set()))
             of_payments.add(payment.id)
             of_dues.update([due.id] if due is not None else [])
+    people = {
+        key: (payments[min(of_payments)].name, [dues[id_] for id_ in of_dues])
+        for key, (of_payments, of_dues) in ids_by_party.items()
+    }
     payers = (
         Payer(
-            reader=reader,
+            # Without any address, the receipt of somebody who is no member is printed to be handed over.
+            reader=reader
+            if reader.number or reader.email or reader.address_lines
+            else replace(reader, channel=Channel.PAPER, address_lines=(reader.name,), address_problem=None),
             payments=tuple(payment for id_, payment in payments.items() if id_ in ids_by_party[party_id][0]),
             dues=tuple(due for id_, due in dues.items() if id_ in ids_by_party[party_id][1]),
         )
-        for party_id, reader in load_addressees(session, on, DUES_RECIPIENT_ROLES, ids_by_party).items()
+        for party_id, reader in _load_readers(session, on, people).items()
     )
     return tuple(sorted(payers, key=lambda payer: (payer.reader.sort_key, payer.reader.party_id)))
 
@@ -205,6 +283,13 @@ def has_debt_changed(outgoing: PendingMessage) -> bool:
     return has_automatic_dues(outgoing.session) and not load_open_charges(outgoing.session, outgoing.party_ids)
 
 
+def has_other_debt_changed(outgoing: PendingMessage) -> bool:
+    """Return whether the recipients' places or sales were paid or changed after the message was written."""
+    emails = {} if all(outgoing.party_ids) else _load_debtor_emails(outgoing.session)
+    guest_ids = [id_ for id_, email in emails.items() if email == outgoing.address]
+    return outgoing.has_changed(Receivable, Receivable.party_id.in_(outgoing.party_ids) | Receivable.id.in_(guest_ids))
+
+
 def has_new_headcounts(outgoing: PendingMessage) -> bool:
     """Return whether all recipients declared a headcount after the message was written."""
     return all(outgoing.has_changed(Headcount, Headcount.party_id == party_id) for party_id in outgoing.party_ids)
@@ -256,25 +341,27 @@ def _load_departure_dates(session: Session) -> dict[int, date]:
     return {party_id: left_on or since or date.min for party_id, left_on, since in ended}
 
 
-def _load_reminder_history(session: Session) -> dict[int, list[PastReminder]]:
-    """Load the delivered or queued reminders and formal notices, by party id."""
+def _load_reminder_history(session: Session, kinds: Collection[str]) -> dict[int | str, list[PastReminder]]:
+    """Load the delivered or queued letters of some kinds, oldest first, by party id or else by address."""
     zone = ZoneInfo(load_time_zone(session))
     replaced = select(Message.replaces_id).where(Message.replaces_id.is_not(None))
+    guest = case((Message.party_id.is_(None), Message.address))
     query = (
-        select(Message.party_id, Mailing.kind, Mailing.created_at, func.min(Message.sent_on))
+        select(Message.party_id, guest, Mailing.kind, Mailing.created_at, func.min(Message.sent_on))
         .join(Mailing, Mailing.id == Message.mailing_id)
         # e-mail and paper copies count once
-        .group_by(Message.party_id, Mailing.id, Mailing.kind, Mailing.created_at)
+        .group_by(Message.party_id, guest, Mailing.id, Mailing.kind, Mailing.created_at)
+        .order_by(Mailing.id)
         .where(
-            Mailing.kind.in_((REMINDER, NOTICE)),
+            Mailing.kind.in_(kinds),
             Message.state.not_in(UNDELIVERED_STATES | {MessageState.WITHDRAWN}),
             Message.id.not_in(replaced),
         )
     )
-    history: dict[int, list[PastReminder]] = {}
-    for party_id, kind, created_at, sent_on in session.execute(query):
+    history: dict[int | str, list[PastReminder]] = {}
+    for party_id, address, kind, created_at, sent_on in session.execute(query):
         created_on = created_at.astimezone(zone).date()
-        history.setdefault(party_id or 0, []).append(
+        history.setdefault(party_id or address or 0, []).append(
             PastReminder(created_on=created_on, sent_on=sent_on, is_notice=kind == NOTICE)
         )
     return history

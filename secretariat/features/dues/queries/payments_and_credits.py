@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Container
-from dataclasses import replace
+from collections.abc import Collection, Container, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, func, or_, select
+from sqlalchemy import ColumnElement, Select, exists, func, literal, or_, select, true
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.column_types import Cents
@@ -24,18 +23,27 @@ from secretariat.features.dues.models import Campaign, Due, DueCover
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
 from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
-from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentRow, RefundRow
-from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount
+from secretariat.features.dues.queries.other_debts import build_charge, is_owed_by, load_other_debts
+from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
+from secretariat.features.dues.rows.deposit_slips_and_batches import (
+    PayerAccount,
+    PayerKey,
+    PaymentDestinations,
+    get_payer_key,
+)
 from secretariat.features.dues.rules import Charge, apply_allocations
 from secretariat.features.dues.rules.expected_payments import compute_expected_amounts
 from secretariat.features.finance.models import (
+    Account,
     DepositSlip,
+    FinanceCategory,
     Payment,
     Receivable,
     Refund,
     Split,
     Transaction,
 )
+from secretariat.features.finance.queries.accounts import load_category_rows
 from secretariat.features.finance.queries.allocations import (
     is_booked,
     is_of_payments,
@@ -45,7 +53,7 @@ from secretariat.features.finance.queries.allocations import (
     original_payment_id,
     select_splits,
 )
-from secretariat.features.finance.rules import LATEST, ZERO, ReceivableKind, TransactionKind
+from secretariat.features.finance.rules import LATEST, ZERO, CategoryKey, CategoryKind, ReceivableKind, TransactionKind
 from secretariat.features.members.models import Membership, Party
 
 _MAX_BANKS, _RECENT_PAYMENT_COUNT = 12, 2_000
@@ -126,6 +134,28 @@ def load_open_charges(
     return {party_id: tuple(party_charges) for party_id, party_charges in charges.items()}
 
 
+def join_part_names(query: Select[Any]) -> Select[Any]:
+    """Add to a SELECT over splits, as its last columns, those that :func:`build_payment_part` takes."""
+    return (
+        query.add_columns(Receivable.kind, Receivable.reference, Receivable.description, Campaign.label, Campaign.year)
+        .add_columns(FinanceCategory.name, FinanceCategory.key)
+        .outerjoin(Receivable, Receivable.id == Split.receivable_id)
+        .outerjoin(Campaign, Campaign.id == Receivable.__table__.c.campaign_id)
+        .outerjoin(FinanceCategory, FinanceCategory.id == Split.category_id)
+    )
+
+
+def build_payment_part(amount: Decimal, names: Sequence[Any]) -> PaymentPart:
+    kind, reference, description, year_label, year, category, key = names
+    if kind is ReceivableKind.DUE:
+        return PaymentPart(amount, year_label or str(year), reference, is_due=True)
+    if kind is not None:
+        return PaymentPart(amount, description or reference, reference)
+    if key is CategoryKey.GIFTS:
+        return PaymentPart(amount, _("Gift"), is_gift=True)
+    return PaymentPart(amount, category or _(key.label))
+
+
 def load_payment_rows(
     session: Session, since: date | None = None, ids: Collection[int] | None = None, waiting: Container[int] = ()
 ) -> tuple[PaymentRow, ...]:
@@ -142,11 +172,10 @@ def load_payment_rows(
         .order_by(Payment.paid_on.desc(), Payment.id.desc())
     )
     # Without its reversal, a cancelled payment still shows what it paid.
-    parts = (
-        select_splits(payment.id, Receivable.kind, Receivable.reference, Split.amount)
+    parts = join_part_names(
+        select_splits(payment.id, Split.amount)
         .join(payment, payment.id == original_payment_id())
-        .join(Receivable, Receivable.id == Split.receivable_id)
-        .where(Transaction.kind != TransactionKind.REVERSAL)
+        .where(Transaction.kind != TransactionKind.REVERSAL, Split.account_id.is_(None))
     )
     numbers = select(Membership.party_id, func.max(Membership.number)).group_by(Membership.party_id)
     refunded = select(Refund).order_by(Refund.paid_on, Refund.id)
@@ -161,14 +190,15 @@ def load_payment_rows(
     for refund in session.scalars(refunded):
         row = copy_fields(RefundRow, refund, refunded_on=refund.paid_on, amount=-refund.amount)
         refunds[refund.payment_id] = (*refunds.get(refund.payment_id, ()), row)
-    references: dict[int, dict[str, Decimal]] = {}
+    amounts_by_payment: dict[int, dict[tuple[Any, ...], Decimal]] = {}
     credits: dict[int, Decimal] = {}
-    for payment_id, kind, due, amount in session.execute(parts.order_by(Split.id)):
-        if kind is ReceivableKind.CREDIT:
+    for split in session.execute(parts.order_by(Split.id)):
+        payment_id, amount, names = split[0], split[1], split[2:]
+        if names[0] is ReceivableKind.CREDIT:
             credits[payment_id] = credits.get(payment_id, ZERO) + amount
         else:
-            amounts = references.setdefault(payment_id, {})
-            amounts[due] = amounts.get(due, ZERO) + amount
+            amounts = amounts_by_payment.setdefault(payment_id, {})
+            amounts[names] = amounts.get(names, ZERO) + amount
     number_of = dict(session.execute(numbers).all())
     rows = []
     for (
@@ -196,7 +226,8 @@ def load_payment_rows(
     ) in session.execute(query):
         member_number = number_of.get(party_id or 0, "")
         name = name or payer
-        allocated_to = ", ".join(due for due, part in references.get(id_, {}).items() if part)
+        paid = tuple(build_payment_part(part, key) for key, part in amounts_by_payment.get(id_, {}).items() if part)
+        allocated_to = ", ".join(part.reference for part in paid if part.reference)
         rows.append(
             PaymentRow(
                 id=id_,
@@ -214,6 +245,7 @@ def load_payment_rows(
                 reference=reference,
                 note=note,
                 allocated_to=allocated_to,
+                parts=paid,
                 credit=ZERO if cancelled_on else credits.get(id_, ZERO),
                 kept_until=None if cancelled_on or booked_on else deposit_from,
                 slip_id=slip_id,
@@ -231,6 +263,7 @@ def load_payment_rows(
                     bank,
                     reference,
                     allocated_to,
+                    *(part.label for part in paid if not part.is_due),
                     format_short_date(paid_on),
                     format_money(amount, currency),
                     deposit_slip or "",
@@ -251,8 +284,10 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
     names = {id_: (reference, label) for id_, reference, label in name_rows}
     for uncalled in load_uncalled_charges(session, on, [party_id]).values():
         charges, names[uncalled.id] = (*charges, uncalled), ("", uncalled.label)
-    held = load_held_amounts(session, Split.receivable_id.in_(ids))
-    remaining = apply_allocations(charges, held)
+    others = load_other_debts(session, LATEST, Receivable.party_id == party_id)
+    held = load_held_amounts(session, Split.receivable_id.in_([*ids, *(debt.id for debt in others)]))
+    remaining = apply_allocations((*charges, *map(build_charge, others)), held)
+    instalments = load_instalment_plans(session, LATEST, is_due_of([party_id]))
     return PaymentDraft(
         party_id=party_id,
         number=session.scalar(select(func.max(Membership.number)).where(Membership.party_id == party_id)) or "",
@@ -268,14 +303,25 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
         ),
         credit=sum((credit.amount for credit in load_credits(session, [party_id]).get(party_id, ())), ZERO),
         owed=sum((charge.balance for charge in charges), ZERO),
-        expected=sum(
-            compute_expected_amounts(
-                remaining, load_instalment_plans(session, LATEST, is_due_of([party_id])), on
-            ).values(),
-            ZERO,
+        others=tuple(
+            copy_fields(OpenDue, debt, charge=build_charge(debt), held=held.get(debt.id, ZERO)) for debt in others
         ),
+        expected=sum(compute_expected_amounts(remaining, instalments, on).values(), ZERO),
         banks=load_bank_names(session),
         currency=load_currency(session).code,
+    )
+
+
+def load_payment_destinations(session: Session) -> PaymentDestinations:
+    """Load the accounts and categories that payment entry offers."""
+    accounts = select(Account).where(~Account.is_closed, Account.currency.in_(("", load_currency(session).code)))
+    return PaymentDestinations(
+        accounts=tuple((row.id, row.display_name, row.kind) for row in session.scalars(accounts.order_by(Account.id))),
+        categories=tuple(
+            row
+            for row in load_category_rows(session)
+            if row.kind is CategoryKind.INCOME and row.key is not CategoryKey.DUES
+        ),
     )
 
 
@@ -311,50 +357,74 @@ def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int
     return {(row.party_id, row.year): row for row in session.execute(query)}
 
 
-def load_payer_and_debtor_ids(session: Session, payment_ids: Collection[int], due_ids: Collection[int]) -> set[int]:
-    """Load the ids of the parties who made the given payments or owe the given dues."""
+def load_payer_and_debtor_keys(
+    session: Session, payment_ids: Collection[int], receivable_ids: Collection[int]
+) -> set[PayerKey]:
+    """Load the keys of those who made the given payments or owe the given receivables."""
     payers = session.scalars(select(Payment.party_id).where(Payment.id.in_(payment_ids)))
-    debtors = select(Due.party_id).where(Due.id.in_(due_ids))
-    covered = select(DueCover.party_id).where(DueCover.due_id.in_(due_ids))
-    return {*filter(None, payers), *session.scalars(debtors.union(covered))}
+    debtors = select(Receivable.party_id, Receivable.counterparty).where(Receivable.id.in_(receivable_ids))
+    covered = select(DueCover.party_id, literal("")).where(DueCover.due_id.in_(receivable_ids))
+    return set(filter(None, (*payers, *(get_payer_key(*debtor) for debtor in session.execute(debtors.union(covered))))))
 
 
 def load_payer_accounts(
-    session: Session, on: date, party_ids: Collection[int] | None = None, without: int | None = None
-) -> dict[int, PayerAccount]:
-    """Load the open dues, expected amount, last bank and other payers of members, by party id.
+    session: Session, on: date, keys: Collection[PayerKey] | None = None, without: int | None = None
+) -> dict[PayerKey, PayerAccount]:
+    """Load the open debts, expected amount, last bank and other payers of members and other debtors.
 
     Args:
-        party_ids: Parties to load; by default all that have any such data.
+        keys: Payers to load; by default all that have any such data.
         without: Id of a payment being corrected, whose allocations are ignored.
     """
+    party_ids = None if keys is None else [key for key in keys if isinstance(key, int)]
     conditions = () if party_ids is None else (is_due_of(party_ids),)
     reversals: defaultdict[int, Decimal] = defaultdict(Decimal)
     for allocation in load_allocations(session, is_of_payments([without]), is_booked()) if without else ():
         reversals[allocation.receivable_id or 0] -= allocation.amount
-    charges = load_open_charges(session, party_ids, settled=reversals, with_covered=True)
+    charges: defaultdict[PayerKey, tuple[Charge, ...]] = defaultdict(tuple)
+    charges.update(load_open_charges(session, party_ids, settled=reversals, with_covered=True).items())
     for party_id, uncalled in load_uncalled_charges(session, on, party_ids).items():
-        charges[party_id] = (*charges.get(party_id, ()), uncalled)
+        charges[party_id] += (uncalled,)
+    references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
+    names = _load_outside_payers(session, party_ids)
+    for debt in load_other_debts(session, LATEST, *([] if keys is None else [is_owed_by(keys)]), settled=reversals):
+        key = get_payer_key(debt.party_id, debt.name)
+        charges[key] += (build_charge(debt),)
+        references[debt.id] = debt.reference
+        if not debt.number:
+            names[key] = debt.name
     held_amounts = load_held_amounts(session, Transaction.id != (without or 0))
     instalments = load_instalment_plans(session, LATEST, *conditions)
     labels = dict(session.execute(select(Campaign.year, Campaign.label)).all())
-    references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
-    banks, paid_by = _load_last_banks(session, party_ids), _load_other_payers(session, party_ids)
-    accounts = dict.fromkeys(party_ids or (), PayerAccount())
-    for party_id in {*charges, *banks, *paid_by} if party_ids is None else party_ids:
-        owed = apply_allocations(charges.get(party_id, ()), reversals)
+    banks: Mapping[Any, tuple[str, int]] = _load_last_banks(session, party_ids)
+    paid_by: Mapping[Any, dict[str, int]] = _load_other_payers(session, party_ids)
+    accounts = {}
+    for key in {*charges, *banks, *paid_by, *names} if keys is None else keys:
+        owed = apply_allocations(charges[key], reversals)
         dues = tuple(due for due in apply_allocations(owed, held_amounts) if due.balance > 0)
-        accounts[party_id] = PayerAccount(
+        bank, bank_year = banks.get(key, ("", 0))
+        accounts[key] = PayerAccount(
+            name=names.get(key, ""),
             dues=dues,
-            owed=sum((due.balance for due in owed), ZERO),
+            owed=sum((due.balance for due in owed if due.is_due), ZERO),
             expected=compute_expected_amounts(dues, instalments, on),
-            labels={due.id: labels.get(due.year) or due.year_label for due in dues},
-            paid_by=paid_by.get(party_id, {}),
-            search_key=search_key(*(references.get(due.id, "") for due in dues), *paid_by.get(party_id, ())),
+            labels={due.id: (due.is_due and labels.get(due.year)) or due.year_label for due in dues},
+            bank=bank,
+            bank_year=bank_year,
+            paid_by=paid_by.get(key, {}),
+            search_key=search_key(*(references.get(due.id, "") for due in dues), *paid_by.get(key, ())),
         )
-        if party_id in banks:
-            accounts[party_id] = replace(accounts[party_id], bank=banks[party_id][0], bank_year=banks[party_id][1])
     return accounts
+
+
+def _load_outside_payers(session: Session, party_ids: Collection[int] | None) -> dict[PayerKey, str]:
+    """Load by party id the names of those who paid before and never were members, such as donors."""
+    query = select(Party.id, Party.name).where(
+        ~Party.is_archived,
+        Party.id.in_(select(Transaction.party_id).where(Transaction.amount > 0)) if party_ids is None else true(),
+        ~exists().where(Membership.party_id == Party.id),
+    )
+    return dict(session.execute(query if party_ids is None else query.where(Party.id.in_(party_ids))).all())
 
 
 def _load_last_banks(session: Session, party_ids: Collection[int] | None) -> dict[int, tuple[str, int]]:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
+from typing import NamedTuple
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import pgettext
@@ -44,7 +45,11 @@ class CoveredMember:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DueRow:
-    """Hold a due with its balance and status as of a date."""
+    """Hold a due with its balance and status as of a date.
+
+    Without ``is_due`` it holds a place, a sale or a sponsor's promise: ``label`` then says what it is for, and
+    ``party_id`` is a negative stand-in for a debtor who is not in the directory.
+    """
 
     id: int
     version: int
@@ -85,6 +90,7 @@ class DueRow:
     reduction_percent: int | None = None
     is_automatic: bool = False  # owed without a call
     covered: tuple[CoveredMember, ...] = ()  # the other members of a household that shares this due
+    is_due: bool = True
 
     @property
     def party_ids(self) -> tuple[int, ...]:
@@ -236,9 +242,22 @@ class RefundRow:
     method: PaymentMethod
 
 
+class PaymentPart(NamedTuple):
+    """Hold what a payment gave to one receivable or category; ``label`` is a year for a due, else a name."""
+
+    amount: Decimal
+    label: str
+    reference: str = ""  # empty for a category
+    is_due: bool = False
+    is_gift: bool = False
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentRow:
-    """Hold a payment for the payment list; a cancelled payment stays listed with its number."""
+    """Hold a payment for the payment list; a cancelled payment stays listed with its number.
+
+    ``parts`` and ``credit`` say where it went; ``allocated_to`` joins the references of the receivables among them.
+    """
 
     id: int
     version: int
@@ -265,6 +284,11 @@ class PaymentRow:
     ending: PaymentReversal | None = None
     refunds: tuple[RefundRow, ...] = ()
     is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
+    parts: tuple[PaymentPart, ...] = ()
+
+    @property
+    def gift(self) -> Decimal:
+        return sum((part.amount for part in self.parts if part.is_gift), ZERO)
 
     @property
     def received(self) -> Decimal:
@@ -281,7 +305,7 @@ class PaymentRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Payer:
-    """Hold a member who paid or was paid for, with the payments and their dues, oldest first."""
+    """Hold somebody who paid or was paid for, with the payments and the debts that they went to, oldest first."""
 
     reader: MemberAddressee
     payments: tuple[PaymentRow, ...]
@@ -305,7 +329,8 @@ class OpenDue:
 class PaymentDraft:
     """Hold the initial data of the payment form: member, open dues (oldest first) and known banks.
 
-    ``expected`` is the suggested amount, as in batch entry.
+    ``expected`` is the suggested amount, as in batch entry. ``others`` are the open places and sales, which ``owed``
+    leaves out.
     """
 
     party_id: int
@@ -317,6 +342,7 @@ class PaymentDraft:
     expected: Decimal
     banks: tuple[str, ...]
     currency: str
+    others: tuple[OpenDue, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -73,6 +73,8 @@ class Debtor:
     @property
     def late_after(self) -> date:
         """Return the last date whose reminders do not count: an automatic due can be reminded on its first day."""
+        if not self.dues[0].is_due:  # a place can be reminded before the event
+            return min(due.called_on for due in self.dues) - timedelta(days=1)
         is_late_at_once = all(due.is_automatic and not due.instalments for due in self.dues)
         return self.since - timedelta(days=is_late_at_once)
 
@@ -119,6 +121,7 @@ class CollectionStatus(enum.StrEnum):
 class DebtRow:
     """Hold a debtor and its ``dues``, oldest first; ``id`` is the party id.
 
+    A debtor's places and sales have their own reminders, so they are in a second row, whose ``id`` is negative.
     ``level`` is the level of the next letter, and ``held`` the reason not to send it today. ``reminded`` lists the
     dates of earlier reminders. ``person`` and ``email`` identify the recipient. ``next_on`` is the date of the next
     letter, if only a waiting period blocks it.
@@ -146,6 +149,15 @@ class DebtRow:
     is_newcomer: bool = False  # joined in the last two weeks, and owes nothing older
 
     @property
+    def is_for_dues(self) -> bool:
+        return self.dues[0].is_due
+
+    @property
+    def party_id(self) -> int | None:
+        """Return the debtor's party id, or None for somebody who is not in the directory."""
+        return max(self.dues[0].party_id, 0) or None
+
+    @property
     def collection_status(self) -> CollectionStatus:
         """Return whether the debt is not late yet, held back from reminders, or to be reminded."""
         return (
@@ -167,7 +179,8 @@ def count_owing_members(rows: Collection[DebtRow]) -> int:
 class DebtsDetail:
     """Hold all debtors as of a date, oldest debt first; ``label`` names the latest campaign, if any.
 
-    If there is no debtor, ``settled_count`` is the number of dues in that campaign.
+    ``rows`` owe dues, and ``others`` places and sales. If no dues are owed, ``settled_count`` is the number of
+    dues in that campaign.
     """
 
     rows: tuple[DebtRow, ...]
@@ -175,6 +188,15 @@ class DebtsDetail:
     currency: str
     on: date
     settled_count: int = 0
+    others: tuple[DebtRow, ...] = ()
+
+    @property
+    def all_rows(self) -> tuple[DebtRow, ...]:
+        return tuple(sorted((*self.rows, *self.others), key=lambda row: row.since))
+
+    def list_others_to_remind(self) -> tuple[DebtRow, ...]:
+        """Return the debtors who should get a reminder for places or sales today."""
+        return tuple(row for row in self.others if row.collection_status is CollectionStatus.TO_REMIND)
 
     def list_debtors_to_remind(self, *, is_notice: bool) -> tuple[DebtRow, ...]:
         """Return the debtors who should get a reminder today, or a formal notice if ``is_notice``."""
@@ -191,9 +213,10 @@ class DebtsDetail:
 
         The three amounts add up to the whole debt; each member is counted once, under its most urgent status.
         """
-        matching = [row for row in self.rows if row.collection_status is status]
+        rows = (*self.rows, *self.others)
+        matching = [row for row in rows if row.collection_status is status]
         amounts = (
-            (row.owed - row.late for row in self.rows)
+            (row.owed - row.late for row in rows)
             if status is CollectionStatus.TO_COME
             else (row.late for row in matching)
         )

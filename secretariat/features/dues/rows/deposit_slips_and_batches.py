@@ -7,18 +7,30 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
+from secretariat.core.text_normalization import name_key
+from secretariat.features.dues.rows import PaymentPart
 from secretariat.features.dues.rules import Charge
-from secretariat.features.finance.rules import ZERO, PaymentMethod
+from secretariat.features.finance.rows import FinanceCategoryRow
+from secretariat.features.finance.rules import ZERO, AccountKind, PaymentMethod
+
+PayerKey = int | str
+"""A party id, or the ``name_key`` of somebody who is not in the directory."""
+
+
+def get_payer_key(party_id: int | None, name: str) -> PayerKey:
+    return party_id if party_id is not None and party_id > 0 else name_key(name)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PayerAccount:
-    """Hold a member's open dues and payment habits, used to prefill a payment.
+    """Hold a payer's open debts and payment habits, used to prefill a payment.
 
-    ``dues`` treats held cheques as paid; ``owed`` does not. ``expected`` gives amounts and ``labels`` year labels, by
-    due id. ``paid_by`` maps the names of third-party payers to the last year in which they paid.
+    ``dues`` includes places and sales and treats held cheques as paid; ``owed`` does neither. ``expected`` gives
+    amounts and ``labels`` years or names, by receivable id. ``paid_by`` maps the names of third-party payers to the
+    last year in which they paid. ``name`` is set for a payer who is not among the members.
     """
 
+    name: str = ""
     dues: tuple[Charge, ...] = ()
     owed: Decimal = ZERO
     expected: Mapping[int, Decimal] = field(default_factory=dict)
@@ -41,14 +53,15 @@ class PayerAccount:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentShare:
-    """Hold the part of a payment allocated to one due; ``left`` is the due's remaining balance."""
+    """Hold the part of a payment that goes to one receivable, with the balance ``left``, or to a category."""
 
-    party_id: int
-    name: str
-    label: str
-    reference: str
-    amount: Decimal
-    left: Decimal
+    part: PaymentPart
+    party_id: int | None = None
+    name: str = ""
+    left: Decimal = ZERO
+    receivable_id: int | None = None
+    category_id: int | None = None
+    event_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,11 +80,17 @@ class PaymentBatchLine:
     reference: str
     kept_until: date | None
     shares: tuple[PaymentShare, ...]
+    account_id: int | None = None
+    deposit_from: date | None = None
+
+    @property
+    def parts(self) -> tuple[PaymentPart, ...]:
+        return tuple(share.part for share in self.shares)
 
     @property
     def credit(self) -> Decimal:
-        """Return the part of the payment that is not allocated to any due."""
-        return self.amount - sum((share.amount for share in self.shares), ZERO)
+        """Return the part of the payment that is kept for its payer."""
+        return self.amount - sum((part.amount for part in self.parts), ZERO)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -133,9 +152,18 @@ class PaymentBatchDetail:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class UnpaidTicket:
-    """Hold the amount ``left`` to pay for a place at an event, and a sentence that says who owes it."""
+class PaymentDestinations:
+    """Hold the open accounts as (id, name, kind), oldest first, and the categories of income other than dues."""
 
-    event_id: int
-    left: Decimal
-    description: str
+    accounts: tuple[tuple[int, str, AccountKind], ...] = ()
+    categories: tuple[FinanceCategoryRow, ...] = ()
+
+    def list_accounts(self, method: PaymentMethod) -> list[tuple[int, str]]:
+        """List the accounts that a means of payment can reach as (id, name), the default one first."""
+        kinds = {PaymentMethod.CASH: [AccountKind.CASH], PaymentMethod.CARD: [AccountKind.ONLINE, AccountKind.BANK]}
+        return [
+            (id_, name)
+            for wanted in kinds.get(method, [AccountKind.BANK])
+            for id_, name, kind in self.accounts
+            if kind is wanted
+        ]

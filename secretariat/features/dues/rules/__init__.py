@@ -57,7 +57,7 @@ class OverAllocationError(UserError):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Charge:
-    """Hold an uncancelled due with the amount paid so far."""
+    """Hold an uncancelled due, or another debt such as a place or a sale, with the amount paid so far."""
 
     id: int
     year: int
@@ -67,7 +67,8 @@ class Charge:
     starts_on: date
     ends_on: date
     paid: Decimal = ZERO
-    label: str = ""  # of the year, « 2026-2027 »
+    label: str = ""  # of the year, « 2026-2027 », or what another debt is for
+    is_due: bool = True
 
     @property
     def year_label(self) -> str:
@@ -139,10 +140,11 @@ def compute_vat(net: Decimal, rate: Decimal, currency: Currency) -> Decimal:
 def split_payment(amount: Decimal, dues: Iterable[Charge], chosen: Mapping[int, Decimal] | None = None) -> PaymentSplit:
     """Split an amount among open dues: as ``chosen`` (amounts by due id), or else oldest first.
 
-    A due whose balance equals the amount has priority. Raises ``OverAllocationError`` if a chosen part exceeds its
-    due's balance, or their sum exceeds the amount.
+    Other debts come after the dues, but any debt whose balance equals the amount has priority. Raises
+    ``OverAllocationError`` if a chosen part exceeds its balance, or their sum exceeds the amount.
     """
-    open_dues = {due.id: due for due in sorted(dues, key=lambda due: (due.due_on, due.id)) if due.balance > 0}
+    ordered = sorted(dues, key=lambda due: (not due.is_due, due.due_on, due.id))
+    open_dues = {due.id: due for due in ordered if due.balance > 0}
     parts: dict[int, Decimal] = {}
     if chosen is None:
         remaining = amount

@@ -66,8 +66,12 @@ class ControlTotalStatus(enum.Enum):
 def compute_expected_amounts(
     dues: Sequence[Charge], plans: Mapping[int, Sequence[ScheduledInstalment]], on: date
 ) -> dict[int, Decimal]:
-    """Return a member's likely payment by due id: all that is payable by the date, else the next due."""
+    """Return a member's likely payment by due id: all that is payable by the date, else the next due.
+
+    Places and sales are expected only from somebody who owes no dues.
+    """
     owed = [(due, plans.get(due.id, ())) for due in dues if due.balance > 0]
+    owed = [(due, parts) for due, parts in owed if due.is_due] or owed
     first = min((find_next_due_date(parts, due.balance, due.due_on) for due, parts in owed), default=on)
     cutoff = max(first, on) + timedelta(days=1)
     return {

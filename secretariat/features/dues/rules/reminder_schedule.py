@@ -14,6 +14,9 @@ from secretariat.features.mail.rules import REMINDER_MAILING_KINDS
 CALL, (REMINDER, NOTICE) = "dues_call", REMINDER_MAILING_KINDS
 """Kinds of the dues mailings in the outbox."""
 
+OTHER_REMINDER = "payment_reminder"
+"""Kind of the reminders for places, sales and sponsors, which never count towards a formal notice."""
+
 REMINDER_GRACE_PERIOD = timedelta(days=15)
 """Minimum interval between two letters, and the time allowed for an answer or a direct debit."""
 

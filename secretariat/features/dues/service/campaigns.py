@@ -91,12 +91,14 @@ class CampaignActions(BaseService):
     def preview_campaign(self, command: CallDues) -> CampaignPreview:
         """Compute the totals that a campaign would call and the members left out, without saving."""
         with self._store.read() as unit:
-            return queries.plan_calls(unit.session, _build_terms(unit.session, command)).build_preview()
+            return queries.plan_calls(
+                unit.session, _build_terms(unit.session, command, self._today(unit))
+            ).build_preview()
 
     def preview_missing_dues(self, command: CallMissingDues) -> CampaignPreview:
         """Compute the dues of the members that an existing campaign has not called yet, without saving."""
         with self._store.read() as unit:
-            terms = build_late_call_terms(unit.get(Campaign, command.campaign_id), command)
+            terms = build_late_call_terms(unit.get(Campaign, command.campaign_id), command, self._today(unit))
             return queries.plan_calls(unit.session, terms).build_preview()
 
     def call_dues(self, command: CallDues, progress: Progress | None = None) -> int:
@@ -111,7 +113,7 @@ class CampaignActions(BaseService):
             if campaign is not None and campaign.origin is not DuesOrigin.PAYMENT:
                 raise _build_already_called_error(queries.build_campaign_row(campaign))
             unit.get(Scale, command.scale_id)
-            plan = queries.plan_calls(unit.session, _build_terms(unit.session, command))
+            plan = queries.plan_calls(unit.session, _build_terms(unit.session, command, self._today(unit)))
             if campaign is None:
                 campaign = unit.save(Campaign, None, command)
             else:
@@ -128,7 +130,7 @@ class CampaignActions(BaseService):
         """
         with self._store.write(N_("Dues called")) as unit:
             campaign = _load_open_campaign(unit, command.campaign_id)
-            plan = queries.plan_calls(unit.session, build_late_call_terms(campaign, command))
+            plan = queries.plan_calls(unit.session, build_late_call_terms(campaign, command, self._today(unit)))
             unit.label(
                 N_("Dues {year} called from one more member")
                 if len(plan.dues) == 1
@@ -202,15 +204,17 @@ def _build_already_called_error(campaign: CampaignRow) -> YearAlreadyCalledError
     return YearAlreadyCalledError(message, year=year)
 
 
-def _build_terms(session: Session, command: CallDues) -> CallTerms:
+def _build_terms(session: Session, command: CallDues, today: date) -> CallTerms:
     """Build the terms of a year's call, which skips the members who paid before it."""
     prepaid = select(Campaign.id).where(Campaign.year == command.year, Campaign.origin == DuesOrigin.PAYMENT)
-    return copy_fields(CallTerms, command, campaign_id=session.scalar(prepaid))
+    return copy_fields(CallTerms, command, campaign_id=session.scalar(prepaid), today=today)
 
 
-def build_late_call_terms(campaign: Campaign, command: CallMissingDues) -> CallTerms:
+def build_late_call_terms(campaign: Campaign, command: CallMissingDues, today: date = date.max) -> CallTerms:
     """Build the terms for calling dues from members added to an existing campaign."""
-    return copy_fields(CallTerms, campaign, called_on=command.called_on, due_on=command.due_on, campaign_id=campaign.id)
+    return copy_fields(
+        CallTerms, campaign, called_on=command.called_on, due_on=command.due_on, campaign_id=campaign.id, today=today
+    )
 
 
 def _load_open_campaign(unit: WriteUnit, campaign_id: int) -> Campaign:

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
+from dataclasses import replace
 from datetime import date
-from decimal import Decimal
-from itertools import chain
 from typing import Any
 
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
+from secretariat.core.identifier_validation import are_ibans
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import (
@@ -22,17 +22,15 @@ from secretariat.features.association.queries import (
 )
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CorrectPayment, RecordChequeDeposit
-from secretariat.features.dues.hookspecs import UNBANKED_TICKET_CHEQUES, UNPAID_TICKETS
-from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries import deposit_slips_and_batches
-from secretariat.features.dues.queries.payments_and_credits import load_payer_accounts, load_payer_and_debtor_ids
+from secretariat.features.dues.queries.payments_and_credits import load_payer_accounts, load_payer_and_debtor_keys
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
     PayerAccount,
+    PayerKey,
     PaymentBatchDetail,
     UndepositedCheques,
-    UnpaidTicket,
 )
 from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
@@ -41,8 +39,10 @@ from secretariat.features.dues.service.payments import (
     get_payer_name,
 )
 from secretariat.features.finance.models import (
+    Account,
     DepositSlip,
     Payment,
+    Receivable,
     Reversal,
     Transaction,
 )
@@ -64,6 +64,7 @@ from secretariat.features.finance.queries.allocations import (
 )
 from secretariat.features.finance.rules import (
     ZERO,
+    AccountKind,
     PaymentMethod,
     PaymentReversal,
 )
@@ -80,12 +81,6 @@ class DepositSlipFinalError(UserError):
 class DepositSlipActions(PaymentActions):
     """Manage payment batches and deposit slips."""
 
-    def ticket_money(self) -> tuple[dict[int, Sequence[UnpaidTicket]], list[Decimal]]:
-        """Return the unpaid event tickets by party id, and the amounts of the ticket cheques still to be banked."""
-        with self._store.read() as unit:
-            unpaid = {id_: tickets for load in UNPAID_TICKETS.all() for id_, tickets in load(unit.session).items()}
-            return unpaid, [amount for load in UNBANKED_TICKET_CHEQUES.all() for amount in load(unit.session)]
-
     def payments(self, since: date | None = None, ids: Collection[int] | None = None) -> tuple[PaymentRow, ...]:
         """Load payments, including cancelled ones, latest first, optionally filtered by date or id."""
         with self._store.read() as unit:
@@ -94,16 +89,18 @@ class DepositSlipActions(PaymentActions):
             )
             return queries.load_payment_rows(unit.session, since, ids, set(waiting))
 
-    def payer_accounts(self, without: int | None = None) -> dict[int, PayerAccount]:
-        """Load members' open dues and payment habits by party id, ignoring the payment id ``without``."""
+    def payer_accounts(self, without: int | None = None) -> dict[PayerKey, PayerAccount]:
+        """Load the payers' open debts and payment habits, ignoring the payment id ``without``."""
         with self._store.read() as unit:
             return load_payer_accounts(unit.session, self._today(unit), without=without)
 
-    def reload_payer_accounts(self, payment_ids: Collection[int], due_ids: Collection[int]) -> dict[int, PayerAccount]:
+    def reload_payer_accounts(
+        self, payment_ids: Collection[int], due_ids: Collection[int]
+    ) -> dict[PayerKey, PayerAccount]:
         """Load the open dues and payment habits of the parties affected by changed payments and dues."""
         with self._store.read() as unit:
             return load_payer_accounts(
-                unit.session, self._today(unit), load_payer_and_debtor_ids(unit.session, payment_ids, due_ids)
+                unit.session, self._today(unit), load_payer_and_debtor_keys(unit.session, payment_ids, due_ids)
             )
 
     def payment_batch(self, payment_ids: Collection[int] = ()) -> PaymentBatchDetail:
@@ -111,10 +108,10 @@ class DepositSlipActions(PaymentActions):
         with self._store.read() as unit:
             return deposit_slips_and_batches.load_payment_batch_detail(unit.session, self._today(unit), payment_ids)
 
-    def undeposited_cheques(self) -> UndepositedCheques:
-        """Load the cheques that can be deposited today."""
+    def undeposited_cheques(self, on: date | None = None) -> UndepositedCheques:
+        """Load the cheques that can be deposited on a date (default: today)."""
         with self._store.read() as unit:
-            return deposit_slips_and_batches.load_undeposited_cheques(unit.session, self._today(unit))
+            return deposit_slips_and_batches.load_undeposited_cheques(unit.session, on or self._today(unit))
 
     def deposit_slips(self) -> tuple[DepositSlipRow, ...]:
         """Load all deposit slips, including cancelled ones, latest first."""
@@ -136,7 +133,11 @@ class DepositSlipActions(PaymentActions):
             lines = deposit_slips_and_batches.load_batch_lines(
                 unit.session, self._today(unit), Payment.slip_id == slip_id
             )
-            document = build_deposit_slip_document(load_association_detail(unit.session), logo, deposit_slip, lines)
+            association = load_association_detail(unit.session)
+            account = unit.get(Account, unit.get(DepositSlip, slip_id).account_id)
+            if account.id != load_default_account_id(unit.session):
+                association = replace(association, iban="")  # that of the main account
+            document = build_deposit_slip_document(association, logo, deposit_slip, lines, account.name)
         return write_deposit_slip(target, document)
 
     def correct_payment(self, command: CorrectPayment) -> int:
@@ -164,23 +165,32 @@ class DepositSlipActions(PaymentActions):
             unit.label(N_("Payment of {name} taken away"), name=get_payer_name(unit, payment))
             reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
 
-    def create_deposit_slip(self, payment_ids: Collection[int], account_id: int | None = None) -> DepositSlipRow:
-        """Put cheques on a new deposit slip dated today, all or none; held cheques now count as received.
+    def create_deposit_slip(
+        self, payment_ids: Collection[int], account_id: int | None = None, on: date | None = None
+    ) -> DepositSlipRow:
+        """Put cheques on a new deposit slip, all or none, by default today and for the main bank account.
 
-        Raises ``NoFundsAvailableError`` if there is no cheque or one cannot be deposited today, or
-        ``PaymentNotEditableError``.
+        Held cheques count as received from then. Raises ``NoFundsAvailableError`` if there is no cheque or one cannot
+        be deposited on that date, ``ValidationError`` for a future date, or ``PaymentNotEditableError``.
         """
         with self._store.write(N_("Slip made")) as unit:
             if not payment_ids:
                 raise NoFundsAvailableError(N_("No cheque waits for a slip."))
-            today = self._today(unit)
-            cheques = self._deposit_cheques(unit, payment_ids, today)
-            rank = unit.take_number(deposit_slips_and_batches.format_deposit_slip_prefix(today))
+            on = on or self._today(unit)
+            if on > self._today(unit):
+                raise ValidationError({"deposited_on": UserError(N_("A slip cannot be dated later than today."))})
+            cheques = self._deposit_cheques(unit, payment_ids, on)
+            main_id = load_default_account_id(unit.session)
+            account = unit.get(Account, account_id or main_id)
+            if account.is_closed or account.kind not in (AccountKind.BANK, AccountKind.SAVINGS):
+                raise ValidationError({"account_id": UserError(N_("Choose the bank that takes the cheques."))})
+            iban = load_association_detail(unit.session).iban if account.id == main_id else ""
+            rank = unit.take_number(deposit_slips_and_batches.format_deposit_slip_prefix(on))
             deposit_slip = DepositSlip(
-                number=deposit_slips_and_batches.format_deposit_slip_number(today, rank),
-                account_id=account_id or load_default_account_id(unit.session),
-                paid_on=today,
-                reference=load_association_detail(unit.session).iban,
+                number=deposit_slips_and_batches.format_deposit_slip_number(on, rank),
+                account_id=account.id,
+                paid_on=on,
+                reference=iban or (account.number if account.number and are_ibans([account.number]) else ""),
                 cheque_count=len(cheques),
                 amount=sum((cheque.amount for cheque in cheques), ZERO),
                 method=PaymentMethod.CHEQUE,
@@ -255,20 +265,19 @@ class DepositSlipActions(PaymentActions):
                 raise NoFundsAvailableError(N_("The payment {number} is no cheque that waits."), number=cheque.number)
             if cheque.deposit_from > on:
                 raise NoFundsAvailableError(
-                    N_("The cheque of {name} is kept until {date}."),
+                    N_("The cheque of {name} is kept until {date}.")
+                    if cheque.booked_on is None
+                    else N_("The cheque of {name} was received on {date}: the slip cannot be earlier."),
                     name=get_payer_name(unit, cheque),
                     date=format_short_date(cheque.deposit_from),
                 )
         held = load_allocations(unit.session, Transaction.id.in_(payment_ids), is_held())
-        due_ids = set(
-            unit.session.scalars(
-                select(Due.id).where(Due.id.in_([allocation.receivable_id for allocation in held])).with_for_update()
-            )
+        debts = select(Receivable.id).where(
+            Receivable.id.in_([allocation.receivable_id for allocation in held]),
+            deposit_slips_and_batches.is_collected(),
         )
-        balances = {
-            charge.id: charge.balance
-            for charge in chain(*queries.load_open_charges(unit.session, (), due_ids).values())
-        }
+        due_ids = set(unit.session.scalars(debts.with_for_update()))
+        balances = deposit_slips_and_batches.load_open_balances(unit.session, due_ids)
         for allocation in held:
             if (due_id := allocation.receivable_id or 0) in due_ids:
                 balance = balances.get(due_id, ZERO)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -30,6 +31,7 @@ from secretariat.features.dues.queries.debts_by_member import (
     load_member_payments,
 )
 from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtsDetail
 from secretariat.features.dues.rules import DuesStatusResult, compute_vat
@@ -37,6 +39,7 @@ from secretariat.features.dues.service.allocations import cover_increase_with_cr
 from secretariat.features.finance.invoicing import check_not_invoiced, credit_active_invoice, issue_credit_note
 from secretariat.features.finance.models import (
     Invoice,
+    Receivable,
     ReceivableAdjustment,
     Split,
 )
@@ -48,6 +51,7 @@ from secretariat.features.finance.queries.allocations import (
     load_allocations,
 )
 from secretariat.features.finance.rules import (
+    LATEST,
     ZERO,
     AdjustmentKind,
 )
@@ -75,6 +79,17 @@ class DueActions(BaseService):
         """Load the unpaid dues of all years as of a date (default: today), oldest first."""
         with self._store.read() as unit:
             return queries.load_unpaid_dues(unit.session, on or self._today(unit))
+
+    def other_debts(self, on: date | None = None) -> tuple[DueRow, ...]:
+        """Load the unpaid places and sales as of a date (default: today), oldest first."""
+        with self._store.read() as unit:
+            return load_other_debts(unit.session, on or self._today(unit))
+
+    def find_debt(self, receivable_id: int) -> DueRow | None:
+        """Return the due, place or sale with the given id, or None if nothing is left to pay on it."""
+        with self._store.read() as unit:
+            dues = queries.load_unpaid_dues(unit.session, self._today(unit), Due.id == receivable_id)
+            return next(iter(dues or load_other_debts(unit.session, LATEST, Receivable.id == receivable_id)), None)
 
     def debtor_summary(self) -> tuple[int, str]:
         """Return today's number of debtors and the label of the latest campaign."""
@@ -194,21 +209,26 @@ class DueActions(BaseService):
 
     def cancel_due(self, command: CancelDue) -> None:
         """Cancel a due; it keeps its reference. Raises ``DuePaidError`` if any of it was paid."""
-        with self._store.write(N_("Due cancelled")) as unit:
-            due = unit.load(Due, command.id, command.version)
-            _called, paid = load_amount_and_paid(unit, due)
-            if paid > 0:
-                raise DuePaidError(
-                    N_("Money was received for {reference}. To give up the rest, choose “Change the amount due”."),
-                    reference=due.reference,
-                )
-            unit.label(N_("Due {reference} cancelled"), reference=due.reference)
-            _cancel(unit, due, self._today(unit), command.reason)
+        self.cancel_dues((command,))
+
+    def cancel_dues(self, commands: Sequence[CancelDue]) -> None:
+        """Cancel several dues, all or none. Raises like :meth:`cancel_due`."""
+        with self._store.write(N_("{count} dues cancelled"), count=len(commands)) as unit:
+            for command in commands:
+                due = unit.load(Due, command.id, command.version)
+                if load_amount_and_paid(unit, due)[1] > 0:
+                    raise DuePaidError(
+                        N_("Money was received for {reference}. To give up the rest, choose “Change the amount due”."),
+                        reference=due.reference,
+                    )
+                if len(commands) == 1:
+                    unit.label(N_("Due {reference} cancelled"), reference=due.reference)
+                _cancel(unit, due, self._today(unit), command.reason)
 
     def set_due_follow_up(self, command: SetDueFollowUp) -> None:
-        """Record a dispute, a promised payment date or a planned direct debit on a due."""
+        """Record a dispute, a promised payment date or a planned direct debit on a due, a place or a sale."""
         with self._store.write(N_("Follow-up noted")) as unit:
-            due = unit.load(Due, command.id, command.version)
+            due = unit.load(Receivable, command.id, command.version)
             unit.label(N_("Follow-up of {reference} noted"), reference=due.reference)
             due.is_disputed = command.is_disputed
             due.promised_on, due.debited_on = command.promised_on, command.debited_on
@@ -224,12 +244,16 @@ class DueActions(BaseService):
                 raise ValidationError(
                     {"promised_on": UserError(N_("This day has passed: type the one that was promised."))}
                 )
-            if not (owed := queries.load_unpaid_dues(unit.session, today, is_due_of([command.party_id]))):
+            if command.is_about_dues:
+                owed = queries.load_unpaid_dues(unit.session, today, is_due_of([command.party_id]))
+            else:
+                owed = load_other_debts(unit.session, today, Receivable.party_id == command.party_id)
+            if not owed:
                 raise DuePaidError(N_("This member owes nothing any more."))
             unit.label(N_("Exchange with {name} noted"), name=owed[0].name)
             unit.save(Note, None, command, at=unit.now, author=unit.actor)
             for due in ([unpaid for unpaid in owed if unpaid.overdue] or owed) if promised_on else ():
-                unit.load(Due, due.id).promised_on = promised_on
+                unit.load(Receivable, due.id).promised_on = promised_on
 
 
 def write_off_dues(unit: WriteUnit, party_id: int, on: date, reason: str) -> None:

@@ -24,6 +24,7 @@ from secretariat.features.dues.documents.letters import (
     DuesCertificateLetters,
     FormalNoticeLetters,
     HeadcountRequestLetters,
+    PaymentReminderLetters,
     ReceiptLetters,
     ReminderLetters,
 )
@@ -35,11 +36,13 @@ from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.letter_recipients_and_staleness import (
     find_acknowledged_payers,
     load_debtors,
+    load_other_debtors,
     load_payers,
     load_payment_request_ids,
     load_reminder_schedule,
     load_reminders_stamp,
 )
+from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.dues.rows import CampaignRow, DueRow, Payer
 from secretariat.features.dues.rows.debts import Debtor
 from secretariat.features.dues.rules import DuesOrigin, DuesStatus
@@ -51,14 +54,18 @@ from secretariat.features.dues.text.letter_template_types import (
     DUES_REMINDER,
     FORMAL_NOTICE,
     HEADCOUNT_REQUEST,
+    PAYMENT_REMINDER,
     RECEIPT,
 )
 from secretariat.features.finance.models import (
     Payment,
+    Receivable,
     ReceivableAdjustment,
+    Split,
 )
 from secretariat.features.finance.queries.allocations import (
     is_booked,
+    load_allocations,
     load_credits,
 )
 from secretariat.features.finance.rules import ZERO
@@ -192,6 +199,36 @@ class DuesLettersService(LetterServiceBase):
                 assembly=min(filter(None, vote_dates), default=None),
             )
 
+    def prepare_payment_reminders(self, receivable_ids: Collection[int] = ()) -> PaymentReminderLetters:
+        """Prepare one reminder per debtor for the given places and sales, late or not; by default for the late ones."""
+        with self._store.read() as unit:
+            session, on = unit.session, self._today(unit)
+            debts = load_other_debts(session, on, *([Receivable.id.in_(receivable_ids)] if receivable_ids else []))
+            recipients = load_other_debtors(session, on, (debt for debt in debts if receivable_ids or debt.overdue))
+
+            def get_exclusion(debtor: Debtor) -> Reason | None:
+                hold = debtor.find_hold(on, is_notice=False)
+                return hold.reason if hold else None
+
+            invoices = build_previous_documents_enclosure(
+                self._store, _("Invoice"), load_payment_request_ids(session, recipients) if recipients else {}
+            )
+            readers = [debtor.reader for debtor in recipients]
+            return PaymentReminderLetters(
+                **self._load_letter_fields(unit, PAYMENT_REMINDER, readers, with_bank=True, annexes=invoices),
+                title=_("Reminder for a place or a sale"),
+                called=_("Reminder for a place or a sale"),
+                detail_title=_("Owes"),
+                debtors={debtor.reader.party_id: debtor for debtor in recipients},
+                addressees=_build_debtor_addressees(session, recipients, get_exclusion),
+            )
+
+    def prepare_receivable_receipts(self, receivable_ids: Collection[int]) -> ReceiptLetters:
+        """Prepare the receipts for the payments that went to the given receivables."""
+        with self._store.read() as unit:
+            allocations = load_allocations(unit.session, Split.receivable_id.in_(receivable_ids))
+        return self.prepare_receipts({allocation.payment_id for allocation in allocations})
+
     def prepare_formal_notices(self, party_ids: Collection[int] = ()) -> FormalNoticeLetters:
         """Prepare formal notices to pay for the given members, or for all overdue members.
 
@@ -207,7 +244,7 @@ class DuesLettersService(LetterServiceBase):
             )
 
     def prepare_receipts(self, payment_ids: Collection[int], *, again: bool = False) -> ReceiptLetters:
-        """Prepare one receipt per member for the payments; unless ``again``, exclude those who have one."""
+        """Prepare one receipt per payer for the payments; unless ``again``, exclude those who have one."""
         with self._store.read() as unit:
             recipients = load_payers(unit.session, self._today(unit), payment_ids)
             sent_dates = {} if again else find_acknowledged_payers(unit.session, RECEIPT.name, recipients)

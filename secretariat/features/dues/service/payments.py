@@ -23,31 +23,53 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
 from secretariat.features.dues import queries
-from secretariat.features.dues.commands import AllocatePaymentCredit, AssignPayment, CancelPayment, RecordPayment
+from secretariat.features.dues.commands import (
+    AllocatePaymentCredit,
+    AssignPayment,
+    CancelPayment,
+    GiveCredit,
+    RecordPayment,
+)
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
 from secretariat.features.dues.queries.household_dues import is_due_of
+from secretariat.features.dues.queries.other_debts import (
+    build_charge,
+    is_other_debt,
+    is_owed_by,
+    load_other_charges,
+    load_other_debts,
+)
+from secretariat.features.dues.queries.payments_and_credits import load_payment_destinations
 from secretariat.features.dues.rows import PaymentDraft
+from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
 from secretariat.features.dues.rules import Charge, OverAllocationError, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.service.automatic_dues import create_dues_to_pay
 from secretariat.features.finance.models import (
+    Account,
     Credit,
     DepositSlip,
+    FinanceCategory,
     Payment,
+    Receivable,
+    Reversal,
     Split,
     Transaction,
 )
 from secretariat.features.finance.mutations import (
     SplitDraft,
+    add_transaction,
     allocate_anew,
     build_credit_values,
+    move_amounts,
     reallocate,
     reverse_payment,
     save_payment,
     take_payment_number,
 )
-from secretariat.features.finance.queries.accounts import load_account_id_for
+from secretariat.features.finance.queries.accounts import load_account_id_for, load_category_id, load_default_account_id
 from secretariat.features.finance.queries.allocations import (
+    Allocation,
     check_not_refunded,
     is_held,
     is_of_payments,
@@ -57,7 +79,10 @@ from secretariat.features.finance.queries.allocations import (
     select_splits,
 )
 from secretariat.features.finance.rules import (
+    LATEST,
     ZERO,
+    AccountKind,
+    CategoryKey,
     PaymentMethod,
     TransactionKind,
 )
@@ -150,9 +175,31 @@ def split_around_held_cheques(
     )
 
 
-def build_splits(split: PaymentSplit) -> list[SplitDraft]:
-    """Build the splits of a payment that pays receivables, with the rest as credit."""
-    return [SplitDraft(part, due_id) for due_id, part in split.shares]
+def build_splits(split: PaymentSplit, rest_category_id: int | None = None) -> list[SplitDraft]:
+    """Build the splits of a payment that pays receivables, with the rest in a category or else as credit."""
+    return [SplitDraft(part, due_id, None if due_id else rest_category_id) for due_id, part in split.shares]
+
+
+def _load_rest_category_id(unit: WriteUnit, command: RecordPayment) -> int | None:
+    if isinstance(command.rest_category, CategoryKey):
+        return load_category_id(unit.session, command.rest_category)
+    return command.rest_category and unit.get(FinanceCategory, command.rest_category).id
+
+
+def _lock_debts(unit: WriteUnit, party_id: int | None, payer: str = "", ids: Collection[int] = ()) -> None:
+    """Lock a payer's debts and those with the ``ids``, which another workstation may be paying on a server."""
+    others = is_other_debt() & is_owed_by([get_payer_key(party_id, payer)])
+    own_dues = Receivable.id.in_(select(Due.id).where(is_due_of([party_id])).correlate(None))
+    query = select(Receivable.id).where(own_dues | others | Receivable.id.in_(ids)).order_by(Receivable.id)
+    unit.session.execute(query.with_for_update())
+
+
+def _load_credit(unit: WriteUnit, payment: Payment) -> Allocation:
+    """Load the credit of a payment. Raises ``NoFundsAvailableError`` if there is none."""
+    for allocation in load_allocations(unit.session, is_of_payments([payment.id])):
+        if allocation.is_credit:
+            return allocation
+    raise NoFundsAvailableError(N_("Nothing is left of the payment {number}."), number=payment.number)
 
 
 def get_payer_name(unit: WriteUnit, payment: Transaction) -> str:
@@ -195,6 +242,7 @@ class PaymentActions(BaseService):
     """Record and cancel payments and allocate them to dues."""
 
     payers = query_method(queries.load_payer_rows)
+    payment_destinations = query_method(load_payment_destinations)
 
     def payment_draft(self, party_id: int) -> PaymentDraft:
         """Load the initial data of the payment form for a member; fail if the member no longer exists."""
@@ -202,7 +250,7 @@ class PaymentActions(BaseService):
             return queries.load_payment_draft(unit.session, party_id, self._today(unit))
 
     def record_payment(self, command: RecordPayment) -> int:
-        """Record a payment, allocate it to dues, and return its id.
+        """Record a payment, allocate it to what is owed, and return its id.
 
         A cheque then awaits a deposit slip. Raises ``ValidationError`` (bad date or allocation, fraction of a franc),
         ``OverpaidError``, ``BalanceChangedError``, or a ``UserError`` for a duplicate.
@@ -225,9 +273,7 @@ class PaymentActions(BaseService):
             return existing_id
         command = _create_due_paid_before_call(unit, command, day)
         chosen = command.allocation or {}
-        # On a server another workstation may be paying the same dues: lock them before reading balances.
-        affected = is_due_of([party_id]) | Due.id.in_(chosen)
-        unit.session.execute(select(Due.id).where(affected).with_for_update())
+        _lock_debts(unit, party_id, command.payer, chosen)
         if corrected is None and command.operation and (existing_id := unit.session.scalar(same)):
             return existing_id  # recorded while this action waited for the lock
         # Taking a number blocks while another workstation records the same cheque under another name.
@@ -237,13 +283,14 @@ class PaymentActions(BaseService):
         owed = sum((charge.balance for charge in by_party.get(party_id or 0, ())), ZERO)
         if not command.is_another and command.owed not in (None, owed):
             raise build_balance_changed_error(name, owed, currency)
-        charges = tuple(dict.fromkeys(chain(*by_party.values())))
+        others = load_other_charges(unit.session, get_payer_key(party_id, command.payer), chosen)
+        charges = tuple(dict.fromkeys(chain(*by_party.values(), others)))
         split = split_around_held_cheques(
             unit, command, charges, _split_checked(command, charges, name, currency), currency, payment.id or 0
         )
         for column, value in (Payment.column_values(command) | {"operation": payment.operation}).items():
             setattr(payment, column, value)
-        save_payment(unit, payment, build_splits(split))
+        save_payment(unit, payment, build_splits(split, _load_rest_category_id(unit, command)))
         if corrected is None:
             unit.set_undo_handler(PAYMENTS_COUNTER, first_id=payment.id, last_id=payment.id)
         return payment.id
@@ -286,11 +333,12 @@ class PaymentActions(BaseService):
             return len(ids)
 
     def use_credit(self, party_id: int) -> Decimal:
-        """Allocate a member's credit to its open dues and return the amount used, possibly zero."""
+        """Allocate a member's credit to its open debts, dues first, and return the amount used, possibly zero."""
         with self._store.write(N_("Credit used")) as unit:
             unit.label(N_("Credit of {name} used"), name=unit.get(Party, party_id).name)
-            unit.session.execute(select(Due.id).where(is_due_of([party_id])).with_for_update())
+            _lock_debts(unit, party_id)
             charges = queries.load_open_charges(unit.session, [party_id], with_covered=True).get(party_id, ())
+            charges += load_other_charges(unit.session, party_id)
             used = ZERO
             for credit in load_credits(unit.session, [party_id]).get(party_id, ()):
                 parts = split_payment(credit.amount, charges).parts
@@ -306,12 +354,10 @@ class PaymentActions(BaseService):
             payment = unit.load(Payment, command.id, command.version)
             unit.label(N_("Payment {number} given to dues"), number=payment.number)
             command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, self._today(unit)))
-            unit.session.execute(select(Due.id).where(Due.id.in_(command.allocation)).with_for_update())
-            charges = chain(*queries.load_open_charges(unit.session, (), command.allocation).values())
-            allocations = load_allocations(unit.session, is_of_payments([payment.id]))
-            unallocated = next((allocation for allocation in allocations if allocation.is_credit), None)
-            if not unallocated:
-                raise NoFundsAvailableError(N_("Nothing is left of the payment {number}."), number=payment.number)
+            _lock_debts(unit, payment.party_id, ids=command.allocation)
+            dues = queries.load_open_charges(unit.session, (), command.allocation)
+            charges = chain(*dues.values(), load_other_charges(unit.session, None, command.allocation))
+            unallocated = _load_credit(unit, payment)
             try:
                 split = split_payment(unallocated.amount, charges, command.allocation)
             except OverAllocationError as error:
@@ -319,8 +365,29 @@ class PaymentActions(BaseService):
             reallocate(unit, unallocated, split.parts, self._today(unit))
             unit.touch(payment)
 
+    def give_credit(self, command: GiveCredit) -> None:
+        """Turn credit into a gift from its payer. Raises ``ValidationError`` or ``NoFundsAvailableError``."""
+        with self._store.write(N_("Credit used")) as unit:
+            unit.session.execute(select(Payment.id).where(Payment.id == command.id).with_for_update())
+            payment, currency = unit.load(Payment, command.id, command.version), load_currency(unit.session)
+            amount, credit = _check_field_amount("amount", command.amount, currency), _load_credit(unit, payment).amount
+            if amount > credit:
+                error = UserError(N_("The credit is {credit}: type no more."), credit=format_money(credit, currency))
+                raise ValidationError({"amount": error})
+            _check_date_since(payment, "given_on", command.given_on, self._today(unit))
+            gift = SplitDraft(amount, category_id=load_category_id(unit.session, CategoryKey.GIFTS))
+            move_amounts(unit, payment.id, [SplitDraft(-amount), gift], command.given_on)
+            unit.touch(payment)
+            unit.label(
+                N_("Gift of {amount} recorded for {name}"),
+                amount=format_money(amount, currency),
+                name=get_payer_name(unit, payment),
+            )
+
     def cancel_payment(self, command: CancelPayment) -> None:
         """Cancel a payment; it keeps its number, and its dues are owed again from the reversal date.
+
+        A bank's fee is recorded as an expense of that date.
 
         Raises ``PaymentCancelledError``, ``PartlyRefundedError``, or ``ValidationError`` for a date before the payment
         or in the future.
@@ -333,13 +400,37 @@ class PaymentActions(BaseService):
             today = self._today(unit)
             first = min(max(payment.paid_on, load_first_unlocked_date(unit.session)), today)
             ended_on = command.ended_on or (today if command.ending else first)
-            if not payment.paid_on <= ended_on <= today:
-                error = UserError(
-                    N_("The payment was received on {date}: type a day from then until today."),
-                    date=format_short_date(payment.paid_on),
-                )
-                raise ValidationError({"ended_on": error})
-            reverse_payment(unit, payment, command.reason, today, ended_on, command.ending)
+            _check_date_since(payment, "ended_on", ended_on, today)
+            reversal = reverse_payment(unit, payment, command.reason, today, ended_on, command.ending)
+            if command.fee:
+                _add_bounce_fee(unit, payment, reversal, command.fee, ended_on)
+
+
+def _check_date_since(payment: Payment, field: str, day: date, today: date) -> None:
+    if not payment.paid_on <= day <= today:
+        message = N_("The payment was received on {date}: type a day from then until today.")
+        raise ValidationError({field: UserError(message, date=format_short_date(payment.paid_on))})
+
+
+def _check_field_amount(field: str, amount: Decimal, currency: Currency) -> Decimal:
+    try:
+        return check_amount(amount, currency)
+    except UserError as error:
+        raise ValidationError({field: error}) from error
+
+
+def _add_bounce_fee(unit: WriteUnit, payment: Payment, reversal: Reversal | None, fee: Decimal, on: date) -> None:
+    """Record a bank's fee on the account that lost the payment, or on the bank account if it never reached one."""
+    account = unit.get(Account, (reversal and reversal.account_id) or payment.account_id)
+    is_in_hand = account.kind in (AccountKind.CHEQUES, AccountKind.CASH)
+    expense = Transaction(
+        account_id=load_default_account_id(unit.session) if is_in_hand else account.id,
+        paid_on=reversal.paid_on if reversal else on,
+        amount=-_check_field_amount("fee", fee, load_currency(unit.session)),
+        description=_("Fee for the unpaid payment {number}", number=payment.number),
+    )
+    category_id = load_category_id(unit.session, CategoryKey.BANK_FEES)
+    add_transaction(unit, expense, [SplitDraft(expense.amount, category_id=category_id)])
 
 
 def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today: date) -> RecordPayment:
@@ -354,7 +445,9 @@ def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today:
         return command
     charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
     is_for_this_year = command.allocation is None and command.paid_on >= uncalled.starts_on - _EARLY_PAYMENT
-    if is_for_this_year and command.amount > sum(charge.balance for charge in charges):
+    debts = (*charges, uncalled, *load_other_charges(session, party_id))
+    is_paid = uncalled.id in split_payment(command.amount, debts).parts
+    if is_for_this_year and is_paid and command.amount > sum(charge.balance for charge in charges):
         create_dues_to_pay(unit, [party_id], command.paid_on)
     if command.owed is not None and load_uncalled_charges(session, today, [party_id]):
         return replace(command, owed=command.owed - uncalled.amount)  # the form counted a due that stays uncalled
@@ -413,6 +506,9 @@ def insert_payments(
     due_ids = {due_id for command in commands for due_id in command.allocation or ()}
     party_filter = party_ids if len(party_ids) + len(due_ids) < _MAX_IDS_IN_QUERY else None
     charges = dict(queries.load_open_charges(unit.session, party_filter, due_ids, with_covered=True))
+    if due_ids - {charge.id for party_charges in charges.values() for charge in party_charges}:
+        # Places and sales are paid only where a command names them; they are kept under an id that no party has.
+        charges[-1] = tuple(map(build_charge, load_other_debts(unit.session, LATEST)))
     parties_by_due: dict[int, list[int]] = {}
     for party_id, party_charges in charges.items():
         for charge in party_charges:
@@ -441,9 +537,9 @@ def insert_payments(
         values = {"id": id_, "kind": TransactionKind.PAYMENT, "number": number, "booked_on": command.paid_on}
         account_id = command.account_id or account_ids[command.method]
         payments.append(Payment.column_values(command) | values | {"account_id": account_id})
-        for due_id, part in split.shares:
-            parts.append({"transaction_id": id_, "receivable_id": due_id, "amount": part})
-            if due_id is None:
+        for part, due_id, category_id, *_others in build_splits(split, _load_rest_category_id(unit, command)):
+            parts.append({"transaction_id": id_, "receivable_id": due_id, "category_id": category_id, "amount": part})
+            if due_id is None and category_id is None:
                 credits.append(build_credit_values(id_, command.paid_on))
                 credit_parts.append(parts[-1])
     unit.insert_rows(Payment, payments)
@@ -481,7 +577,7 @@ def _split_checked(command: RecordPayment, charges: Sequence[Charge], name: str,
         split = split_payment(command.amount, charges, command.allocation)
     except OverAllocationError as error:
         raise ValidationError({"allocation": error}) from error
-    if split.rest > 0 and not command.keep_credit and command.party_id is not None:
+    if split.rest > 0 and not (command.keep_credit or command.rest_category) and command.party_id is not None:
         raise OverpaidError(
             N_("{name} owes {owed}: {rest} would be left over. Lower the amount, or keep the rest as credit."),
             name=name,
@@ -502,7 +598,7 @@ class PaymentAssignmentActions(PaymentActions):
     def assign_payment(self, command: AssignPayment) -> None:
         """Assign a payment to a member retroactively: to its oldest dues, with the rest as credit.
 
-        Amounts allocated to third members are unchanged. A payment in a locked period keeps its payer and is
+        Gifts, places and third members' dues are unchanged. A payment in a locked period keeps its payer and is
         reallocated from the first open date. Raises ``PaymentCancelledError``, ``PartlyRefundedError``, or
         ``ValidationError`` if credit would stay with the wrong member.
         """
@@ -521,7 +617,7 @@ class PaymentAssignmentActions(PaymentActions):
             label = _WITH_CREDIT if split.rest else _ASSIGNED
             if payment.paid_on >= open_on:
                 payment.party_id = party.id
-            elif not split.rest or payment.party_id == party.id:
+            elif (available and not split.rest) or payment.party_id == party.id:
                 label = _LOCKED
             else:
                 owed = format_money(available - split.rest, load_currency(session))
@@ -537,12 +633,13 @@ class PaymentAssignmentActions(PaymentActions):
 def _load_third_party_splits(unit: WriteUnit, payment: Payment, party_id: int) -> list[SplitDraft]:
     """Return the parts of a payment that are neither credit nor for the dues of its payer or of ``party_id``.
 
-    Empty if they make up the whole payment.
+    The dues of third members are left out if they make up the whole payment.
     """
-    own = set(unit.session.scalars(select(Due.id).where(Due.party_id.in_((payment.party_id or 0, party_id)))))
-    others = [
-        SplitDraft.from_allocation(allocation, allocation.amount)
-        for allocation in load_allocations(unit.session, is_of_payments([payment.id]))
-        if not allocation.is_credit and allocation.receivable_id not in own
-    ]
-    return others if sum(other.amount for other in others) < payment.amount else []
+    allocations = [part for part in load_allocations(unit.session, is_of_payments([payment.id])) if not part.is_credit]
+    query = select(Due.id, Due.party_id).where(Due.id.in_([part.receivable_id for part in allocations]))
+    debtor_ids: dict[int | None, int] = dict(unit.session.execute(query).all())
+    owner_ids = {party_id, payment.party_id or 0}
+    others = [part for part in allocations if debtor_ids.get(part.receivable_id) not in owner_ids]
+    if sum(part.amount for part in others if part.receivable_id in debtor_ids) == payment.amount:
+        return []
+    return [SplitDraft.from_allocation(part, part.amount) for part in others]

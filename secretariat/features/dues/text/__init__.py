@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_day_month
-from secretariat.features.dues.rows import DueRow, PaymentRow
-from secretariat.features.dues.rows.deposit_slips_and_batches import HeldCheque
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_list,
+    format_money,
+    format_short_day_month,
+    format_short_money,
+)
+from secretariat.features.dues.rows import DueRow, PaymentPart, PaymentRow
+from secretariat.features.dues.rows.deposit_slips_and_batches import HeldCheque, PaymentBatchLine
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.rows import MemberAddressee
 
@@ -42,16 +48,14 @@ def format_dues_phrase(dues: Collection[DueRow], reader: MemberAddressee) -> str
     """Format a phrase naming the dues by year for a letter's recipient; empty without dues.
 
     Examples: « la cotisation 2027 d’Abeille Data », « vos cotisations 2026 et 2027 ». Dues of other members include the
-    member's name.
+    member's name. Places and sales follow, in quotation marks.
     """
     by_member: dict[int, list[DueRow]] = {}
     for due in dues:
-        by_member.setdefault(due.party_id, []).append(due)
-    return (
-        format_list([_format_member_dues(member_dues, reader) for member_dues in by_member.values()])
-        if by_member
-        else ""
-    )
+        if due.is_due:
+            by_member.setdefault(due.party_id, []).append(due)
+    others = dict.fromkeys(_("“{text}”", text=due.label) for due in dues if not due.is_due)
+    return format_list([*(_format_member_dues(member_dues, reader) for member_dues in by_member.values()), *others])
 
 
 def _format_member_dues(dues: Sequence[DueRow], reader: MemberAddressee) -> str:
@@ -95,6 +99,30 @@ def format_payment_method(method: PaymentMethod, cheque_number: str) -> str:
     """Format a payment method, such as « par chèque n° 0042 »; empty if the method is unknown."""
     how = _(_METHOD_PHRASES[method]) if method in _METHOD_PHRASES else ""
     return _("{how} no. {number}", how=how, number=cheque_number) if cheque_number else how
+
+
+def format_debt_names(labels: Iterable[tuple[str, bool]]) -> str:
+    """Format (label, is a due) pairs as one phrase, such as « Cotisation 2026 et 2027, Concert »."""
+    unique = dict.fromkeys(labels)
+    years = format_list([text for text, is_due in unique if is_due])
+    dues = [pgettext("column", "Dues {year}", year=years)] if years else []
+    return ", ".join((*dues, *(text for text, is_due in unique if not is_due)))
+
+
+def describe_payment_parts(
+    payment: PaymentRow | PaymentBatchLine, currency: str, *, with_references: bool = False
+) -> list[str]:
+    """Name each thing that a payment went to, with its amount unless it is the only one or all are dues.
+
+    With ``with_references``, a due is named by its reference, which tells whose it is.
+    """
+
+    def name(part: PaymentPart) -> str:
+        return part.reference if part.is_due and with_references else format_debt_names([(part.label, part.is_due)])
+
+    if all(part.is_due for part in payment.parts) or payment.parts[0].amount == payment.amount:
+        return list(dict.fromkeys(map(name, payment.parts)))
+    return [f"{name(part)} ({format_short_money(part.amount, currency)})" for part in payment.parts]
 
 
 def format_held_cheque(cheque: HeldCheque, today: date, currency: str) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.core.i18n import N_
 from secretariat.features.dues.rules.headcount_corrections import CORRECTION, REQUEST
-from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
+from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, OTHER_REMINDER, REMINDER
 from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
@@ -64,6 +64,7 @@ _OVERDUE_FIELDS = OWED_FIELDS | {
 }
 
 DUES_TABLE = Placeholder(mark="[cotisations]", label=N_("Dues owed"), origin=N_("one line a year, and the total"))
+DEBTS_TABLE = Placeholder(mark="[sommes]", label=N_("Amounts owed"), origin=N_("one line each, and the total"))
 PAYMENT_INSTRUCTIONS = Placeholder(
     mark="[règlement]", label=N_("How to pay"), origin=N_("taken from the settings of the association")
 )
@@ -148,6 +149,17 @@ DUES_REMINDER = TemplateType(
     placeholders=(DUES_TABLE, PAYMENT_INSTRUCTIONS),
     required_fields=(("owed",),),
 )
+PAYMENT_REMINDER = TemplateType(
+    name=OTHER_REMINDER,
+    label=N_("Reminder for a place or a sale"),
+    fields=add_common_fields(
+        {key: _OVERDUE_FIELDS[key] for key in ("owed", "received", "due_on", "bounced", "earlier_reminders")}
+        | {"debts": MergeField(label=N_("Places and sales concerned"), is_personal=True)},
+        MergeFieldOrigin.DUES,
+    ),
+    placeholders=(DEBTS_TABLE, PAYMENT_INSTRUCTIONS),
+    required_fields=(("owed",),),
+)
 FORMAL_NOTICE = TemplateType(
     name=NOTICE,
     label=N_("Formal notice"),
@@ -174,6 +186,12 @@ RECEIPT = TemplateType(
         | {
             "payments": MergeField(label=N_("Payments received"), is_personal=True),
             "credit": _CREDIT,
+            "gift": MergeField(
+                label=N_("Amount of the gift"),
+                is_personal=True,
+                if_so=N_("a part is a gift"),
+                if_not=N_("no part is a gift"),
+            ),
             "owed": OWED_FIELDS["owed"],
         },
         MergeFieldOrigin.DUES,

@@ -31,6 +31,7 @@ from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
     build_cancel_due_form,
     build_due_actions,
+    get_single_row,
     submit_due_command,
 )
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController, TreasurerTask
@@ -362,6 +363,7 @@ class CampaignView(QWidget):
             hint=_("Member or reference"),
             name=_("Dues"),
             nothing=_("No due in this state"),
+            several=True,
         )
         self._payment_controller = PaymentPanelController(context, self)
         self.payment = self._payment_controller.panel
@@ -396,10 +398,12 @@ class CampaignView(QWidget):
         table, card = self.list.table, self.card
         table.current_changed.connect(lambda _row: self._selection_timer.start())
         self._split.track_selection(table, lambda: self._split.form() is not None)
-        table.activated_row.connect(lambda row: self._begin_payment(row.party_id))
-        table.edit_requested.connect(
-            lambda row: self._open_form(build_adjust_due_form(row, self.column_context.currency, self._context.drafts))
+        table.activated_row.connect(
+            lambda row: (
+                self.mark_selection_paid() if len(table.selected_rows()) > 1 else self._begin_payment(row.party_id)
+            )
         )
+        table.edit_requested.connect(lambda _row: self.edit_record())
         table.remove_requested.connect(self._cancel_rows)
         table.menu_requested.connect(self._show_menu)
         table.notes = lambda rows: self.list.build_print_notes(*format_due_totals(rows, self.column_context.currency))
@@ -545,7 +549,7 @@ class CampaignView(QWidget):
 
     def edit_record(self) -> None:
         """Open the form that changes the amount of the selected due."""
-        row = self.list.table.select_action_row()
+        row = get_single_row(self.list.table, self._context)
         if row is not None:
             self._open_form(build_adjust_due_form(row, self.column_context.currency, self._context.drafts))
 
@@ -604,24 +608,22 @@ class CampaignView(QWidget):
 
     def build_row_menu(self, rows: tuple[DueRow, ...]) -> QMenu:
         """Build the context menu for the selected dues."""
-        menu = PlainMenu(self)
-        row = rows[0] if rows else None
-        if row is None:
-            return menu
-        show = partial(self._context.go_to, MemberRoute(row.party_id))
-        actions: list[DueMenuAction] = [(_("Open the member"), show)]
-        if not row.is_cancelled:
-            actions = [
-                (_("Record a payment"), lambda: self._begin_payment(row.party_id)),
-                *build_due_actions(
-                    row, self.column_context.currency, self.column_context.today, self._context, self._open_form
-                ),
-                *actions,
+        menu, active = self.list.table.create_context_menu(rows), [due for due in rows if not due.is_cancelled]
+        actions: list[DueMenuAction] = []
+        if active and len(rows) > 1:
+            actions += [
+                (_("Has paid…"), self.mark_selection_paid),
+                (_("Cancel the dues…"), partial(self._cancel_rows, rows)),
             ]
-            if row.standing is DuesStatus.LATE:
-                late = tuple({due.party_id: None for due in rows if due.standing is DuesStatus.LATE})
-                actions.insert(-1, (pgettext("dues", "Remind"), lambda: self._context.go_to(SendRemindersRoute(late))))
-        actions[-1:-1] = self._build_extra_actions(rows)
+        elif active:
+            code, today = self.column_context.currency, self.column_context.today
+            actions.append((_("Record a payment"), lambda: self._begin_payment(rows[0].party_id)))
+            actions += build_due_actions(rows[0], code, today, self._context, self._open_form)
+        if late := tuple({due.party_id: None for due in active if due.standing is DuesStatus.LATE}):
+            actions.append((pgettext("dues", "Remind"), lambda: self._context.go_to(SendRemindersRoute(late))))
+        actions += self._build_extra_actions(rows) if rows else ()
+        if len(rows) == 1:
+            actions.append((_("Open the member"), partial(self._context.go_to, MemberRoute(rows[0].party_id))))
         for text, call in actions:
             menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
         return menu
@@ -632,7 +634,7 @@ class CampaignView(QWidget):
     def _cancel_rows(self, rows: object) -> None:
         chosen = [row for row in rows if not row.is_cancelled] if isinstance(rows, (tuple, list)) else []
         if chosen:
-            self._open_form(build_cancel_due_form(chosen[0], self._context.drafts))
+            self._open_form(build_cancel_due_form(chosen, self._context.drafts))
 
     def _update_totals(self) -> None:
         table = self.list.table

@@ -20,22 +20,30 @@ from secretariat.core.locale_formatting import (
     format_short_date,
     format_short_day_month,
     format_short_money,
+    join_details,
 )
-from secretariat.core.routes import BankLinesRoute, DuesRoute, MemberRoute, NewPaymentRoute
+from secretariat.core.routes import BankLinesRoute, DuesRoute, MemberRoute, NewPaymentRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.features.dues.routes import NewCampaignRoute, SendFormalNoticeRoute, SendRemindersRoute
+from secretariat.features.dues.routes import (
+    CollectReceivableRoute,
+    NewCampaignRoute,
+    SendFormalNoticeRoute,
+    SendReceivableRemindersRoute,
+    SendRemindersRoute,
+)
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import CollectionStatus, DebtRow, DebtsDetail
 from secretariat.features.dues.rules.expected_payments import compute_overdue_amount
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts, format_debt_names
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext, describe_payment_reversals
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_cancel_due_form,
     build_debtor_note_form,
     build_due_actions,
     build_follow_up_form,
+    get_single_row,
     submit_due_command,
 )
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
@@ -96,13 +104,17 @@ def format_reminder_level(level: ReminderLevel) -> str:
     )
 
 
+def _format_next_letter(row: DebtRow) -> str:
+    return format_reminder_level(row.level) if row.is_for_dues else _("To remind")
+
+
 def build_next_step_pill(row: DebtRow, today: date) -> PillSpec:
     """Build the badge showing a debtor's next reminder, or the reason why none is sent."""
     if row.collection_status is CollectionStatus.TO_COME:
         text = _("To pay before {day}", day=format_short_day_month(row.since, today))
         return PillSpec(text=text, tone="info", sign="wait")
     if row.held is None:
-        return PillSpec(text=format_reminder_level(row.level), tone="bad", sign="act")
+        return PillSpec(text=_format_next_letter(row), tone="bad", sign="act")
     tone, sign = _HOLD_STYLES.get(row.held.hold, ("neutral", "none"))
     return PillSpec(
         text=_(row.held.hold.brief, day=format_short_day_month(row.held.day or today, today)), tone=tone, sign=sign
@@ -111,6 +123,8 @@ def build_next_step_pill(row: DebtRow, today: date) -> PillSpec:
 
 def format_last_letter(row: DebtRow, today: date) -> str:
     """Format a debtor's latest reminder or sent call, such as « Relance 2 · 2 avr. »; empty if none."""
+    if row.reminded and not row.is_for_dues:
+        return _("Reminder · {day}", day=format_short_day_month(row.reminded[-1], today))
     if row.reminded:
         level = tuple(ReminderLevel)[min(len(row.reminded), len(ReminderLevel)) - 1]
         return f"{format_reminder_level(level)} · {format_short_day_month(row.reminded[-1], today)}"
@@ -123,8 +137,8 @@ def _get_last_sent_date(row: DebtRow) -> date | None:
 
 
 def _format_years(row: DebtRow) -> str:
-    """Format the years owed, prefixed with « Impayé » after a bounced payment."""
-    years = ", ".join(dict.fromkeys(due.label for due in row.dues))
+    """Name the dues, places or sales owed, prefixed with « Impayé » after a bounced payment."""
+    years = format_debt_names((due.label, due.is_due) for due in row.dues)
     return pgettext("payment", "Bounced") + f" · {years}" if row.bounced_on else years
 
 
@@ -147,21 +161,21 @@ def build_debt_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
     return (
         TableColumn(
             key="name",
-            title=lambda: _("Member"),
+            title=lambda: _("Name"),
             sort=lambda row: row.sort_key,
             kind="strong",
-            width=200,
-            min_width=190,
-            stretch=4,
+            width=180,
+            min_width=158,
+            stretch=1,
         ),
         TableColumn(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
         TableColumn(
             key="years",
-            title=lambda: _("Dues"),
+            title=lambda: _("For"),
             text=_format_years,
-            width=148,
-            min_width=84,
-            stretch=1,
+            width=190,
+            min_width=116,
+            stretch=3,
             tone=lambda row: "bad" if row.bounced_on else "text2",
             tip=_format_years,
         ),
@@ -255,7 +269,7 @@ class DebtorInspector(Inspector):
         link = "" if context.opened.store.is_read_only else _("Note an exchange")
         follow = SidePanelSection(_("Follow-up"), link=link, on_link=self.note_requested.emit, icon="plus")
         for section, content in (
-            (SidePanelSection(_("Dues owed")), self._dues),
+            (SidePanelSection(_("Amounts owed")), self._dues),
             (follow, self._facts),
             (SidePanelSection(_("Payments and letters")), self.history),
         ):
@@ -271,7 +285,7 @@ class DebtorInspector(Inspector):
         self.name.setText(debt.name)
         last = debt.dues[-1]
         size = ngettext("{count} employee", "{count} employees", last.headcount) if last.headcount else last.category
-        self._about.setText(" · ".join((_("No. {number}", number=debt.number), size)))
+        self._about.setText(join_details(_("No. {number}", number=debt.number) if debt.number else "", size))
         self.amount.setText(format_money(debt.owed, code))
         theme.set_prop(self.amount, tone="bad" if debt.late else "")
         message = _("late since {day}") if debt.late == debt.owed else _("{late} of it late since {day}")
@@ -287,9 +301,11 @@ class DebtorInspector(Inspector):
         clear_layout(self._dues)
         for due in reversed(debt.dues):
             head = row(
-                label(due.label, "strong"),
-                label(due.reference, "small"),
-                None,
+                *(
+                    (label(due.label, "strong"), label(due.reference, "small"), None)
+                    if due.is_due
+                    else ((label(due.label, "strong", wrap=True), 1),)
+                ),
                 label(format_money(due.balance, code), "strong"),
             )
             self._dues.addWidget(
@@ -299,13 +315,13 @@ class DebtorInspector(Inspector):
         for icon, text in _build_follow_up_lines(debt, self._column_context.today):
             picture = ThemedIcon(icon, "warn_fill" if icon == "alert" else "text2")
             self._facts.addWidget(wrap_layout(row(picture, (label(text, wrap=True), 1), spacing=8)))
-        if debt.credit and self.pay.isEnabled():
+        if debt.credit and (party_id := debt.party_id) and self.pay.isEnabled():
             dues, message = (
                 self._context.opened.dues,
                 _("Use its credit of {amount}", amount=format_money(debt.credit, code)),
             )
             use = button(
-                message, "link", on=lambda: act(self._context, lambda _p: dues.use_credit(debt.id), owner=self)
+                message, "link", on=lambda: act(self._context, lambda _p: dues.use_credit(party_id), owner=self)
             )
             self._facts.addWidget(wrap_layout(row(use, None)))
         if debt.held is not None and debt.held.hold in _HOLD_LINKS:
@@ -319,7 +335,7 @@ class DebtorInspector(Inspector):
         if debt.id != self.party_id:
             self.party_id = debt.id
             self.history.set_items(())
-            self._live.set_query(lambda app: _load_history(app, debt.id), self._show_history)
+            self._live.set_query(lambda app: _load_history(app, debt.dues[0].party_id), self._show_history)
 
     def _show_history(self, history: _History) -> None:
         today, code, local = self._column_context.today, self._column_context.currency, self._context.to_local_time
@@ -339,7 +355,8 @@ class DebtorInspector(Inspector):
                 payment.paid_on,
                 f"{_(PAYMENT_METHOD_LABELS[payment.method])} · {format_money(payment.amount, code)}",
                 " · ".join(
-                    describe_payment_reversals(payment, code) or filter(None, (payment.number, payment.allocated_to))
+                    describe_payment_reversals(payment, code)
+                    or (payment.number, *describe_payment_parts(payment, code, with_references=True))
                 ),
                 "ok" if payment.is_received else "neutral",
             )
@@ -379,6 +396,7 @@ def _format_due_detail(due: DueRow, code: str) -> str:
     ]
     parts = ngettext("{count} instalment, by {day}", "{count} instalments, the next by {day}", count, day=day)
     bracket = [_("Bracket {bracket}", bracket=format_bracket(due.bracket))] if due.bracket else []
+    bracket += [] if due.is_due else [due.reference]
     return " · ".join((*(paid_text if due.paid else bracket), parts if count else _("due on {due_on}", due_on=day)))
 
 
@@ -398,10 +416,25 @@ def _build_follow_up_lines(debt: DebtRow, today: date) -> list[tuple[str, str]]:
         days = (today - (debt.reminded[-1] if debt.reminded else debt.since)).days
         message = _("{letter}: {count} days after the last reminder")
         message = message if debt.reminded else _("{letter}: {count} days late")
-        facts.append(("send", message.format(letter=format_reminder_level(debt.level), count=days)))
+        facts.append(("send", message.format(letter=_format_next_letter(debt), count=days)))
     if contact := " · ".join(filter(None, (debt.person, debt.email, debt.phone and format_phone(debt.phone)))):
         facts.append(("user", contact))
     return facts
+
+
+def _format_debtor_count(count: int, *, are_members: bool) -> str:
+    if are_members:
+        return ngettext("{count} member", "{count} members", count)
+    return ngettext("{count} line", "{count} lines", count)
+
+
+def _build_reminders_route(rows: Sequence[DebtRow]) -> Route:
+    """Build the route to the next letter of rows that are all for dues or all for other amounts."""
+    if not rows[0].is_for_dues:
+        owed = (debt.id for row in rows for debt in row.dues if debt.overdue or not row.late)
+        return SendReceivableRemindersRoute(tuple(owed))
+    is_notice = all(row.level is ReminderLevel.NOTICE for row in rows)
+    return (SendFormalNoticeRoute if is_notice else SendRemindersRoute)(tuple(row.id for row in rows))
 
 
 class DebtsCard(CardPanel):
@@ -422,7 +455,8 @@ class DebtsCard(CardPanel):
         self.left_out_link = button("", "link", on=self.left_out_requested.emit)
         self.pay = button(_("Type payments"), icon="euro", on=self.payment_requested.emit)
         self.notice = button("", icon="sign", on=lambda: self.write_requested.emit(SendFormalNoticeRoute()))
-        self.remind = button("", "primary", icon="send", on=lambda: self.write_requested.emit(SendRemindersRoute()))
+        self.remind = button("", "primary", icon="send", on=self._remind)
+        self._reminders: list[tuple[str, Route]] = []
         self.bar = StackBar(thickness=12)
         self._parts = {
             CollectionStatus.TO_REMIND: BarPart(value=1, token="bad_fill", text=_("To remind")),
@@ -440,14 +474,21 @@ class DebtsCard(CardPanel):
 
     def show_detail(self, detail: DebtsDetail) -> None:
         """Show the debt totals and reminder buttons; there must be at least one debtor."""
-        code, rows = detail.currency, detail.rows
+        code, rows = detail.currency, detail.all_rows
         owed, late = (format_money(sum((getattr(row, key) for row in rows), ZERO), code) for key in ("owed", "late"))
-        self.title.setText(ngettext("{count} member owes {owed}", "{count} members owe {owed}", len(rows), owed=owed))
+        title = ngettext("{count} member owes {owed}", "{count} members owe {owed}", len(rows), owed=owed)
+        self.title.setText(_("{amount} to collect", amount=owed) if detail.others else title)
         oldest = min((row.since for row in rows if row.late), default=None)
         subtitle = _("{late} of it late · the oldest since {day}", late=late, day=format_date(oldest or detail.on))
         self.detail.setText(subtitle if oldest else _("Nothing is late"))
         figures = {status: detail.compute_total(status) for status in CollectionStatus}
         reminders, notices = (len(detail.list_debtors_to_remind(is_notice=is_notice)) for is_notice in (False, True))
+        others = len(detail.list_others_to_remind())
+        choices = (
+            (_("For dues ({count})", count=reminders), SendRemindersRoute(), reminders),
+            (_("For places and sales ({count})", count=others), SendReceivableRemindersRoute(), others),
+        )
+        self._reminders, reminders = [(text, route) for text, route, count in choices if count], reminders + others
         self._left_out = figures[CollectionStatus.LEFT_OUT].count
         self.remind.setText(_("Remind {count}", count=reminders) if reminders else _("Nobody to remind"))
         self.remind.setEnabled(bool(reminders))
@@ -459,8 +500,8 @@ class DebtsCard(CardPanel):
         set_shown(self.notice, bool(notices))
         self.left_out_link.setText(ngettext("{count} left out: why?", "{count} left out: why?", self._left_out))
         for status, figure in figures.items():
-            count = ngettext("{count} member", "{count} members", figure.count)
-            if status is CollectionStatus.TO_COME:  # overdue members may also have upcoming dues
+            count = _format_debtor_count(figure.count, are_members=not detail.others)
+            if status is CollectionStatus.TO_COME and not detail.others:  # overdue members may also have upcoming dues
                 dues = sum(due.balance > due.overdue for row in rows for due in row.dues)
                 count = ngettext("{count} due", "{count} dues", dues)
             elif status is CollectionStatus.TO_REMIND and notices and reminders:
@@ -474,6 +515,16 @@ class DebtsCard(CardPanel):
         ]
         self.bar.set_parts(parts, sentence=", ".join(widget.accessibleName() for widget in self.figures.values()))
         self.set_compact(self._is_compact)
+
+    def _remind(self) -> None:
+        """Open today's reminders, asking which ones if both dues and other amounts are late."""
+        if len(self._reminders) == 1:
+            self.write_requested.emit(self._reminders[0][1])
+            return
+        menu = PlainMenu(self)
+        for text, route in self._reminders:
+            menu.addAction(text).triggered.connect(lambda _checked=False, to=route: self.write_requested.emit(to))
+        menu.popup(self.remind.mapToGlobal(self.remind.rect().bottomLeft()))
 
     def set_compact(self, is_compact: bool) -> None:
         """Move the figures to the bar's tooltip, to leave space for the list in a short window."""
@@ -513,6 +564,7 @@ class DebtsView(QWidget):
             hint=_("Member or reference"),
             name=pgettext("dues", "To collect"),
             nothing=_("Nobody here"),
+            several=True,
         )
         self.inspector = DebtorInspector(context, self.column_context)
         for pay_button in (self.card.pay, self.inspector.pay):
@@ -539,7 +591,11 @@ class DebtsView(QWidget):
         shortcut.activated.connect(self._show_debtor)
         table.activated_row.connect(lambda _row: self.enter_payment())
         table.edit_requested.connect(lambda _row: self.edit_record())
-        table.menu_requested.connect(lambda position, rows: self.build_row_menu(rows[0]).popup(position))
+        table.menu_requested.connect(
+            lambda position, rows: (
+                self._build_selection_menu(rows) if rows[1:] else self.build_row_menu(rows[0])
+            ).popup(position)
+        )
         table.notes = lambda rows: self.list.build_print_notes(*format_debt_totals(rows, self.column_context.currency))
         self.list.shown_changed.connect(self._update_totals)
         self.list.shown_changed.connect(self._update_inspector)
@@ -578,15 +634,16 @@ class DebtsView(QWidget):
 
     def _show_detail(self, detail: DebtsDetail) -> None:
         self.column_context.currency, self.column_context.today = detail.currency, detail.on
-        self.list.set_rows(detail.rows)
-        self._split.set_empty(not detail.rows)
-        if not detail.rows:
+        rows = detail.all_rows
+        self.list.set_rows(rows)
+        self._split.set_empty(not rows)
+        if not rows:
             self._show_empty_state(detail)
             return
         self.card.show_detail(detail)
         if self._is_first:
             self._is_first = False
-            self.list.table.select_id(detail.rows[0].id)
+            self.list.table.select_id(rows[0].id)
             if not self._split.is_narrow:
                 self._split.show_panel(SIDE_PANEL_WIDTH)
         if self._is_paying:
@@ -620,7 +677,7 @@ class DebtsView(QWidget):
 
     def _update_totals(self) -> None:
         rows = self.list.model.shown_rows()
-        count = ngettext("{count} member", "{count} members", len(rows))
+        count = _format_debtor_count(len(rows), are_members=all(row.is_for_dues for row in rows))
         self.list.footer.set_texts(count, *format_debt_totals(rows, self.column_context.currency))
 
     # The panel
@@ -671,7 +728,11 @@ class DebtsView(QWidget):
 
     def enter_payment(self) -> None:
         """Open the payment form for the selected debtor; focus then returns to the list."""
-        if (row := self.list.table.select_action_row()) is not None and self.inspector.pay.isEnabled():
+        if (row := get_single_row(self.list.table, self._context)) is None or not self.inspector.pay.isEnabled():
+            return
+        if not row.is_for_dues:
+            self._context.go_to(CollectReceivableRoute(row.dues[0].id))
+        else:
             self._selection_timer.stop()
             self._update_inspector()
             self.payment_controller.panel.set_today(self.column_context.today)
@@ -685,7 +746,7 @@ class DebtsView(QWidget):
 
     def edit_record(self) -> None:
         """Open the promise or dispute form for the due that has one, or else the oldest overdue due."""
-        if (row := self.list.table.select_action_row()) is not None:
+        if (row := get_single_row(self.list.table, self._context)) is not None:
             dues = [unpaid for unpaid in row.dues if unpaid.overdue] or row.dues
             due = next(
                 (unpaid for unpaid in dues if unpaid.is_disputed or unpaid.promised_on or unpaid.debited_on), dues[0]
@@ -693,22 +754,33 @@ class DebtsView(QWidget):
             self._open_form(build_follow_up_form(due, self.column_context.today, self._context.drafts))
 
     def _open_note_form(self) -> None:
-        if (row := self.list.table.select_action_row()) is not None:
+        if (row := get_single_row(self.list.table, self._context)) is not None and row.party_id is None:
+            self.edit_record()  # there is no record to keep a note
+        elif row is not None:
             self._open_form(build_debtor_note_form(row, self.column_context.today, self._context.drafts))
 
     def _cancel_latest_due(self) -> None:
-        if (row := self.list.table.select_action_row()) is not None:
-            self._open_form(build_cancel_due_form(row.dues[-1], self._context.drafts))
+        if (row := get_single_row(self.list.table, self._context)) is not None:
+            self._open_form(build_cancel_due_form(row.dues[-1:], self._context.drafts))
 
     def _remind(self) -> None:
-        if (row := self.list.table.select_action_row()) is not None:
-            self._context.go_to(
-                (SendFormalNoticeRoute if row.level is ReminderLevel.NOTICE else SendRemindersRoute)((row.id,))
-            )
+        rows = self.list.table.select_action_rows()
+        if len({row.is_for_dues for row in rows}) > 1:
+            self._context.notify(_("Dues have their own reminder: select them separately."), kind="refused")
+        elif rows:
+            self._context.go_to(_build_reminders_route(rows))
 
     def _show_more(self) -> None:
-        if (row := self.list.table.select_action_row()) is not None:
-            self.build_row_menu(row).popup(self.inspector.more.mapToGlobal(QPoint(0, self.inspector.more.height())))
+        if rows := self.list.table.select_action_rows():
+            menu = self._build_selection_menu(rows) if rows[1:] else self.build_row_menu(rows[0])
+            menu.popup(self.inspector.more.mapToGlobal(QPoint(0, self.inspector.more.height())))
+
+    def _build_selection_menu(self, rows: Sequence[DebtRow]) -> QMenu:
+        menu, party_ids = self.list.table.create_context_menu(rows), [row.id for row in rows]
+        mark_paid = menu.addAction(_("Has paid…"), lambda: ask_and_mark_paid(self, self._context, party_ids))
+        mark_paid.setEnabled(self.inspector.pay.isEnabled() and all(row.is_for_dues for row in rows))
+        menu.addAction(pgettext("dues", "Remind"), self._remind).setEnabled(any(row.late for row in rows))
+        return menu
 
     def build_row_menu(self, row: DebtRow) -> QMenu:
         """Build a debtor's context menu, with one submenu per due if there are several."""
@@ -716,8 +788,9 @@ class DebtsView(QWidget):
         if not self._split.is_panel_shown:
             keys = QKeySequence(_DETAIL_SHORTCUT).toString(QKeySequence.SequenceFormat.NativeText)
             menu.addAction(_("See the detail") + f"\t{keys}", self._show_debtor)
-        mark_paid = menu.addAction(_("Has paid…"), lambda: ask_and_mark_paid(self, self._context, [row.id]))
-        mark_paid.setEnabled(self.inspector.pay.isEnabled())
+        if row.is_for_dues:
+            mark_paid = menu.addAction(_("Has paid…"), lambda: ask_and_mark_paid(self, self._context, [row.id]))
+            mark_paid.setEnabled(self.inspector.pay.isEnabled())
         menu.addAction(_("Record a payment"), self.enter_payment).setEnabled(self.inspector.pay.isEnabled())
         menu.addAction(_("Note an exchange"), self._open_note_form).setEnabled(self.inspector.pay.isEnabled())
         if row.late:
@@ -733,7 +806,8 @@ class DebtsView(QWidget):
                 actions += (action for build_actions in self._extra_menus for action in build_actions([due]))
             for text, call in actions:
                 due_menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
-        menu.addAction(_("Open the member"), partial(self._context.go_to, MemberRoute(row.id)))
+        if row.number:
+            menu.addAction(_("Open the member"), partial(self._context.go_to, MemberRoute(row.dues[0].party_id)))
         return menu
 
     def on_escape(self) -> None:

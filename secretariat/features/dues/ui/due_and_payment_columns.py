@@ -16,7 +16,7 @@ from secretariat.core.locale_formatting import (
 from secretariat.features.dues.rows import DueRow, PaymentRow, format_due_status
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts, format_debt_names
 from secretariat.features.finance.rules import ZERO, PaymentReversal
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -197,6 +197,10 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
     def format_method(row: PaymentRow) -> str:
         return " · ".join(filter(None, (method.text(row), row.cheque_number or row.reference)))
 
+    def format_parts(row: PaymentRow) -> str:
+        return ", ".join(describe_payment_parts(row, context.currency, with_references=True))
+
+    allocated = TableColumn(key="allocated", title=lambda: _("Allocated to"), text=format_parts)
     method = TableColumn(
         key="method", title=lambda: pgettext("payment", "Means"), text=lambda row: _(PAYMENT_METHOD_LABELS[row.method])
     )
@@ -220,7 +224,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         TableColumn(key="number", title=lambda: _("Receipt n°"), width=122, kind="muted"),
         TableColumn(
             key="name",
-            title=lambda: _("Member"),
+            title=lambda: _("Paid by"),
             sort=lambda row: row.sort_key,
             kind="strong",
             width=180,
@@ -252,10 +256,13 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         TableColumn(
             key="allocated",
             title=lambda: _("Allocated to"),
-            text=lambda row: row.allocated_to,
-            width=124,
+            text=lambda row: format_debt_names((part.label, part.is_due) for part in row.parts),
+            width=200,
+            min_width=124,
+            stretch=2,
             kind="muted",
-            tip=lambda row: row.allocated_to,
+            tip=allocated.text,
+            written=(allocated,),
             is_brief=True,
         ),
         TableColumn(

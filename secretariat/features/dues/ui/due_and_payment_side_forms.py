@@ -20,6 +20,7 @@ from secretariat.features.dues.commands import (
     AssignPayment,
     CancelDue,
     CancelPayment,
+    GiveCredit,
     RecordDebtorNote,
     RefundCredit,
     SetDueFollowUp,
@@ -30,7 +31,7 @@ from secretariat.features.dues.rules.expected_payments import build_monthly_inst
 from secretariat.features.dues.ui.due_and_payment_columns import format_payment_reversal
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
-from secretariat.features.finance.rules import PaymentReversal
+from secretariat.features.finance.rules import ZERO, PaymentReversal
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act, submit_form_command
@@ -40,6 +41,7 @@ from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
@@ -72,27 +74,25 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
     )
 
 
-def build_cancel_due_form(due: DueRow, drafts: FormDrafts) -> SideForm:
-    """Build the form that cancels a due called by mistake."""
-    form = FormWidget()
+def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> SideForm:
+    """Build the form that cancels dues called by mistake, all for the same reason."""
+    form, first = FormWidget(), dues[0]
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Kept in the history."))
+    title = _("Cancel the due")
     sentence = _(
         "{name}: the due {reference} keeps its reference and is no longer asked for.",
-        name=due.name,
-        reference=due.reference,
+        name=first.name,
+        reference=first.reference,
     )
+    if len(dues) > 1:
+        title = _("Cancel {count} dues", count=len(dues))
+        sentence = _("These {count} dues keep their references and are no longer asked for.", count=len(dues))
 
-    def build_command(values: Mapping[str, Any]) -> CancelDue:
-        return CancelDue(id=due.id, version=due.version, reason=values["reason"])
+    def build_commands(values: Mapping[str, Any]) -> tuple[CancelDue, ...]:
+        return tuple(CancelDue(id=due.id, version=due.version, reason=values["reason"]) for due in dues)
 
     return SideForm(
-        _("Cancel the due"),
-        sentence,
-        form,
-        build_command,
-        verb=_("Cancel the due"),
-        drafts=drafts,
-        draft_name=f"due-cancelled:{due.id}",
+        title, sentence, form, build_commands, verb=title, drafts=drafts, draft_name=f"due-cancelled:{first.id}"
     )
 
 
@@ -102,7 +102,7 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideFo
     form.add("promised_on", _("Promised for"), DateEdit(DateTense.COMING, due.promised_on, today=lambda: today), 8)
     debit = DateEdit(DateTense.COMING, due.debited_on, today=lambda: today)
     form.add("debited_on", _("Direct debit planned for"), debit, 8, help=_("It is awaited for fifteen days."))
-    disputed = QCheckBox(_("The member disputes this due"))
+    disputed = QCheckBox(_("The member disputes this due") if due.is_due else _("This amount is disputed"))
     disputed.setChecked(due.is_disputed)
     form.add("is_disputed", _("Dispute"), disputed)
     sentence = _(
@@ -115,7 +115,7 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideFo
         return SetDueFollowUp(id=due.id, version=due.version, **values)
 
     return SideForm(
-        _("Follow the due"),
+        _("Follow the due") if due.is_due else _("Follow-up"),
         sentence,
         form,
         build_command,
@@ -140,7 +140,7 @@ def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> Si
         _("Note an exchange"),
         debt.name,
         form,
-        lambda values: RecordDebtorNote(party_id=debt.id, **values),
+        lambda values: RecordDebtorNote(party_id=debt.dues[0].party_id, is_about_dues=debt.is_for_dues, **values),
         verb=_("Note the exchange"),
         drafts=drafts,
         draft_name=f"debtor-heard:{debt.id}",
@@ -227,6 +227,57 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
     )
 
 
+def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+    """Build the form that turns a payment's credit into a gift, dated today if the payment is of an earlier year."""
+    form, day = FormWidget(), payment.paid_on if payment.paid_on.year == today.year else today
+    amount = MoneyEdit(payment.credit, currency=get_currency(currency_code))
+    form.add("amount", pgettext("payment", "Amount"), amount, 6, required=True)
+    form.add("given_on", _("Date of the gift"), DateEdit(DateTense.PAST, day, today=lambda: today), 6, required=True)
+    make = partial(GiveCredit, id=payment.id, version=payment.version)
+    return SideForm(
+        _("Turn the credit into a gift"),
+        _("This amount becomes a gift from {name}. It will pay no dues.", name=payment.name),
+        form,
+        lambda values: make(**values),
+        verb=_("Record the gift"),
+        drafts=drafts,
+        draft_name=f"payment-given:{payment.id}",
+    )
+
+
+def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
+    """Build the form that records a payment returned unpaid, with the bank's fee."""
+    form = FormWidget()
+    form.add("ended_on", _("Returned on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
+    form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
+    sentence = _(
+        "{number}, {amount} from {name}: what it paid is owed again.",
+        number=payment.number,
+        amount=format_money(payment.amount, currency_code),
+        name=payment.name,
+    )
+
+    def build_command(values: Mapping[str, Any]) -> CancelPayment:
+        return CancelPayment(
+            id=payment.id,
+            version=payment.version,
+            reason=format_payment_reversal(PaymentReversal.BOUNCED),
+            ending=PaymentReversal.BOUNCED,
+            ended_on=values["ended_on"],
+            fee=values["fee"] or ZERO,
+        )
+
+    return SideForm(
+        _("Returned unpaid"),
+        sentence,
+        form,
+        build_command,
+        verb=_("Save"),
+        drafts=drafts,
+        draft_name=f"payment-bounced:{payment.id}",
+    )
+
+
 def build_assign_payment_form(
     payment: PaymentRow, payers: Sequence[PayerRow], currency_code: str, drafts: FormDrafts
 ) -> SideForm:
@@ -282,6 +333,9 @@ def build_cancel_payment_form(
     form.add(
         "ended_on", _("Since"), day, required=True, help=_("The day that the bank says: until then it stays received.")
     )
+    fee = form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
+    fee.hide()
+    reversal.value_changed.connect(lambda key: fee.setVisible(key == PaymentReversal.BOUNCED))
     day.setEnabled(False)
     reversal.value_changed.connect(lambda key: day.setEnabled(key != "mistake"))
     sentence = _(
@@ -300,6 +354,7 @@ def build_cancel_payment_form(
             reason=values["reason"],
             ended_on=values["ended_on"] if ending else None,
             ending=ending,
+            fee=(ending is PaymentReversal.BOUNCED and values["fee"]) or ZERO,
         )
 
     return SideForm(
@@ -324,6 +379,8 @@ def build_due_actions(
     actions: list[DueMenuAction] = [
         (_("Promise, debit or dispute…"), lambda: show(build_follow_up_form(due, today, drafts)))
     ]
+    if not due.is_due:  # its amount is changed where it comes from
+        return actions
     if due.balance > 0:
         actions.append((_("Pay in instalments…"), lambda: show(build_instalments_form(due, code, today, drafts))))
     if due.balance > 0 and due.instalments:
@@ -332,8 +389,16 @@ def build_due_actions(
     return [
         *actions,
         (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, drafts))),
-        (_("Cancel the due…"), lambda: show(build_cancel_due_form(due, drafts))),
+        (_("Cancel the due…"), lambda: show(build_cancel_due_form([due], drafts))),
     ]
+
+
+def get_single_row(table: RowTableView, context: UiContext) -> Any:
+    """Return the row for an action that takes only one; if several are selected, say so and return None."""
+    if len(table.selected_rows()) > 1:
+        context.notify(_("Select only one line for this action."), kind="refused")
+        return None
+    return table.current_row()
 
 
 def submit_due_command(context: UiContext, form: SideForm, command: object) -> None:
@@ -341,7 +406,7 @@ def submit_due_command(context: UiContext, form: SideForm, command: object) -> N
     dues = context.opened.dues
     handlers: dict[type, Callable[[Any], None]] = {
         AdjustDue: dues.adjust_due,
-        CancelDue: dues.cancel_due,
+        tuple: dues.cancel_dues,
         SetDueFollowUp: dues.set_due_follow_up,
         AgreeInstalments: dues.agree_instalments,
         RecordDebtorNote: dues.record_debtor_note,

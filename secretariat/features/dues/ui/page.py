@@ -13,8 +13,10 @@ from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.core.routes import DuesRoute, NewPaymentRoute, PaymentsRoute, Route
 from secretariat.features.dues.routes import (
+    BouncedPaymentRoute,
     CallMissingDuesRoute,
     CampaignYearRoute,
+    CollectReceivableRoute,
     DuesScalesRoute,
     HeadcountsRoute,
     LateDuesRoute,
@@ -187,6 +189,11 @@ class DuesPage(Page):
         if route in (NewPaymentRoute(), NewDepositSlipRoute()):
             self._open_batch_entry(with_waiting_cheques=route == NewDepositSlipRoute())
             return
+        match route:
+            case CollectReceivableRoute(receivable_id):
+                self._open_batch_entry(with_waiting_cheques=False)
+                self.batch.collect(receivable_id)
+                return
         if self._is_club and not isinstance(route, (PaymentsRoute, DuesScalesRoute)):
             self.show_subtab("dues")
             self.season.go_to(route)
@@ -201,6 +208,11 @@ class DuesPage(Page):
                 self._leave_batch()
                 self.payments.list.clear_filters()
                 self.payments.live.call_when_loaded(lambda: self.payments.list.table.select_id(shown_id))
+            case BouncedPaymentRoute(int(bounced_id)):
+                self._leave_batch()
+                self.payments.live.call_when_loaded(
+                    lambda: self.payments.offer_cancellation(bounced_id, has_bounced=True)
+                )
             case PaymentsRoute(payment_id):
                 self._leave_batch()
                 if payment_id is not None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from decimal import Decimal
 from functools import partial
 
 from PySide6.QtCore import QPoint, Qt, Signal
@@ -14,18 +13,25 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
-from secretariat.core.routes import EventRoute
 from secretariat.features.dues.commands import CorrectPayment, RecordPayment
+from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
     PayerAccount,
+    PayerKey,
     PaymentBatchDetail,
     PaymentBatchLine,
-    UnpaidTicket,
+    PaymentDestinations,
 )
+from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
-from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntry, BatchEntryRow, build_correction_entry
+from secretariat.features.dues.ui.payment_batch_entry_row import (
+    BatchEntry,
+    BatchEntryRow,
+    build_correction_entry,
+    can_correct_in_row,
+)
 from secretariat.features.dues.ui.payment_batch_payer_field import PayerCache
 from secretariat.features.dues.ui.payment_batch_summary import (
     PaymentBatchSummary,
@@ -79,11 +85,8 @@ class PaymentBatchView(QWidget):
         )
         self._load_accounts(None)
         self._load_batch()
-        self._tickets_query = LiveQuery(
-            self,
-            context,
-            lambda app: app.dues.ticket_money(),
-            self._on_tickets_loaded,
+        self._destinations = LiveQuery(
+            self, context, lambda app: app.dues.payment_destinations(), self._show_destinations
         )
 
     def _build(self) -> None:
@@ -116,7 +119,6 @@ class PaymentBatchView(QWidget):
         entry_row.submitted.connect(self._record)
         entry_row.changed.connect(self._update_totals)
         entry_row.method.value_changed.connect(self._update_list)
-        entry_row.event_requested.connect(lambda event_id: self._context.go_to(EventRoute(event_id)))
         entry_row.list_requested.connect(self._go_to_list)
         entry_row.payment_requested.connect(self.payment_requested)
         self.table.activated_row.connect(self.edit_record)
@@ -131,7 +133,11 @@ class PaymentBatchView(QWidget):
         total.reprint_requested.connect(self._print)
         total.undo_requested.connect(self._undo)
         total.payment_requested.connect(self.payment_requested)
-        for key, call in (("Alt+A", entry_row.add_other_member), ("Alt+P", entry_row.defer_deposit)):
+        for key, call in (
+            ("Alt+A", entry_row.add_other_member),
+            ("Alt+D", entry_row.add_income),
+            ("Alt+P", entry_row.defer_deposit),
+        ):
             shortcut = QShortcut(QKeySequence(key), self)
             shortcut.setContext(Qt.ShortcutContext.WidgetWithChildrenShortcut)
             shortcut.setEnabled(not self._is_read_only)
@@ -163,14 +169,11 @@ class PaymentBatchView(QWidget):
         self._cache.payers = payers
         self.row.name.update_suggestions()
 
-    def _on_tickets_loaded(self, loaded: tuple[Mapping[int, Sequence[UnpaidTicket]], Sequence[Decimal]]) -> None:
-        self._cache.unpaid_tickets, cheques = loaded
-        if "bank" in self._context.features:  # only a statement tells that these cheques were banked
-            self.total.ticket_cheques = cheques
+    def _show_destinations(self, destinations: PaymentDestinations) -> None:
+        self._cache.destinations = destinations
         self.row.update_hints()
-        self._update_totals()
 
-    def _on_accounts_loaded(self, loaded: tuple[Mapping[int, PayerAccount], str]) -> None:
+    def _on_accounts_loaded(self, loaded: tuple[Mapping[PayerKey, PayerAccount], str]) -> None:
         is_first = self._cache.accounts is None
         self._cache.accounts, self._cache.currency = loaded
         if is_first:
@@ -290,6 +293,27 @@ class PaymentBatchView(QWidget):
         """Focus the name field for the next payment."""
         self.row.focus(self.row.name)
 
+    def collect(self, receivable_id: int) -> None:
+        """Fill the row with a payment of what is left on a receivable; a payment being typed comes back after it."""
+
+        def show(debt: DueRow | None) -> None:
+            if debt is None:
+                self._context.notify(_("There is nothing left to pay."), kind="refused")
+                return
+            if not self.row.is_blank:
+                self._deferred.append((self.row.read_entry(), None))
+            payer = self._cache.build_choice(max(debt.party_id, 0) or None, debt.name)
+            method = self.row.method.value()
+            self.row.show_entry(
+                BatchEntry(method=method, paid_on=None, payer=payer, amount=debt.balance, first_id=debt.id)
+            )
+            self.row.focus(self.row.amount)
+
+        def find() -> None:
+            act(self._context, lambda _progress: self._app.dues.find_debt(receivable_id), on_done=show, owner=self)
+
+        self._accounts_query.call_when_loaded(find)
+
     def edit_record(self) -> None:
         """Load the selected payment, or the last one entered, into the entry row for correction (F2)."""
         chosen = (self.table.hasFocus() and self.table.current_row()) or self.model.row_at(0)
@@ -297,7 +321,9 @@ class PaymentBatchView(QWidget):
             self._begin_correction(chosen.line)
 
     def _begin_correction(self, line: PaymentBatchLine) -> None:
-        if not self._is_read_only:
+        if not can_correct_in_row(line):
+            self._context.notify(_("Correct this payment in “Accounts”, where it was entered."), kind="refused")
+        elif not self._is_read_only:
             if self.row.read_entry().corrected is None:
                 self._deferred.append((self.row.read_entry(), None))
             self.row.show_entry(build_correction_entry(line, self._cache))
@@ -332,7 +358,8 @@ class PaymentBatchView(QWidget):
 
     def _make_deposit_slip(self) -> None:
         lines = self.lines()
-        ids = [cheque.id for cheque in lines if cheque.kept_until is None]
+        cheques = [cheque for cheque in lines if cheque.kept_until is None]
+        ids, banks = [cheque.id for cheque in cheques], self._cache.destinations.list_accounts(PaymentMethod.CHEQUE)
 
         def on_created(deposit_slip: DepositSlipRow) -> None:
             # Keep the ids of deposited cheques, so that they reappear if the slip is undone.
@@ -347,7 +374,15 @@ class PaymentBatchView(QWidget):
 
         if not ids:
             self._context.notify(_("Type a cheque first, or join those that wait."), kind="refused")
-        elif not self._is_creating_deposit and self._confirm_discrepancy():
+        elif self._is_creating_deposit or not self._confirm_discrepancy():
+            return
+        elif len(banks) > 1 or any(cheque.paid_on < self.column_context.today for cheque in cheques):
+            self._is_creating_deposit = True
+            dialog = DepositSlipDialog(self, self._context, cheques, banks, self.column_context.currency)
+            dialog.created.connect(on_created)
+            dialog.finished.connect(on_ended)
+            dialog.open()
+        else:  # there is neither a date nor a bank to choose
             self._is_creating_deposit = True
             act(
                 self._context, lambda _progress: self._app.dues.create_deposit_slip(ids), on_done=on_created, owner=self
@@ -389,6 +424,7 @@ class PaymentBatchView(QWidget):
         menu = PlainMenu(self)
         if not self._is_read_only:
             menu.addAction(f"{self.row.other_member_link.text()}\tAlt+A", self.row.add_other_member)
+            menu.addAction(f"{self.row.income_link.text()}\tAlt+D", self.row.add_income)
             menu.addAction(f"{self.row.defer_link.text()}\tAlt+P", self.row.defer_deposit).setEnabled(self.is_cheques)
         self.total.fill_menu(menu)
         return menu

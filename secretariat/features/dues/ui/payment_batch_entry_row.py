@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -10,7 +10,7 @@ from uuid import uuid4
 
 from PySide6.QtCore import QEvent, QObject, QStringListModel, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QResizeEvent
-from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QCompleter, QLineEdit, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
@@ -18,18 +18,23 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine, UnpaidTicket
-from secretariat.features.dues.rules import PaymentSplit, split_payment
+from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine
+from secretariat.features.dues.rules import Charge, PaymentSplit, split_payment
 from secretariat.features.dues.service.payments import DuplicateChequeError
 from secretariat.features.dues.ui.payment_batch_payer_field import (
     BatchPayerEdit,
     PayerCache,
     PayerChoice,
+    format_account_debts,
     format_no_dues_reason,
 )
-from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector, is_likely_typo
-from secretariat.features.finance.rules import ZERO, PaymentMethod
-from secretariat.features.members.ui.shared.member_search_field import format_payer_label
+from secretariat.features.dues.ui.payment_entry_panel import (
+    PaymentAccountComboBox,
+    PaymentMethodSelector,
+    is_likely_typo,
+)
+from secretariat.features.finance.rules import ZERO, CategoryKey, CategoryKind, PaymentMethod
+from secretariat.features.finance.ui.shared.pickers import CategoryComboBox
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
@@ -61,18 +66,20 @@ def align_with_fields(*widgets: QWidget) -> QWidget:
 
 
 class OtherMemberLine(QWidget):
-    """Enter another member and its part of a payment, or keep the excess as credit instead."""
+    """Enter another member and its part of a payment, or keep the excess as credit or as a gift instead."""
 
     closed = Signal()
     credit_requested = Signal()
+    gift_requested = Signal()
 
     def __init__(self, cache: PayerCache, screen: QWidget, payer: BatchPayerEdit) -> None:
         super().__init__()
         self.name, self.part = BatchPayerEdit(cache, screen, payer), MoneyEdit(currency=get_currency(cache.currency))
         self.name_field, self.part_field = FieldRow(_("Also pays for"), self.name), FieldRow(_("Its part"), self.part)
         self.credit = button("", "link", on=self.credit_requested.emit)
+        self.gift = button(_("The rest is a gift"), "link", on=self.gift_requested.emit)
         self.remove = icon_button("x", _("Take this line away"), on=self.closed.emit)
-        rest = align_with_fields(wrap_layout(row(self.remove, self.credit, None)))
+        rest = align_with_fields(wrap_layout(row(self.remove, self.credit, self.gift, None)))
         layout = row((self.name_field, ALIGN_TOP), (self.part_field, ALIGN_TOP), (rest, 1), spacing=12)
         self.setLayout(layout)
 
@@ -95,13 +102,32 @@ class DeferredDepositLine(QWidget):
         self.setLayout(row((self.field, ALIGN_TOP), align_with_fields(self.remove), None, spacing=12))
 
 
+class OtherIncomeLine(QWidget):
+    """Choose the category, by default gifts, of what a payment brings beyond its payer's debts."""
+
+    closed = Signal()
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.category, self.is_whole = CategoryComboBox(), QCheckBox(_("The whole amount, not only the rest"))
+        self.field = FieldRow(_("Category"), self.category)
+        self.field.setFixedWidth(280)
+        self.remove = icon_button("x", _("Take this line away"), on=self.closed.emit)
+        rest = align_with_fields(wrap_layout(row(self.remove, self.is_whole, None)))
+        self.setLayout(row((self.field, ALIGN_TOP), (rest, 1), spacing=12))
+
+
 FieldHint = tuple[str, str]
 """The (state, text) shown under a field."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BatchEntry:
-    """Hold the values of the entry row; ``others`` are the other members paid for, each with an amount."""
+    """Hold the values of the entry row; ``others`` are the other members paid for, each with an amount.
+
+    What the payer does not owe goes to ``category_id``, if set; with ``is_whole``, none of the payer's debts is paid.
+    ``first_id`` names a debt to pay before the others.
+    """
 
     method: PaymentMethod
     paid_on: date | None
@@ -113,6 +139,10 @@ class BatchEntry:
     others: tuple[tuple[PayerChoice, Decimal], ...] = ()
     kept_until: date | None = None
     keeps_credit: bool = False
+    category_id: int | None = None
+    is_whole: bool = False
+    first_id: int | None = None
+    account_id: int | None = None
     operation: str = field(default_factory=lambda: uuid4().hex)
     corrected: PaymentBatchLine | None = None
 
@@ -125,42 +155,47 @@ class BatchEntry:
         """Return the amount left for the payer after the other members' parts."""
         return (self.amount or ZERO) - sum((part for _member, part in self.others), ZERO)
 
+    def split_own_amount(self, cache: PayerCache) -> PaymentSplit:
+        """Split the payer's part among the payer's debts."""
+        account, amount = cache.get_account(self.payer), max(self.own_amount, ZERO)
+        if self.is_whole:
+            return PaymentSplit(parts={}, rest=amount)
+        first = {due.id: min(due.balance, amount) for due in account.dues if due.id == self.first_id and amount}
+        if not first:
+            return _split_amount(account, amount)
+        rest = split_payment(amount - sum(first.values()), (due for due in account.dues if due.id not in first))
+        return PaymentSplit(parts={**first, **rest.parts}, rest=rest.rest)
+
     def compute_excess(self, cache: PayerCache) -> Decimal:
-        """Return the amount paid beyond the payer's dues; zero for an unknown payer, who is matched later."""
-        return (
-            max(self.own_amount - cache.get_account(self.party_id).remaining, ZERO)
-            if self.party_id is not None
-            else ZERO
-        )
+        """Return the amount that goes to no debt and no category; zero for an unknown payer, who is matched later."""
+        is_known = self.party_id is not None or cache.get_account(self.payer).dues
+        return self.split_own_amount(cache).rest if is_known and self.category_id is None else ZERO
 
     def is_excess_kept(self, cache: PayerCache) -> bool:
         """Return whether the excess becomes a credit.
 
-        The user must choose this if the excess may be a typo, the price of a ticket or another member's dues.
+        The user must choose this if the excess may be a typo, a gift or another member's dues.
         """
         excess = self.compute_excess(cache)
         return self.keeps_credit or (
             bool(excess)
             and not is_likely_typo(self.own_amount, excess)
-            and self.find_unpaid_ticket(cache) is None
             and all(account.remaining != excess for account in (cache.accounts or {}).values())
         )
 
-    def find_unpaid_ticket(self, cache: PayerCache) -> UnpaidTicket | None:
-        """Return an unpaid event ticket that this payment may be for; None if the amount fits the dues."""
-        tickets, account = cache.unpaid_tickets.get(self.party_id or 0, ()), cache.get_account(self.party_id)
-        if account.dues and self.own_amount in (account.expected_amount, account.remaining):
-            return None
-        same = (ticket for ticket in tickets if ticket.left in (self.own_amount, self.compute_excess(cache)))
-        return next(same, tickets[0] if tickets and (self.compute_excess(cache) or not account.dues) else None)
+    def list_unpaid_others(self, cache: PayerCache) -> list[Charge]:
+        """List the payer's places and sales to which nothing of this payment goes."""
+        parts = self.split_own_amount(cache).parts if self.amount and not self.is_whole else None
+        debts = cache.get_account(self.payer).dues
+        return [debt for debt in debts if parts is not None and not debt.is_due and debt.id not in parts]
 
     def build_command(self, cache: PayerCache, *, is_another: bool) -> RecordPayment:
         """Build the command that records the payment; payer and date must be set. Raises ``ValidationError``."""
         assert self.payer is not None
         assert self.paid_on is not None
-        parts: dict[int, Decimal] = {}
-        for member, part in ((self.payer, self.own_amount), *self.others):
-            parts |= _split_amount(cache.get_account(member.party_id), part).parts
+        parts = dict(self.split_own_amount(cache).parts)
+        for member, part in self.others:
+            parts |= _split_amount(cache.get_account(member), part).parts
         is_cheque = self.method is PaymentMethod.CHEQUE
         return RecordPayment(
             party_id=self.party_id,
@@ -175,67 +210,75 @@ class BatchEntry:
             deposit_from=self.kept_until if is_cheque else None,
             allocation=parts,
             keep_credit=self.is_excess_kept(cache),
-            owed=cache.get_account(self.party_id).owed,
+            rest_category=self.category_id,
+            account_id=self.account_id,
+            owed=cache.get_account(self.payer).owed,
             is_another=is_another,
         )
 
     def get_amount_hint(self, cache: PayerCache) -> FieldHint:
         """Return the hint comparing the amount with the dues, such as « Reste 300,00 € »."""
-        account = cache.get_account(self.party_id)
-        if self.party_id is None or not self.amount:
+        account, split = cache.get_account(self.payer), self.split_own_amount(cache)
+        if not self.amount or not (self.party_id or account.dues) or (self.category_id and not split.parts):
             return "", ""
-        if not self.keeps_credit and (ticket := self.find_unpaid_ticket(cache)) and ticket.left == self.own_amount:
-            return "warning", _("For a place?")
         if excess := self.compute_excess(cache):
             is_kept = self.is_excess_kept(cache)
             hint = ("ok", _("{amount} as credit")) if is_kept else ("warning", _("{amount} too much"))
             return hint[0], hint[1].format(amount=format_money(excess, cache.currency))
-        if self.own_amount in (account.expected_amount, account.remaining):
-            return "ok", _("What is owed")
-        return "warning", _(
-            "Left: {amount}", amount=format_money(account.remaining - max(self.own_amount, ZERO), cache.currency)
-        )
+        # A payment for a place says nothing of the dues, and the reverse.
+        is_for_dues = not split.parts or any(due.is_due for due in account.dues if due.id in split.parts)
+        concerned = (due for due in account.dues if due.id in split.parts or (due.is_due and is_for_dues))
+        left = sum((due.balance - split.parts.get(due.id, ZERO) for due in concerned), ZERO)
+        if not left or self.own_amount == account.expected_amount:
+            return "ok", "" if split.rest else _("What is owed")
+        return "warning", _("Left: {amount}", amount=format_money(left, cache.currency))
 
     def get_bank_hint(self, cache: PayerCache) -> FieldHint:
         """Return a hint if the bank is that of the payer's last cheque."""
-        account = cache.get_account(self.party_id)
+        account = cache.get_account(self.payer)
         return ("ok", _("Same as last time")) if self.bank == account.bank != "" else ("", "")
 
 
-def get_member_hint(cache: PayerCache, member: PayerChoice | None, amount: Decimal) -> FieldHint:
-    """Return the hint naming the dues that an amount pays, such as « Cotisation 2027 : sera réglée »."""
+def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mapping[int, Decimal]) -> FieldHint:
+    """Return the hint naming the debts that amounts by id pay, such as « Cotisation 2027 : sera réglée »."""
     if member is None:
         return "", ""
-    account = cache.get_account(member.party_id)
+    account = cache.get_account(member)
     if not account.dues:
-        text = (
-            _("No member: to be matched") if member.party_id is None else format_no_dues_reason(cache, member.party_id)
-        )
-        return "warning", text
-    parts = _split_amount(account, amount).parts or account.expected
-    years = format_list(list(dict.fromkeys(account.labels[due_id] for due_id in parts)))
-    owed = sum((due.balance for due in account.dues if due.id in parts), ZERO)
-    if amount == owed:
+        return "warning", _("No member: to be matched") if member.party_id is None else format_no_dues_reason(account)
+    paid = [due for due in account.dues if due.id in (parts or account.expected)]
+    owed = sum((due.balance for due in paid), ZERO)
+    amount = format_money(owed, cache.currency)
+    if not all(due.is_due for due in paid):
+        names = format_account_debts(account, {due.id for due in paid})
+        return "ok", _("{name}: {amount}", name=names, amount=amount)
+    years = format_list(list(dict.fromkeys(account.labels[due.id] for due in paid)))
+    if sum(parts.values()) == owed:
         return "ok", _("Dues {year}: will be settled", year=years)
-    return "ok", _("Dues {year}: {amount}", year=years, amount=format_money(owed, cache.currency))
+    return "ok", _("Dues {year}: {amount}", year=years, amount=amount)
+
+
+def can_correct_in_row(line: PaymentBatchLine) -> bool:
+    """Return whether the row can hold a payment, which it cannot with several categories or with an event."""
+    incomes = [share for share in line.shares if share.category_id]
+    return len(incomes) < 2 and not any(share.event_id for share in incomes)
 
 
 def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> BatchEntry:
     """Convert a recorded batch payment back into an entry, so that it can be corrected."""
-
-    def build_choice(party_id: int | None, name: str) -> PayerChoice:
-        text = next((format_payer_label(payer) for payer in cache.payers if payer.party_id == party_id), name)
-        return PayerChoice(party_id=party_id, name=name, display_text=text)
-
     others: dict[PayerChoice, Decimal] = {}
-    for share in line.shares:
-        if share.party_id != line.party_id:
-            other = build_choice(share.party_id, share.name)
-            others[other] = others.get(other, ZERO) + share.amount
+    own = []
+    for share in (share for share in line.shares if share.receivable_id):
+        if share.party_id in (line.party_id, None):
+            own.append(share)
+        else:
+            other = cache.build_choice(share.party_id, share.name)
+            others[other] = others.get(other, ZERO) + share.part.amount
+    category_id = next((share.category_id for share in line.shares if share.category_id), None)
     return BatchEntry(
         method=line.method,
         paid_on=line.paid_on,
-        payer=build_choice(line.party_id, line.name),
+        payer=cache.build_choice(line.party_id, line.name),
         amount=line.amount,
         number=line.cheque_number,
         bank=line.bank,
@@ -243,6 +286,10 @@ def build_correction_entry(line: PaymentBatchLine, cache: PayerCache) -> BatchEn
         others=tuple(others.items()),
         kept_until=line.kept_until,
         keeps_credit=bool(line.credit),
+        category_id=category_id,
+        is_whole=category_id is not None and not own,
+        first_id=next((share.receivable_id for share in own if not share.part.is_due), None),
+        account_id=None if line.method is PaymentMethod.CHEQUE else line.account_id,
         corrected=line,
     )
 
@@ -262,7 +309,6 @@ class BatchEntryRow(CardPanel):
     changed = Signal()
     list_requested = Signal()
     payment_requested = Signal(str)
-    event_requested = Signal(int)
 
     def __init__(self, cache: PayerCache, screen: QWidget, today: Callable[[], date]) -> None:
         super().__init__(margins=(16, 12, 16, 8), spacing=6)
@@ -278,7 +324,7 @@ class BatchEntryRow(CardPanel):
         self.fields: dict[QWidget, FieldRow] = {
             control: FieldRow(text, control)
             for control, text in (
-                (self.name, _("Member")),
+                (self.name, _("Paid by")),
                 (self.amount, pgettext("payment", "Amount")),
                 (self.number, _("Cheque n°")),
                 (self.bank, _("Bank")),
@@ -296,8 +342,9 @@ class BatchEntryRow(CardPanel):
         self.see_duplicate_link = button(
             _("See"), "link", on=lambda: self.payment_requested.emit(self._duplicate_number)
         )
-        self.ticket_warning = ResultStrip("warn")
-        self.to_event = button(_("Note it in the event"), "link", on=self._open_event)
+        self.account, self.income, self.also_owed = PaymentAccountComboBox(), OtherIncomeLine(), ResultStrip("info")
+        self.add_owed_link = button(_("Add to this payment"), "link", on=self._add_other_debts)
+        self.income_link = button(_("Gift or other income"), "link", icon="plus", on=self.add_income)
         self.other_member_link = button(_("Also for another member"), "link", icon="plus", on=self.add_other_member)
         self.defer_link = button(_("To be banked later"), "link", icon="clock", on=self.defer_deposit)
         self._base_entry = BatchEntry(method=PaymentMethod.CHEQUE, paid_on=None)  # values that no control shows
@@ -306,18 +353,36 @@ class BatchEntryRow(CardPanel):
 
     def _build(self) -> None:
         cap = wrap_layout(row(None, KeyCap("Return"), None, margins=(0, 2)))
-        top = row(
-            *((field, ALIGN_TOP) for field in self.fields.values()), align_with_fields(self.record, cap), spacing=12
-        )
-        for index, share in enumerate((34, 15, 13, 18, 32)):
+        self._account_field = FieldRow(_("Account"), self.account)
+        fields = (*self.fields.values(), self._account_field)
+        top = row(*((field, ALIGN_TOP) for field in fields), align_with_fields(self.record, cap), spacing=12)
+        for index, share in enumerate((34, 15, 13, 18, 32, 24)):
             top.setStretch(index, share)
         self._lines, self._defer_box = column(spacing=6), wrap_layout(row(self.defer_link, KeyCap("Alt+P")))
         self._links = wrap_layout(
-            column(divider_line(), row(self.other_member_link, KeyCap("Alt+A"), 8, self._defer_box, None), spacing=6)
+            column(
+                divider_line(),
+                row(
+                    self.other_member_link,
+                    KeyCap("Alt+A"),
+                    8,
+                    self.income_link,
+                    KeyCap("Alt+D"),
+                    8,
+                    self._defer_box,
+                    None,
+                ),
+                spacing=6,
+            )
         )
         self.strip.add_action(self.see_duplicate_link)
-        self.ticket_warning.add_action(self.to_event)
-        self.add(top, self.ticket_warning, self._lines, self.later, self.strip, self._links)
+        self.also_owed.add_action(self.add_owed_link)
+        self.income.closed.connect(lambda: self._close_line(self.income))
+        self.income.category.activated.connect(self._on_edited)
+        self.income.is_whole.clicked.connect(self._on_edited)
+        for other_control in (self.income.category, self.income.is_whole, self.account):
+            other_control.installEventFilter(self)
+        self.add(top, self.also_owed, self._lines, self.income, self.later, self.strip, self._links)
         for control in (*self.fields, self.later.day, self.paid_on):
             self._watch(control)
         self.amount.value_changed.connect(self._reset_keep_credit)
@@ -326,13 +391,13 @@ class BatchEntryRow(CardPanel):
         self.later.closed.connect(lambda: self._close_line(self.later))
         self.method.value_changed.connect(self._on_edited)
 
-    def _open_event(self) -> None:
-        """Open the event of the unpaid ticket, clearing the row so that the money is not recorded twice."""
+    def _add_other_debts(self) -> None:
+        """Raise the amount so that it also pays the payer's places and sales."""
         entry = self.read_entry()
-        if (ticket := entry.find_unpaid_ticket(self._cache)) is not None:
-            if not (entry.corrected or entry.others or self._cache.get_account(entry.party_id).dues):
-                self.show_entry(BatchEntry(method=entry.method, paid_on=entry.paid_on))
-            self.event_requested.emit(ticket.event_id)
+        unpaid = (debt.balance for debt in entry.list_unpaid_others(self._cache))
+        self.amount.set_value(sum(unpaid, entry.amount or ZERO))
+        self.focus(self._get_next_field(self.amount))
+        self._on_edited()
 
     def _watch(self, control: QWidget) -> None:
         assert isinstance(control, QLineEdit)
@@ -362,6 +427,9 @@ class BatchEntryRow(CardPanel):
             bank=self.bank.text().strip(),
             reference=self.reference.text().strip(),
             kept_until=self.later.day.value(),
+            category_id=None if self.income.isHidden() else self.income.category.value(),
+            is_whole=not self.income.isHidden() and self.income.is_whole.isChecked(),
+            account_id=None if self.method.value() is PaymentMethod.CHEQUE else self.account.value(),
             others=tuple((other.name.choice, other.part.value() or ZERO) for other in self.others if other.name.choice),
         )
 
@@ -382,6 +450,11 @@ class BatchEntryRow(CardPanel):
             control.setText(text)
         self.later.day.set_value(entry.kept_until)
         self.later.setVisible(entry.kept_until is not None)
+        self._show_income(entry.category_id)
+        self.income.is_whole.setChecked(entry.is_whole)
+        self._update_accounts()
+        if entry.account_id is not None:
+            self.account.set_value(entry.account_id)
         for old_line in self.others[:]:
             self._remove_other_line(old_line)
         for member, part in entry.others:
@@ -390,10 +463,20 @@ class BatchEntryRow(CardPanel):
             other.part.set_value(part)
         self._on_edited()
 
-    def focus(self, control: QLineEdit) -> None:
+    def _show_income(self, category_id: int | None) -> None:
+        self.income.setVisible(category_id is not None)
+        if category_id is not None:
+            self.income.category.set_categories(self._cache.destinations.categories, CategoryKind.INCOME, category_id)
+
+    def _update_accounts(self) -> None:
+        self.account.offer(self._cache.destinations, self.method.value())
+        self._account_field.setVisible(self.account.count() > 1)
+
+    def focus(self, control: QWidget) -> None:
         """Focus a field and select its text."""
         control.setFocus()
-        control.selectAll()
+        if isinstance(control, QLineEdit):
+            control.selectAll()
 
     def set_narrow(self, is_narrow: bool) -> None:
         """Hide the links in a narrow window to leave space for the list; their shortcuts still work."""
@@ -409,9 +492,9 @@ class BatchEntryRow(CardPanel):
         self._defer_box.setVisible(is_cheque)
         if not is_cheque:
             self.later.hide()
-        ticket = entry.find_unpaid_ticket(cache)
+        self._update_accounts()
         is_undecided = bool(excess) and not entry.is_excess_kept(cache)
-        if is_undecided and not ticket and all(other.name.choice for other in self.others):
+        if is_undecided and all(other.name.choice for other in self.others):
             self._add_other_line().setProperty("unasked", True)
         for other in self.others[:]:
             if not is_undecided and other.is_blank and other.property("unasked") and not other.name.hasFocus():
@@ -419,12 +502,23 @@ class BatchEntryRow(CardPanel):
                 continue
             other.credit.setText(_("Keep {amount} as credit instead", amount=format_money(excess, cache.currency)))
             other.credit.setVisible(bool(excess) and other.name.choice is None)
-            other.name_field.set_state(*get_member_hint(cache, other.name.choice, other.part.value() or ZERO))
+            other.gift.setVisible(not other.credit.isHidden())
+            parts = _split_amount(cache.get_account(other.name.choice), other.part.value() or ZERO).parts
+            other.name_field.set_state(*get_member_hint(cache, other.name.choice, parts))
             other.part_field.set_state("")
-        self.fields[self.name].set_state(*get_member_hint(cache, entry.payer, entry.own_amount))
+        split = entry.split_own_amount(cache)
+        is_income_only = entry.category_id is not None and not split.parts
+        self.fields[self.name].set_state(*get_member_hint(cache, None if is_income_only else entry.payer, split.parts))
+        self.income.field.set_state("ok" if split.rest else "", format_money(split.rest, cache.currency))
+        self.income.is_whole.setVisible(bool(cache.get_account(entry.payer).dues))
         self.fields[self.amount].set_state(*entry.get_amount_hint(cache))
-        advice = "" if self._is_narrow else _("The money of a place is noted in its event, not here.")
-        self.ticket_warning.set_result("warn", ticket.description if ticket else "", advice)
+        unpaid = entry.list_unpaid_others(cache)
+        also_owed = _(
+            "Also owes {amount}: {names}",
+            amount=format_money(sum((debt.balance for debt in unpaid), ZERO), cache.currency),
+            names=format_account_debts(cache.get_account(entry.payer), {debt.id for debt in unpaid}),
+        )
+        self.also_owed.set_result("info", also_owed if unpaid else "")
         self.fields[self.number].set_state("")
         self.fields[self.bank].set_state(*entry.get_bank_hint(cache))
         self.later.field.set_state("")
@@ -451,6 +545,17 @@ class BatchEntryRow(CardPanel):
             (next((other for other in self.others if not other.name.choice), None) or self._add_other_line()).name
         )
         self.update_hints()
+
+    def add_income(self) -> None:
+        """Make a gift of what the payer does not owe, and show the line that can change this (Alt+D)."""
+        if self.income.isHidden():
+            categories = self._cache.destinations.categories
+            self._show_income(next((row.id for row in categories if row.key is CategoryKey.GIFTS), None))
+            if not self.is_blank:
+                self.focus(self._get_next_field(self.amount) if self.amount.text() else self.amount)
+            self._on_edited()
+        else:
+            self.income.category.setFocus()
 
     def defer_deposit(self) -> None:
         """Show the date field that keeps this cheque off deposit slips until later (Alt+P)."""
@@ -509,7 +614,10 @@ class BatchEntryRow(CardPanel):
         seen_ids = {entry.party_id}
         for other in (other for other in self.others if not other.is_blank):
             party_id, part = other.name.party_id, other.part.value() or ZERO
-            is_new, left = party_id is not None and party_id not in seen_ids, cache.get_account(party_id).remaining
+            is_new, left = (
+                party_id is not None and party_id not in seen_ids,
+                cache.get_account(other.name.choice).remaining,
+            )
             seen_ids.add(party_id)
             too_much = _("Owes {amount} only.", amount=format_money(left, cache.currency)) if part > left else ""
             checks += [
@@ -517,13 +625,16 @@ class BatchEntryRow(CardPanel):
                 (other.part_field, _get_field_error(other.part, N_("Type the amount.")) or too_much),
             ]
         checks.append((self.fields[self.amount], _("Less than the parts below.") if entry.own_amount < 0 else ""))
+        if not self.income.isHidden() and entry.category_id is None:
+            checks.append((self.income.field, _("Choose a category.")))
+        elif entry.category_id is not None and not entry.split_own_amount(cache).rest:
+            checks.append((self.income.field, _("Nothing is left over. Raise the amount, or tick “The whole amount”.")))
         if not self.later.isHidden():
             is_over = entry.kept_until is not None and entry.kept_until <= self._today()
             problem = _get_field_error(self.later.day, N_("Type the day that is agreed, or take this line away."))
             checks.append((self.later.field, problem or (_("Type a day to come.") if is_over else "")))
         for checked_field, problem in checks:
             if problem:
-                assert isinstance(checked_field.control, QLineEdit)
                 self.focus(checked_field.control)
                 checked_field.set_state("error", problem)
                 return False
@@ -537,7 +648,7 @@ class BatchEntryRow(CardPanel):
 
     def _on_payer_chosen(self) -> None:
         """Prefill the expected amount and the last bank of the chosen payer."""
-        account = self._cache.get_account(self.name.party_id)
+        account = self._cache.get_account(self.name.choice)
         if not self.amount.text():
             self.amount.set_value(account.expected_amount or None)
         if not self.bank.text():
@@ -554,8 +665,8 @@ class BatchEntryRow(CardPanel):
     def _on_other_member_chosen(self, other: OtherMemberLine) -> None:
         """Give the excess to the other member; without excess, add its dues to a suggested amount."""
         other.part.set_value(None)
-        entry, account = self.read_entry(), self._cache.get_account(other.name.party_id)
-        payer_account = self._cache.get_account(entry.party_id)
+        entry, account = self.read_entry(), self._cache.get_account(other.name.choice)
+        payer_account = self._cache.get_account(entry.payer)
         spare = entry.own_amount - payer_account.expected_amount
         if spare <= 0 and entry.own_amount == payer_account.expected_amount:
             self.amount.set_value((entry.amount or ZERO) + account.expected_amount or None)
@@ -567,29 +678,38 @@ class BatchEntryRow(CardPanel):
         self._base_entry = replace(self._base_entry, keeps_credit=True)
         self._close_line(other)
 
+    def _give_rest(self, other: OtherMemberLine) -> None:
+        self.add_income()
+        if other in self.others:
+            self._close_line(other)
+
     def _reset_keep_credit(self) -> None:
         """Reset the choice to keep credit, which applied to the previous amount."""
         self._base_entry = replace(self._base_entry, keeps_credit=False)
 
     def _add_other_line(self) -> OtherMemberLine:
         other = OtherMemberLine(self._cache, self._screen, self.name)
-        before: QWidget = self.others[-1].credit if self.others else self.record
+        before: QWidget = self.others[-1].gift if self.others else self.record
         self.others.append(other)
         self._lines.addWidget(other)
         other.show()
-        set_tab_order(self, (before, other.name, other.part, other.remove, other.credit))
+        set_tab_order(self, (before, other.name, other.part, other.remove, other.credit, other.gift))
         self._watch(other.name)
         self._watch(other.part)
         other.name.chosen.connect(lambda: self._on_other_member_chosen(other))
         other.closed.connect(lambda: self._close_line(other))
         other.credit_requested.connect(lambda: self._keep_credit(other))
+        other.gift_requested.connect(lambda: self._give_rest(other))
         self._align_other_lines()
         return other
 
-    def _close_line(self, part: OtherMemberLine | DeferredDepositLine) -> None:
+    def _close_line(self, part: OtherMemberLine | DeferredDepositLine | OtherIncomeLine) -> None:
         self.focus(self._get_next_field(self.amount))
         if isinstance(part, DeferredDepositLine):
             part.day.set_value(None)
+            part.hide()
+        elif isinstance(part, OtherIncomeLine):
+            part.is_whole.setChecked(False)
             part.hide()
         else:
             self._remove_other_line(part)

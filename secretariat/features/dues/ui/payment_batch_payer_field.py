@@ -5,7 +5,7 @@ The suggestions overlay the screen and never take the focus, so that no keystrok
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Container, Mapping, Sequence
 from dataclasses import dataclass, field
 from heapq import nsmallest
 from typing import Any
@@ -16,12 +16,18 @@ from PySide6.QtWidgets import QFrame, QLineEdit, QStyledItemDelegate, QStyleOpti
 
 from secretariat.application import Application
 from secretariat.core.fuzzy import find_similar_names
-from secretariat.core.i18n import _, pgettext
-from secretariat.core.locale_formatting import format_list, format_money
-from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms, search_key
 from secretariat.db.change_feed import Changes
-from secretariat.features.dues.rows.deposit_slips_and_batches import PayerAccount, UnpaidTicket
+from secretariat.features.dues.rows.deposit_slips_and_batches import (
+    PayerAccount,
+    PayerKey,
+    PaymentDestinations,
+    get_payer_key,
+)
 from secretariat.features.dues.service.payments import PAYMENT_TABLES
+from secretariat.features.dues.text import format_debt_names
 from secretariat.features.members.rows import PayerRow
 from secretariat.features.members.ui.shared.member_search_field import format_payer_label, matches_word_prefixes
 from secretariat.ui import theme
@@ -39,9 +45,9 @@ class PayerCache:
     """Cache the possible payers and their debts; ``accounts`` is None until loaded."""
 
     payers: Sequence[PayerRow] = ()
-    accounts: Mapping[int, PayerAccount] | None = None
+    accounts: Mapping[PayerKey, PayerAccount] | None = None
     currency: str = "EUR"
-    unpaid_tickets: Mapping[int, Sequence[UnpaidTicket]] = field(default_factory=dict)  # by party id
+    destinations: PaymentDestinations = field(default_factory=PaymentDestinations)
 
     def get_partial_reload(self, changes: Changes) -> Callable[[Application], Any] | None:
         """Return a query that reloads only the payers affected by a few payments; None for a full reload."""
@@ -55,9 +61,28 @@ class PayerCache:
             return None
         return lambda app: ({**accounts, **app.dues.reload_payer_accounts(payments, dues)}, code)
 
-    def get_account(self, party_id: int | None) -> PayerAccount:
-        """Return a member's open dues and payment habits; an empty account for an unknown payer."""
-        return (self.accounts or {}).get(party_id or 0, _EMPTY_ACCOUNT)
+    def get_account(self, payer: PayerChoice | PayerRow | None) -> PayerAccount:
+        """Return a payer's open debts and payment habits; an empty account for an unknown payer."""
+        return (self.accounts or {}).get(get_payer_key(payer.party_id, payer.name) if payer else 0, _EMPTY_ACCOUNT)
+
+    def list_payers(self) -> list[PayerRow]:
+        """List the members, then the others who owe or have paid something; without a record, the party id is 0."""
+        others = (
+            PayerRow(
+                party_id=key if isinstance(key, int) else 0,
+                number="",
+                name=account.name,
+                sort_key="",
+                search_key=search_key(account.name),
+            )
+            for key, account in (self.accounts or {}).items()
+            if account.name
+        )
+        return [*self.payers, *others]
+
+    def build_choice(self, party_id: int | None, name: str) -> PayerChoice:
+        text = next((format_payer_label(payer) for payer in self.payers if payer.party_id == party_id), name)
+        return PayerChoice(party_id=party_id, name=name, display_text=text)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -173,18 +198,19 @@ class BatchPayerEdit(QLineEdit):
         if self.choice is not None or not words or cache.accounts is None or not self.hasFocus():
             self._close_popup()
             return
-        others = [payer for payer in cache.payers if payer.party_id != self._main_payer.party_id]
+        others = [payer for payer in cache.list_payers() if payer.party_id != self._main_payer.party_id]
+        others = [payer for payer in others if payer.party_id or self._payer is None]
         matches = [
             payer
             for payer in others
-            if all(word in payer.search_key or word in cache.get_account(payer.party_id).search_key for word in words)
+            if all(word in payer.search_key or word in cache.get_account(payer).search_key for word in words)
         ]
         payers = nsmallest(_MAX_SUGGESTIONS, matches, key=lambda payer: self._get_sort_key(payer, words))
         if not matches:
             near = find_similar_names(text, (payer.name for payer in others))
             payers = [payer for payer in others if payer.name in near][: _MAX_SUGGESTIONS - 1]
         self._matches = [
-            PayerChoice(party_id=payer.party_id, name=payer.name, display_text=format_payer_label(payer))
+            PayerChoice(party_id=payer.party_id or None, name=payer.name, display_text=format_payer_label(payer))
             for payer in payers
         ]
         lines = [self._format_suggestion(payer, is_near=not matches) for payer in payers]
@@ -202,7 +228,7 @@ class BatchPayerEdit(QLineEdit):
 
     def _get_sort_key(self, payer: PayerRow, words: Sequence[str]) -> tuple[bool, ...]:
         """Rank by quality of the name match, then debtors first; a company may pay twice."""
-        account, name, sought = self._cache.get_account(payer.party_id), name_key(payer.name), "".join(words)
+        account, name, sought = self._cache.get_account(payer), name_key(payer.name), "".join(words)
         is_prefix = matches_word_prefixes(words, payer.name) or all(word in account.search_key for word in words)
         is_exact = sought == name or sought.lstrip("0") == name_key(payer.number).lstrip("0")
         is_usual = self._main_payer.name in account.paid_by
@@ -216,10 +242,9 @@ class BatchPayerEdit(QLineEdit):
         )
 
     def _format_suggestion(self, payer: PayerRow, *, is_near: bool) -> str:
-        account, title = self._cache.get_account(payer.party_id), format_payer_label(payer)
-        years = format_list(list(dict.fromkeys(account.labels[due_id] for due_id in account.expected)))
-        detail = pgettext("column", "Dues {year}", year=years) if account.dues else ""
-        detail = detail or format_no_dues_reason(self._cache, payer.party_id)
+        account, title = self._cache.get_account(payer), format_payer_label(payer)
+        expected = [due.id for due in account.dues if due.id in account.expected or not due.is_due]
+        detail = format_account_debts(account, expected) or format_no_dues_reason(account)
         if account.paid_by and account.dues:
             name = self._main_payer.name if self._main_payer.name in account.paid_by else [*account.paid_by][-1]
             detail = _("Previously paid by {name}", name=name)
@@ -265,8 +290,11 @@ class BatchPayerEdit(QLineEdit):
             super().keyPressEvent(event)
 
 
-def format_no_dues_reason(cache: PayerCache, party_id: int) -> str:
-    """Return the text explaining why a member has no dues left to pay."""
-    if cache.get_account(party_id).owed:
-        return _("A cheque is kept for its dues already")
-    return _("Owes no dues, but a place") if party_id in cache.unpaid_tickets else _("Owes nothing")
+def format_account_debts(account: PayerAccount, ids: Container[int]) -> str:
+    """Name some of a payer's debts, such as « Cotisation 2027, Concert »."""
+    return format_debt_names((account.labels[due.id], due.is_due) for due in account.dues if due.id in ids)
+
+
+def format_no_dues_reason(account: PayerAccount) -> str:
+    """Return the text explaining why a payer has nothing left to pay."""
+    return _("A cheque is kept for its dues already") if account.owed else _("Owes nothing")

@@ -24,7 +24,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import (
     UndepositedCheques,
 )
 from secretariat.features.dues.rules.expected_payments import ControlTotalStatus, compare_control_total
-from secretariat.features.dues.text import format_held_cheque
+from secretariat.features.dues.text import describe_payment_parts, format_held_cheque
 from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnContext
 from secretariat.features.finance.rules import ZERO
 from secretariat.ui import theme
@@ -101,11 +101,11 @@ def get_control_total_hint(
     return "", ""
 
 
-def _format_purpose(line: PaymentBatchLine) -> str:
-    if others := [*dict.fromkeys(share.name for share in line.shares if share.party_id != line.party_id)]:
+def _format_purpose(line: PaymentBatchLine, currency_code: str) -> str:
+    of_others = (share for share in line.shares if share.party_id not in (line.party_id, None))
+    if others := [*dict.fromkeys(share.name for share in of_others)]:
         return _("also for {names}", names=format_list(others))
-    years = [*dict.fromkeys(share.label for share in line.shares)]
-    return pgettext("column", "Dues {year}", year=format_list(years)) if years else ""
+    return ", ".join(describe_payment_parts(line, currency_code))
 
 
 def _build_status_pill(line: PaymentBatchLine, today: date, code: str) -> PillSpec:
@@ -118,8 +118,10 @@ def _build_status_pill(line: PaymentBatchLine, today: date, code: str) -> PillSp
         return PillSpec(text=text if line.party_id else _("To be matched"), tone="warn", sign="part")
     if left := sum((share.left for share in line.shares), ZERO):
         return PillSpec(text=_("Left: {amount}", amount=format_short_money(left, code)), tone="warn", sign="part")
-    several = ngettext("{count} settled", "{count} settled", len(line.shares))
-    return PillSpec(text=several if len(line.shares) > 1 else pgettext("dues", "Paid"), tone="ok", sign="done")
+    count = sum(part.is_due for part in line.parts)
+    text = pgettext("dues", "Paid") if count else pgettext("payment", "Received")
+    several = ngettext("{count} settled", "{count} settled", count)
+    return PillSpec(text=several if count > 1 else text, tone="ok", sign="done")
 
 
 def batch_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
@@ -144,7 +146,7 @@ def batch_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
             text=lambda row: row.line.name,
             kind="two_lines",
             width=240,
-            second=lambda row: _format_purpose(row.line),
+            second=lambda row: _format_purpose(row.line, context.currency),
             min_width=150,
             stretch=1,
             is_sortable=False,
@@ -160,7 +162,7 @@ def batch_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
         ),
         TableColumn(
             key="outcome",
-            title=lambda: pgettext("one year", "Dues"),
+            title=lambda: pgettext("payment", "State"),
             text=lambda row: outcome(row).text,
             tone=lambda row: outcome(row).tone,
             sign=lambda row: outcome(row).sign,
@@ -211,7 +213,6 @@ class PaymentBatchSummary(QObject):
         self._listed: object = None
         self._batch: PaymentBatchDetail | None = None
         self.gap = ZERO  # between the control total and the entered payments
-        self.ticket_cheques: Sequence[Decimal] = ()  # never put on a deposit slip (decision 055)
         self.control_total_edit, self._bar_total_edit = (
             MoneyEdit(),
             with_accessible_name(MoneyEdit(), _("Total of your calculator"), width=120),
@@ -253,13 +254,11 @@ class PaymentBatchSummary(QObject):
         self._held_total = label()
         self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), self.held_label, None, self._held_total))
         self._deposit_section, self.checks_label = SidePanelSection(), label("", "small", wrap=True)
-        self.ticket_note, self._bar_ticket_note = label("", "small", wrap=True), label("", "small", wrap=True)
         self._deposit_section.add(
             label(_("To bring to the bank"), "small"),
             row(self.to_bank, None, self.count),
             self._held_row,
             self.checks_label,
-            self.ticket_note,
         )
         self.waiting, self._waiting_total = label("", "medium", wrap=True), label("", "small")
         self.add_waiting_button = button(_("Join"), compact=True, on=self.add_waiting_requested.emit)
@@ -305,8 +304,6 @@ class PaymentBatchSummary(QObject):
                 margins=(16, 8),
             ),
         )
-        self._bar_ticket_note.setContentsMargins(16, 0, 16, 6)
-        bar.add(self._bar_ticket_note)
         return bar
 
     def control_total(self) -> Decimal | None:
@@ -360,20 +357,7 @@ class PaymentBatchSummary(QObject):
                 [part] if entered else [], total=float(max(total or 1, entered)), sentence=self._bar_entered.text()
             )
             bar.setVisible(total is not None)
-        self._update_ticket_note(code, is_cheques=is_cheques, is_typing=pending is not None)
         self._update_deposit_sections(batch, lines, is_cheques=is_cheques, is_done=left == 0 and pending is None)
-
-    def _update_ticket_note(self, code: str, *, is_cheques: bool, is_typing: bool) -> None:
-        """Show the note on ticket cheques; the bar hides it during entry to save space."""
-        text = ngettext(
-            "{count} cheque for a place ({amount}) is on no slip and no statement: bank it separately.",
-            "{count} cheques for places ({amount}) are on no slip and no statement: bank them separately.",
-            len(self.ticket_cheques),
-            amount=format_money(sum(self.ticket_cheques, ZERO), code),
-        )
-        for note in (self.ticket_note, self._bar_ticket_note):
-            note.setText(text)
-            note.setVisible(is_cheques and bool(self.ticket_cheques) and (note is self.ticket_note or not is_typing))
 
     def _update_deposit_sections(
         self, batch: PaymentBatchDetail, lines: Sequence[PaymentBatchLine], *, is_cheques: bool, is_done: bool

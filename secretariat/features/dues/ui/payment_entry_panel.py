@@ -20,9 +20,10 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows import OpenDue, PaymentDraft
+from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentDestinations
 from secretariat.features.dues.rules import PaymentSplit, split_payment
 from secretariat.features.dues.service.payments import build_balance_changed_error
-from secretariat.features.finance.rules import ZERO, PaymentMethod
+from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.members.ui.shared.member_search_field import PayerEdit
 from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
 from secretariat.ui.background_jobs import Job
@@ -45,8 +46,10 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -79,9 +82,8 @@ class _AllocationLine(QWidget):
         self.setLayout(
             row(
                 self.box,
-                *([Pill(due.reference, small=True)] if due.reference else []),
-                label(due.label, "small"),
-                None,
+                *([Pill(due.reference, small=True)] if due.reference and due.charge.is_due else []),
+                (ElidedLabel(due.label, "small"), 1),
                 self.part,
                 4,
                 self.rest,
@@ -98,7 +100,7 @@ class _AllocationLine(QWidget):
 
 
 class AllocationCard(Panel):
-    """Show a member's open dues, oldest first; unticked dues receive no part of the payment."""
+    """Show a payer's open dues, oldest first, then places and sales; unticked ones get no part of the payment."""
 
     changed = Signal()
 
@@ -116,27 +118,35 @@ class AllocationCard(Panel):
         self.credit_label = label("", "medium", wrap=True)
         self.add(self.credit_label)
         self.credit_label.hide()
+        self.gift = QCheckBox(_("The rest is a gift"), self)
+        self.gift.toggled.connect(lambda _on: self._update_split())
+        self.add(self.gift)
+        self.gift.hide()
 
     def set_draft(self, draft: PaymentDraft | None) -> None:
         """Show a member's open dues, or hide the card for None; unticked dues stay unticked."""
         unticked = {line.due.charge.id for line in self._lines if not line.box.isChecked()}
+        is_same_payer = self._draft is not None and draft is not None and self._draft.party_id == draft.party_id
+        self._draft = None
+        self.gift.setChecked(is_same_payer and self.gift.isChecked())
         self._draft = draft
         clear_layout(self._box)
         self.setVisible(draft is not None)
         if draft is None:
             self._lines, self._amount = [], None
             return
-        self._lines = [_AllocationLine(due, can_untick=len(draft.dues) > 1) for due in draft.dues]
+        debts = (*draft.dues, *draft.others)
+        self._lines = [_AllocationLine(due, can_untick=len(debts) > 1) for due in debts]
         for line in self._lines:
             line.box.setChecked(line.due.charge.id not in unticked)
             line.ticked.connect(self._update_split)
             self._box.addWidget(line)
-        hint = "" if draft.dues else _("Nothing is owed: what is paid can be kept as credit.")
+        hint = "" if debts else _("Nothing is owed: what is paid can be kept as credit.")
         if draft.credit:
             hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
         self.hint_label.setText(hint)
         self.hint_label.setVisible(bool(hint))
-        self._balance_header.setVisible(bool(draft.dues))
+        self._balance_header.setVisible(bool(debts))
         self.set_amount(self._amount)
 
     def set_amount(self, amount: Decimal | None) -> None:
@@ -150,8 +160,9 @@ class AllocationCard(Panel):
         return split_payment(self._amount or ZERO, charges)
 
     def get_manual_allocation(self) -> Mapping[int, Decimal] | None:
-        """Return the amounts by due id if a due was unticked, or None for the default allocation."""
-        return None if all(line.box.isChecked() for line in self._lines) else self.compute_split().parts
+        """Return the amounts by due id if a debt is unticked or is no due, or None for the default allocation."""
+        is_default = all(line.box.isChecked() and line.due.charge.is_due for line in self._lines)
+        return None if is_default else self.compute_split().parts
 
     @property
     def excess(self) -> Decimal:
@@ -165,7 +176,10 @@ class AllocationCard(Panel):
         for line in self._lines:
             line.show_allocation(split.parts.get(line.due.charge.id, ZERO), self._draft.currency)
         self.credit_label.setVisible(split.rest > 0)
-        self.credit_label.setText(format_credit_sentence(split.rest, self._draft.currency))
+        self.gift.setVisible(split.rest > 0)
+        gift = _("Gift of {amount}", amount=format_money(split.rest, self._draft.currency))
+        credit = format_credit_sentence(split.rest, self._draft.currency)
+        self.credit_label.setText(gift if self.gift.isChecked() else credit)
         self.changed.emit()
 
 
@@ -213,6 +227,20 @@ class PaymentMethodSelector(SegmentedControl):
             self.choose(PaymentMethod(method))
 
 
+class PaymentAccountComboBox(ComboField):
+    """Choose the account that receives a payment; it is worth showing only if it has several options."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setAccessibleName(_("Account"))
+
+    def offer(self, destinations: PaymentDestinations, method: PaymentMethod) -> None:
+        """Offer the accounts of a means of payment; none for a cheque, whose bank is chosen with its slip."""
+        self.set_options([] if method is PaymentMethod.CHEQUE else destinations.list_accounts(method))
+        if self.currentIndex() < 0:
+            self.set_value(None)
+
+
 class PaymentPanel(SidePanel):
     """Enter a payment for the member selected in a list; ``recorded`` carries the command."""
 
@@ -239,6 +267,7 @@ class PaymentPanel(SidePanel):
         self.bank = QLineEdit()
         self._banks = QStringListModel(self)
         self.reference = QLineEdit()
+        self.account, self._destinations = PaymentAccountComboBox(), PaymentDestinations()
         self.allocation = AllocationCard()
         self.strip = ResultStrip("bad")
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
@@ -260,6 +289,7 @@ class PaymentPanel(SidePanel):
         self.bank.setCompleter(make_completer(self._banks, self, _("Banks met before")))
         form.add("bank", _("Bank"), self.bank, 6)
         form.add("reference", _("Reference of the payment (if any)"), self.reference)
+        form.add("account_id", _("Account"), self.account)
         return form
 
     def _build(self) -> None:
@@ -294,6 +324,10 @@ class PaymentPanel(SidePanel):
         self._today = today
         if self.paid_on.value() is None:
             self.paid_on.set_value(today)
+
+    def set_destinations(self, destinations: PaymentDestinations) -> None:
+        self._destinations = destinations
+        self._show_method_fields(self.method.value())
 
     def set_draft(self, draft: PaymentDraft) -> None:
         """Start a member's payment with the expected amount, or restore its saved draft.
@@ -411,7 +445,7 @@ class PaymentPanel(SidePanel):
             self.recorded.emit(command)
 
     def _confirm_amount(self, amount: Decimal) -> bool:
-        excess = self.allocation.excess
+        excess = ZERO if self.allocation.gift.isChecked() else self.allocation.excess
         if self._draft is None or self.form.sending.job is not None or not is_likely_typo(amount, excess):
             return True
         currency = self._draft.currency
@@ -436,6 +470,8 @@ class PaymentPanel(SidePanel):
             reference="" if is_cheque else values["reference"],
             allocation=self.allocation.get_manual_allocation(),
             keep_credit=self.allocation.excess > 0,
+            rest_category=CategoryKey.GIFTS if self.allocation.excess and self.allocation.gift.isChecked() else None,
+            account_id=values["account_id"],
             owed=self._draft.owed if self._draft is not None else None,
         )
 
@@ -471,6 +507,8 @@ class PaymentPanel(SidePanel):
         for key in ("cheque_number", "bank"):
             self.form.fields[key].setVisible(is_cheque)
         self.form.fields["reference"].setVisible(not is_cheque)
+        self.account.offer(self._destinations, self.method.value())
+        self.form.fields["account_id"].setVisible(self.account.count() > 1)
 
     def _on_payer_changed(self, party_id: object) -> None:
         if isinstance(party_id, int) and (self._draft is None or self._draft.party_id != party_id):
@@ -514,8 +552,10 @@ class PaymentPanelController(QObject):
         self.panel.recorded.connect(self._record)
         self.panel.payer_chosen.connect(self.load_member)
         payers = LiveQuery(view, context, lambda app: app.dues.payers(), self.panel.payer.set_payers)
+        accounts = LiveQuery(view, context, lambda app: app.dues.payment_destinations(), self.panel.set_destinations)
         if view.isVisible():
             payers.reload_if_stale()
+            accounts.reload_if_stale()
 
     def load_member(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> Job:
         """Load a member's open dues in the background and pass them to ``show``, or to the panel."""

@@ -19,7 +19,7 @@ from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts
 from secretariat.features.dues.ui.deposit_slip_printing import print_deposit_slip
 from secretariat.features.dues.ui.due_and_payment_columns import (
     DuesColumnContext,
@@ -30,8 +30,11 @@ from secretariat.features.dues.ui.due_and_payment_columns import (
 )
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_assign_payment_form,
+    build_bounce_form,
     build_cancel_payment_form,
+    build_gift_form,
     build_refund_form,
+    get_single_row,
 )
 from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.features.members.rows import PayerRow
@@ -40,7 +43,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -63,6 +65,8 @@ class PaymentInspector(SidePanel):
     receipt_requested = Signal()
     deposit_slip_requested = Signal()
     refund_requested = Signal()
+    gift_requested = Signal()
+    bounce_requested = Signal()
     refund_removal_requested = Signal(int)
     member_requested = Signal(int)
     use_credit_requested = Signal(int)
@@ -83,8 +87,10 @@ class PaymentInspector(SidePanel):
         self.assign = button(_("Change the member…"), icon="people", on=self.assign_requested.emit)
         self.refund = button(_("Refund the credit…"), icon="undo", on=self.refund_requested.emit)
         self.withdraw = button(_("Take the refund away"), "danger", icon="x", on=self._withdraw)
+        self.gift = button(_("Turn the credit into a gift…"), icon="plus", on=self.gift_requested.emit)
+        self.bounce = button(_("Returned unpaid…"), icon="alert", on=self.bounce_requested.emit)
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
-        self.edit_buttons = (self.assign, self.credit, self.refund, self.withdraw, self.cancel)
+        self.edit_buttons = (self.assign, self.credit, self.gift, self.refund, self.withdraw, self.bounce, self.cancel)
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
         body.add(*(row(widget, None) for widget in (self.receipt, self.deposit_slip, *self.edit_buttons)))
         self.add_section(body, rule=False)
@@ -112,8 +118,8 @@ class PaymentInspector(SidePanel):
             details.append(_("Kept until {day}, not received yet", day=format_short_date(payment.kept_until)))
         if payment.deposit_slip:
             details.append(_("Brought to the bank on the slip {number}", number=payment.deposit_slip))
-        if payment.allocated_to:
-            details.append(_("Allocated to {references}", references=payment.allocated_to))
+        if parts := describe_payment_parts(payment, currency_code, with_references=True):
+            details.append(_("Allocated to {references}", references=", ".join(parts)))
         if payment.credit:
             details.append(_("Credit: {amount}.", amount=format_money(payment.credit, currency_code)))
         if payment.note:
@@ -125,7 +131,9 @@ class PaymentInspector(SidePanel):
         self.assign.setVisible(not self.cancel.isHidden())
         self.refund.setVisible(bool(payment.credit) and payment.is_received)
         self.withdraw.setVisible(bool(payment.refunds))
-        self.receipt.setVisible(payment.is_received and payment.party_id is not None)
+        self.gift.setVisible(not self.refund.isHidden())
+        self.bounce.setVisible(payment.is_received and payment.method in (PaymentMethod.CHEQUE, PaymentMethod.DEBIT))
+        self.receipt.setVisible(payment.is_received and (payment.party_id is not None or bool(payment.parts)))
         self.credit.setVisible(bool(payment.credit) and payment.is_received and payment.party_id is not None)
 
     def _open_member(self) -> None:
@@ -174,6 +182,7 @@ class PaymentsView(QWidget):
             name=_("Payments"),
             nothing=_("No payment in this state"),
             many_chips=True,
+            several=True,
         )
         self.year = with_accessible_name(ComboField(), _("Year of the payments"), width=184)
         self._rows: Sequence[PaymentRow] = ()
@@ -213,7 +222,10 @@ class PaymentsView(QWidget):
         self.list.shown_changed.connect(self._update_totals)
         self.inspector.cancel_requested.connect(self.cancel_current)
         self.inspector.assign_requested.connect(self.assign_current)
-        self.inspector.refund_requested.connect(self._refund_current)
+        dues = self._app.dues
+        self.inspector.refund_requested.connect(lambda: self._act_on_current(build_refund_form, dues.refund_credit))
+        self.inspector.gift_requested.connect(lambda: self._act_on_current(build_gift_form, dues.give_credit))
+        self.inspector.bounce_requested.connect(self.bounce_current)
         self.inspector.refund_removal_requested.connect(self._withdraw_refund)
         self.inspector.receipt_requested.connect(self.write_receipts)
         self.inspector.deposit_slip_requested.connect(self._print_deposit_slip)
@@ -277,12 +289,12 @@ class PaymentsView(QWidget):
             self._context.go_to(SendReceiptsRoute(ids))
 
     def _print_deposit_slip(self) -> None:
-        if (payment := self.list.table.select_action_row()) is not None and payment.slip_id is not None:
+        if (payment := get_single_row(self.list.table, self._context)) is not None and payment.slip_id is not None:
             print_deposit_slip(self._context, self, payment.slip_id, payment.deposit_slip)
 
     def cancel_current(self) -> None:
         """Ask for the reason, then cancel the chosen payment."""
-        payment = self.list.table.select_action_row()
+        payment = get_single_row(self.list.table, self._context)
         if payment is None or payment.cancelled_on is not None or not self.inspector.cancel.isEnabled():
             return
         form = build_cancel_payment_form(
@@ -296,23 +308,26 @@ class PaymentsView(QWidget):
 
     def assign_current(self) -> None:
         """Open the form that assigns the selected payment to another member."""
-        payment = self.list.table.select_action_row()
+        payment = get_single_row(self.list.table, self._context)
         if payment is None or self.inspector.assign.isHidden() or not self.inspector.assign.isEnabled():
             return
 
         def open_form(payers: Sequence[PayerRow]) -> None:
-            if (current := self.list.table.select_action_row()) is not None and current.id == payment.id:
+            if (current := get_single_row(self.list.table, self._context)) is not None and current.id == payment.id:
                 form = build_assign_payment_form(current, payers, self.column_context.currency, self._context.drafts)
                 self._open_form(form, self._app.dues.assign_payment)
 
         act(self._context, lambda _progress: self._app.dues.payers(), on_done=open_form, owner=self)
 
-    def _refund_current(self) -> None:
-        if (payment := self.list.table.select_action_row()) is not None:
-            form = build_refund_form(
-                payment, self.column_context.currency, self.column_context.today, self._context.drafts
-            )
-            self._open_form(form, self._app.dues.refund_credit)
+    def bounce_current(self) -> None:
+        """Ask when the chosen payment came back unpaid and what the bank charged."""
+        if self.inspector.bounce.isEnabled():
+            self._act_on_current(build_bounce_form, self._app.dues.cancel_payment)
+
+    def _act_on_current(self, build_form: Callable[..., SideForm], record: Callable[[Any], object]) -> None:
+        if (payment := get_single_row(self.list.table, self._context)) is not None and payment.cancelled_on is None:
+            code, today = self.column_context.currency, self.column_context.today
+            self._open_form(build_form(payment, code, today, self._context.drafts), record)
 
     def _open_form(self, form: SideForm, record: Callable[[Any], object]) -> None:
         def submit(command: object) -> None:
@@ -337,10 +352,10 @@ class PaymentsView(QWidget):
     def _withdraw_refund(self, refund_id: int) -> None:
         act(self._context, lambda _progress: self._app.dues.withdraw_refund(refund_id), owner=self)
 
-    def offer_cancellation(self, payment_id: int) -> None:
-        """Select a payment and open the form that cancels it."""
+    def offer_cancellation(self, payment_id: int, *, has_bounced: bool = False) -> None:
+        """Select a payment and open the form that cancels it, or the one for a payment returned unpaid."""
         if self.list.table.select_id(payment_id):
-            self.cancel_current()
+            (self.bounce_current if has_bounced else self.cancel_current)()
 
     def _use_credit(self, party_id: int) -> None:
         app = self._app
@@ -360,14 +375,14 @@ class PaymentsView(QWidget):
         if payment is not None:
             self.inspector.show_row(payment, self.column_context.currency)
 
-    def _show_menu(self, position: QPoint, _rows: object) -> None:
-        payment = self.list.table.current_row()
-        if payment is None:
-            return
-        menu, party_id = PlainMenu(self), payment.party_id
-        if payment.is_received:
+    def _show_menu(self, position: QPoint, rows: Sequence[PaymentRow]) -> None:
+        menu, payment, is_single = self.list.table.create_context_menu(rows), rows[0], len(rows) == 1
+        party_id = payment.party_id if is_single else None
+        if any(row.is_received for row in rows):
             menu.addAction(_("Write the receipt"), self.write_receipts)
-        if payment.cancelled_on is None and self.inspector.cancel.isEnabled():
+        if is_single and payment.cancelled_on is None and self.inspector.cancel.isEnabled():
+            if not self.inspector.bounce.isHidden():
+                menu.addAction(_("Returned unpaid…"), self.bounce_current)
             if not payment.refunds:
                 menu.addAction(_("Change the member…"), self.assign_current)
             menu.addAction(_("Cancel the payment…"), self.cancel_current)

@@ -26,6 +26,7 @@ from secretariat.features.dues.ui.due_and_payment_columns import DuesColumnConte
 from secretariat.features.dues.ui.due_and_payment_side_forms import (
     build_adjust_due_form,
     build_due_actions,
+    get_single_row,
     submit_due_command,
 )
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanelController
@@ -349,7 +350,7 @@ class SeasonView(QWidget):
 
     def edit_record(self) -> None:
         """Open the form that changes the amount owed by the selected member."""
-        member = self.list.table.select_action_row()
+        member = get_single_row(self.list.table, self._context)
         if member is not None and member.due is not None and self._can_edit:
             self._open_form(build_adjust_due_form(member.due, self.column_context.currency, self._context.drafts))
 

@@ -53,6 +53,12 @@ def load_participant_recipients(session: Session, event_id: int, on: date) -> di
     return {key: families.route(reader) if reader.party_id > 0 else reader for key, reader in recipients.items()}
 
 
+def load_guest_emails(session: Session) -> dict[int, str]:
+    """Load the e-mail addresses of the guests who are not in the directory, by the receivable id of their place."""
+    query = select(Registration.receivable_id, Registration.email).filter_by(person_id=None, organisation_id=None)
+    return {id_: email for id_, email in session.execute(query.where(Registration.receivable_id.is_not(None))) if id_}
+
+
 def build_guest_recipient(key: int, full_name: str, email: str, organisation: str = "") -> MemberAddressee:
     """Build the recipient for a guest known only by name and e-mail; ``key`` is a negative stand-in id."""
     name = split_full_name(full_name)

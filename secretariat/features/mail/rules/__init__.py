@@ -56,6 +56,7 @@ BILLING_MAILING_KINDS = frozenset(
     {
         "dues_call",
         *REMINDER_MAILING_KINDS,
+        "payment_reminder",
         "receipt",
         "payment_certificate",
         "invoice",

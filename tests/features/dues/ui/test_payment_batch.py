@@ -14,22 +14,27 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.routes import DuesRoute, EventRoute, HomeRoute, MemberRoute, NewPaymentRoute
+from secretariat.core.routes import DuesRoute, HomeRoute, MemberRoute, NewPaymentRoute
 from secretariat.db.store import Store
 from secretariat.features.accounting.rows import ClosingIssueKind
 from secretariat.features.dashboard.ui.cards import TodoRow
-from secretariat.features.dues.routes import LateDuesRoute
+from secretariat.features.dues.routes import (
+    BouncedPaymentRoute,
+    CollectReceivableRoute,
+    LateDuesRoute,
+    NewDepositSlipRoute,
+)
+from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.payment_batch import PaymentBatchView
-from secretariat.features.events.commands import RegisterParticipant
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.commands import SaveAccount
+from secretariat.features.finance.rules import AccountKind, PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.services.deposit_slips import cheque
 from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, save_scale
-from tests.helpers.services.event_tickets import pay as pay_registration
-from tests.helpers.services.events import draft
-from tests.helpers.ui.forms import close_dialogs, get_members_page
+from tests.helpers.services.other_debts import add_sale
+from tests.helpers.ui.forms import close_dialogs, find_open_form, get_members_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -406,24 +411,92 @@ def test_who_comes_back_to_the_batch_begins_with_today(
     assert batch.row.paid_on.value() == today
 
 
-def test_a_place_that_is_owed_is_named_and_its_cheque_is_told_beside_the_deposit_slip(
+def list_parts(batch: PaymentBatchView) -> list[list[tuple[str, Decimal]]]:
+    return [[(part.label, part.amount) for part in line.parts] for line in batch.lines()]
+
+
+def test_a_sale_is_offered_beside_the_dues_and_a_stranger_pays_his_own(
     window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
 ) -> None:
-    app, asked = get_app(window), list[object]()
-    prices = {"member_price": Decimal(25), "guest_price": Decimal(25)}
-    event_id = app.events.create_event(draft("Formation", NOON.date(), **prices))
-    app.events.register(RegisterParticipant(event_id=event_id, name="Luc Roy", organisation_id=CAILLOU))
+    add_sale(get_app(window), "Formation", 25, party_id=CAILLOU)
+    add_sale(get_app(window), "Concert", 12, counterparty="Luc Roy")
     settle(window)
     enter(hands, "cai")
-    assert not batch.row.ticket_warning.isVisible()
-    enter(hands, "11", "cai")
-    assert field_message(batch, batch.row.name) == "Doit une place, pas de cotisation"
-    assert " ".join(batch.row.ticket_warning.text.text().split()) == "Luc Roy doit 25,00 € pour « Formation »"
-    hands.type("25")
-    assert (field_message(batch, batch.row.amount), batch.row.others) == ("Pour une place ?", [])
-    window.context.go_to = asked.append
-    hands.click(batch.row.to_event)
-    assert (asked, batch.row.is_blank, batch.total.ticket_note.isVisible()) == ([EventRoute(event_id)], True, False)
-    pay_registration(app, app.events.registrations(event_id)[0], 25, "cheque")
+    assert " ".join(batch.row.also_owed.text.text().split()) == "Doit aussi 25,00 € : Formation"
+    hands.click(batch.row.add_owed_link)
+    enter(hands, "11", "luc", "12")
+    assert list_parts(batch) == [[("2027", 300), ("Formation", 25)], [("Concert", 12)]]
+    assert get_app(window).dues.other_debts() == ()
+    hands.press("F2", "Return")
+    enter(hands, "21")
+    assert (list_parts(batch)[1], batch.lines()[1].cheque_number) == ([("Concert", 12)], "21")
+
+
+def test_the_rest_or_the_whole_of_a_cheque_is_a_gift(batch: PaymentBatchView, hands: SimulatedUser) -> None:
+    enter(hands, "cai")
+    hands.press("Shift+Tab")
+    enter(hands, "1000", "11")
+    hands.click(batch.row.others[0].gift)
+    assert_no_cut_text(batch, allow_elided=True)
+    assert_accessible(batch)
+    enter(hands, "", "Zoé Untel", "200")
+    hands.press("Alt+D")
+    enter(hands, "12", "bru")
+    hands.press("Alt+D")
+    enter(hands, "13")
+    assert batch.row.income.field.state == "error"
+    batch.row.income.is_whole.click()
+    hands.press("Ctrl+Return")
+    assert list_parts(batch) == [[("2027", 300), ("Don", 700)], [("Don", 200)], [("Don", 600)]]
+
+
+def test_a_sale_of_the_same_amount_as_the_dues_is_paid_when_it_is_the_one_asked_for(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    window.go_to(CollectReceivableRoute(add_sale(get_app(window), "Formation", 300, party_id=CAILLOU)))
     settle(window)
-    assert (batch.total.ticket_note.isVisible(), "25,00" in batch.total.ticket_note.text()) == (True, True)
+    enter(hands, "", "11")
+    assert list_parts(batch) == [[("Formation", 300)]]
+
+
+def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one_bounces_with_a_fee(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    app = get_app(window)
+    app.finance.save_account(SaveAccount(name="Banque Nord", kind=AccountKind.BANK))
+    account_id = app.finance.save_account(SaveAccount(name="Banque Sud", kind=AccountKind.BANK))
+    first, later = (
+        app.dues.record_payment(cheque(party_id, "100", str(party_id), paid_on=date(2027, 5, day)))
+        for party_id, day in ((BRUME, 10), (CAILLOU, 20))
+    )
+    window.go_to(NewDepositSlipRoute())
+    settle(window)
+    hands.press("Ctrl+P")
+    dialog = window.findChild(DepositSlipDialog)
+    dialog.bank.set_value(account_id)
+    enter(hands, "12/5")
+    hands.press("Ctrl+Return")
+    close_dialogs(window)
+    (slip,) = app.dues.deposit_slips()
+    assert (slip.deposited_on, slip.total, app.dues.undeposited_cheques().ids) == (date(2027, 5, 12), 100, (later,))
+    window.go_to(BouncedPaymentRoute(first))
+    settle(window)
+    form = find_open_form(window)
+    form.fields["fee"].control.set_value(Decimal(15))
+    form.submitted.emit()
+    settle(window)
+    assert {row.id: row.balance for row in app.finance.accounts()}[account_id] == -15
+
+
+def test_delete_cancels_every_selected_due_in_one_step(
+    window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser
+) -> None:
+    """OLD-05."""
+    window.go_to(DuesRoute())
+    settle(window)
+    window.current_page().campaign.list.table.setFocus()
+    hands.press("Ctrl+A", "Del")
+    enter(hands, "Erreur")
+    assert get_app(window).dues.debts() == ()
+    get_app(window).undo()
+    assert len(get_app(window).dues.debts()) == 3

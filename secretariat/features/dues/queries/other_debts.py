@@ -1,0 +1,107 @@
+"""Load what is owed besides dues: places at events, sales and sponsors' promises, but neither grants nor bills.
+
+These debts are collected like dues, and never affect a member's dues status or right to vote.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from datetime import date
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.text_normalization import name_key, search_key, sort_name
+from secretariat.features.dues.rows import DueRow
+from secretariat.features.dues.rows.deposit_slips_and_batches import PayerKey, get_payer_key
+from secretariat.features.dues.rules import Charge, compute_single_due_status
+from secretariat.features.finance.models import Receivable, Split, Transaction
+from secretariat.features.finance.queries.allocations import is_held, select_splits
+from secretariat.features.finance.queries.receivable_balances import BalanceSql
+from secretariat.features.finance.rules import LATEST, ZERO, ReceivableKind
+from secretariat.features.members.models import Membership, Party
+
+
+def is_other_debt() -> ColumnElement[bool]:
+    """Build the SQL condition that a receivable is a place, or was entered by the user; bills match it too."""
+    return Receivable.kind.in_((ReceivableKind.TICKET, ReceivableKind.OTHER))
+
+
+def is_owed_by(keys: Collection[PayerKey]) -> ColumnElement[bool]:
+    """Build the SQL condition that a receivable may be owed by one of the payers; names are not compared."""
+    of_parties = Receivable.party_id.in_([key for key in keys if isinstance(key, int)])
+    return of_parties | Receivable.party_id.is_(None) if any(isinstance(key, str) for key in keys) else of_parties
+
+
+def load_other_debts(
+    session: Session, on: date, *conditions: ColumnElement[bool], settled: Collection[int] = ()
+) -> tuple[DueRow, ...]:
+    """Load the debts that are unpaid as of a date, and those with the ids ``settled``, oldest first."""
+    ledger = BalanceSql(Receivable, on, is_other_debt(), *conditions)
+    held = select_splits(func.max(Transaction.deposit_from)).where(Split.receivable_id == Receivable.id, is_held())
+    number = select(func.max(Membership.number)).where(Membership.party_id == Receivable.party_id)
+    columns = (ledger.amount, ledger.paid, ledger.last_paid_on, held.scalar_subquery(), number.scalar_subquery())
+    query = (
+        ledger.select(Receivable, Party.name, Party.sort_key, *columns)
+        .outerjoin(Party, Party.id == Receivable.party_id)
+        .where(Receivable.cancelled_on.is_(None) | (Receivable.cancelled_on > on), Receivable.called_on <= on)
+        .where(ledger.amount > 0, (ledger.amount > ledger.paid) | Receivable.id.in_(settled))
+        .order_by(Receivable.due_on, Receivable.id)
+    )
+    rows, stand_in_ids = [], dict[str, int]()
+    for debt, party_name, sort_key, amount, paid, last_paid_on, kept_until, member_number in session.execute(query):
+        name = party_name or debt.counterparty
+        rows.append(
+            DueRow(
+                id=debt.id,
+                version=debt.version,
+                party_id=debt.party_id or stand_in_ids.setdefault(name_key(name), -debt.id),
+                number=member_number or "",
+                name=name,
+                sort_key=sort_key or sort_name(name),
+                reference=debt.reference,
+                year=debt.called_on.year,
+                label=debt.description or debt.reference,
+                category="",
+                bracket="",
+                headcount=None,
+                full_amount=amount,
+                called=amount,
+                paid=paid,
+                balance=amount - paid,
+                overdue=amount - paid if debt.due_on < on else ZERO,
+                starts_on=debt.starts_on,
+                ends_on=debt.ends_on,
+                called_on=debt.called_on,
+                due_on=debt.due_on,
+                instalments=(),
+                standing=compute_single_due_status(amount, paid, debt.due_on, on),
+                last_paid_on=last_paid_on,
+                last_sent_on=None,
+                reminded_on=None,
+                promised_on=debt.promised_on,
+                debited_on=debt.debited_on,
+                is_disputed=debt.is_disputed,
+                kept_until=kept_until,
+                has_left=False,
+                is_cancelled=False,
+                lines=(),
+                reason="",
+                search_key=search_key(name, member_number or "", debt.reference, debt.description),
+                is_due=False,
+            )
+        )
+    return tuple(rows)
+
+
+def build_charge(debt: DueRow) -> Charge:
+    return copy_fields(Charge, debt, amount=debt.called)
+
+
+def load_other_charges(session: Session, key: PayerKey | None, ids: Collection[int] = ()) -> tuple[Charge, ...]:
+    """Load the open debts of a payer, and those of anybody that have one of the ``ids``."""
+    debts = load_other_debts(session, LATEST, is_owed_by([key] if key else []) | Receivable.id.in_(ids))
+    return tuple(
+        build_charge(debt) for debt in debts if debt.id in ids or get_payer_key(debt.party_id, debt.name) == key
+    )

@@ -1,0 +1,107 @@
+"""Ask for the date of a deposit slip, and for its bank if there are several."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.date_parsing_and_holidays import DateTense
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.features.dues.rows.deposit_slips_and_batches import DepositSlipRow, PaymentBatchLine
+from secretariat.features.dues.ui.payment_batch_summary import sum_batch_lines
+from secretariat.ui.actions import submit_form_command
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import fill_layout, label
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class DepositSlipDialog(ModalDialog):
+    """Make a slip of those cheques that were in hand on the chosen date; ``created`` carries its row."""
+
+    created = Signal(object)
+
+    def __init__(
+        self,
+        parent: QWidget,
+        context: UiContext,
+        cheques: Sequence[PaymentBatchLine],
+        banks: Sequence[tuple[int, str]],
+        currency_code: str,
+    ) -> None:
+        super().__init__(parent, _("Cheque deposit"), size=QSize(520, 300))
+        self._context, self._cheques, self._currency_code = context, cheques, currency_code
+        self.deposited_on, self.bank = DateEdit(DateTense.PAST, context.today(), today=context.today), ComboField(banks)
+        self.form, self.summary, self.strip = FormWidget(), label(wrap=True), ResultStrip("bad")
+        self.form.add("deposited_on", _("Date of the deposit"), self.deposited_on, 6, required=True)
+        if len(banks) > 1:
+            self.form.add("account_id", _("Bank"), self.bank, 6)
+        fill_layout(self.body, self.form, self.summary, self.strip, None)
+        self.add_button(_("Cancel"), on=self.reject)
+        self.save_button = self.add_button(_("Make the slip"), "primary", icon="check", on=self.submit, is_default=True)
+        self.form.changed.connect(self._update_summary)
+        self.form.submitted.connect(self.submit)
+        self._update_summary()
+        self.form.focus("deposited_on")
+
+    def _list_cheques(self) -> list[PaymentBatchLine]:
+        day = self.deposited_on.value() or date.max
+        return [cheque for cheque in self._cheques if (cheque.deposit_from or cheque.paid_on) <= day]
+
+    def _update_summary(self) -> None:
+        cheques = self._list_cheques()
+        total = format_money(sum_batch_lines(cheques), self._currency_code)
+        lines = [
+            ngettext("{count} cheque, in all {total}", "{count} cheques, in all {total}", len(cheques), total=total)
+        ]
+        if later := len(self._cheques) - len(cheques):
+            lines.append(
+                ngettext(
+                    "{count} cheque received later will wait for the next slip.",
+                    "{count} cheques received later will wait for the next slip.",
+                    later,
+                )
+            )
+        self.summary.setText("\n".join(lines))
+        self.strip.set_result("bad", "")
+
+    def submit(self) -> None:
+        """Make the slip and close, or show why it was refused."""
+        dues = self._context.opened.dues
+        if (arguments := build_command_from_form(self.form, self._read, on_refused=self._show_error)) is not None:
+            submit_form_command(
+                self._context,
+                self.form,
+                arguments,
+                lambda chosen: dues.create_deposit_slip(*chosen),
+                on_done=self._on_created,
+                on_refused=self._show_error,
+                owner=self,
+            )
+
+    def _read(self, values: Mapping[str, Any]) -> tuple[tuple[int, ...], int | None, date]:
+        if not (cheques := self._list_cheques()):
+            first = min(cheque.deposit_from or cheque.paid_on for cheque in self._cheques)
+            error = UserError(
+                N_("The first cheque is of {date}: type a day from then until today."), date=format_short_date(first)
+            )
+            raise ValidationError({"deposited_on": error})
+        return tuple(cheque.id for cheque in cheques), values.get("account_id"), values["deposited_on"]
+
+    def _on_created(self, deposit_slip: DepositSlipRow) -> None:
+        self.accept()
+        self.created.emit(deposit_slip)
+
+    def _show_error(self, error: UserError) -> None:
+        if not show_field_errors(self.form, error):
+            self.strip.set_result("bad", str(error))
