@@ -9,15 +9,12 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 from threading import Barrier
-from typing import Any
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError
-from secretariat.features.accounting.models import BankLine, BankMatch, BankStatement
-from secretariat.features.bank.rules.matching_types import MatchKind
 from secretariat.features.dues.commands import CancelPayment, CorrectPayment, RecordPayment
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.features.dues.service.payments import (
@@ -25,7 +22,6 @@ from secretariat.features.dues.service.payments import (
     NoFundsAvailableError,
     PaymentNotEditableError,
 )
-from secretariat.features.finance.models import Account
 from tests.helpers.deposit_slips import read_deposit_slip_lines
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.services.deposit_slips import cheque
@@ -45,16 +41,6 @@ def three(app: Application) -> list[int]:
         app.dues.record_payment(cheque(members[name], amount, f"100{rank}"))
         for rank, (name, amount) in enumerate(typed)
     ]
-
-
-def credit(app: Application, **what: Any) -> None:
-    """Create a bank line matched to the given record."""
-    with app.store.write("Matched") as unit:
-        account = unit.add(Account(name="Compte")).id
-        values = {"file_name": "", "layout": "", "first_on": TODAY, "last_on": TODAY, "line_count": 1}
-        statement = unit.add(BankStatement(account_id=account, total=Decimal(1), **values)).id
-        line = BankLine(account_id=account, statement_id=statement, booked_on=TODAY, amount=Decimal(1), fingerprint=1)
-        unit.add(BankMatch(line_id=unit.add(line).id, amount=Decimal(1), matched_on=TODAY, **what))
 
 
 def test_a_deposit_slip_has_two_copies_with_its_cheques_in_their_order_and_the_total_in_words(
@@ -107,7 +93,7 @@ def test_a_deposit_slip_that_is_undone_keeps_its_number_and_its_cheques_wait_aga
 def test_a_deposit_slip_that_the_bank_has_credited_is_no_longer_undone(app: Application) -> None:
     deposit_slip = app.dues.create_deposit_slip(three(app))
     entry = app.undo_log.next_undo()
-    credit(app, kind=MatchKind.SLIP, slip_id=deposit_slip.id)
+    app.finance.set_cleared([deposit_slip.id], True)
     for refused in (lambda: app.dues.undo_deposit_slip(deposit_slip.id), lambda: app.undo(entry)):
         with pytest.raises(DepositSlipFinalError, match="crédité"):
             refused()
@@ -175,7 +161,7 @@ def test_what_went_to_the_bank_otherwise_waits_for_no_deposit_slip(app: Applicat
     transfer = app.dues.record_payment(RecordPayment(payer="Untel", paid_on=TODAY, amount=Decimal(5)))
     app.dues.record_payments([cheque(None, "5", "9", payer="D’une liste")])
     assert_undoable(app, lambda: app.dues.mark_cheques_deposited([first]))
-    credit(app, kind=MatchKind.PAYMENT, payment_id=second)
+    app.finance.set_cleared([second], True)
     assert app.dues.undeposited_cheques().ids == (third,)
     for gone, error_type in (
         (transfer, NoFundsAvailableError),

@@ -100,7 +100,7 @@ def test_a_transfer_from_either_spouse_proposes_the_due_once(
     with app.store.read() as unit:
         context = load_matching_context(unit.session, app.today, app.today)
     proposals = propose_matches([BankMovement(1, app.today, Decimal(65), f"VIR SEPA RECU {payer}")], context)[1]
-    assert [share.due_id for proposal in proposals for share in proposal.shares] == [due.id]
+    assert [share.receivable_id for proposal in proposals for share in proposal.shares] == [due.id]
     assert proposals[0].score > 50
     assert "'year': '2026-2027'" in repr(proposals[0].clues)
 

@@ -17,7 +17,7 @@ from secretariat.features.dues.service.payments import PaymentCancelledError
 from secretariat.features.finance.rules import PartlyRefundedError, PaymentMethod
 from tests.helpers.services.accounting_sample import match_bank_line, pay, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
-from tests.helpers.services.refunds import APRIL, MARCH, MAY, moves, overpaid, refund
+from tests.helpers.services.refunds import APRIL, BANK, MARCH, MAY, moves, overpaid, refund
 from tests.helpers.tables import assert_undoable
 
 pytestmark = pytest.mark.both_databases
@@ -41,8 +41,8 @@ def two(app: Application) -> tuple[int, int]:
 def test_a_cheque_whose_deposit_slip_the_bank_credited_is_the_other_members_from_its_day(app: Application) -> None:
     wrong, right = two(app)
     deposit_slip = app.dues.create_deposit_slip([pay(app, wrong, 200, MARCH, method=PaymentMethod.CHEQUE)])
-    match_bank_line(app, statement(app, (app.today, "REMISE", 200)), MatchKind.SLIP, slip_id=deposit_slip.id)
-    before, bank = app.dues.payments()[0], moves(app, LedgerAccount.BANK)
+    match_bank_line(app, statement(app, (app.today, "REMISE", 200)), MatchKind.SLIP, transaction_id=deposit_slip.id)
+    before, bank = app.dues.payments()[0], moves(app, BANK)
     assert_undoable(app, lambda: assign(app, right))
     (after,) = app.dues.payments()
     assert (after.party_id, after.number, after.deposit_slip, after.credit) == (
@@ -52,7 +52,7 @@ def test_a_cheque_whose_deposit_slip_the_bank_credited_is_the_other_members_from
         0,
     )
     assert paid(app, MARCH) == paid(app, app.today) == {right: 200}
-    assert moves(app, LedgerAccount.BANK) == bank
+    assert moves(app, BANK) == bank
     assert app.service(BankService).unmatched_lines() == ()
 
 
@@ -87,7 +87,7 @@ def test_a_locked_payment_moves_on_the_first_open_day(app: Application) -> None:
     app.accounting.lock(APRIL)
     assign(app, right)
     assert (paid(app, APRIL), paid(app, MAY)) == ({wrong: 200}, {right: 200})
-    assert moves(app, LedgerAccount.BANK) == [(MARCH, 200)]
+    assert moves(app, BANK) == [(MARCH, 200)]
 
 
 def test_a_locked_payment_leaves_no_credit_to_the_wrong_member(app: Application) -> None:

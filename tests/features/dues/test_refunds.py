@@ -25,7 +25,7 @@ from secretariat.features.dues.documents import build_payments_table
 from secretariat.features.finance.rules import PartlyRefundedError, PaymentMethod, PaymentReversal
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay, set_clock_date, statement
 from tests.helpers.services.dues_sample import prepare_with_dues
-from tests.helpers.services.refunds import APRIL, MARCH, MAY, moves, overpaid, refund
+from tests.helpers.services.refunds import APRIL, BANK, CASH, CHEQUES, MARCH, MAY, moves, overpaid, refund
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
 
@@ -40,7 +40,7 @@ def test_a_part_of_a_credit_is_refunded_on_its_day_and_nothing_is_owed_for_it(ap
     assert (row.amount, row.received, row.credit) == (580, 380, 80)
     assert app.dues.payment_draft(members["Caillou"]).credit == 80
     assert [app.dues.debts(day) for day in days] == owed
-    assert moves(app, LedgerAccount.BANK) == [(MARCH, 580), (APRIL, -200)]
+    assert moves(app, BANK) == [(MARCH, 580), (APRIL, -200)]
     assert moves(app, LedgerAccount.ADVANCES) == [(MARCH, -280), (APRIL, 200)]
     assert sum(line.amount for line in app.accounting.accounts(YEAR).payments) == 380
     receipt = build_payments_table([row], "EUR")
@@ -51,8 +51,8 @@ def test_a_refund_leaves_by_its_own_means_and_the_deposit_slip_stays_whole(app: 
     overpaid(app, method=PaymentMethod.CHEQUE)
     app.dues.refund_credit(refund(app, 280, MARCH, method=PaymentMethod.CASH))
     app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
-    assert (moves(app, LedgerAccount.CASH), moves(app, LedgerAccount.BANK)) == ([(MARCH, -280)], [(app.today, 580)])
-    assert moves(app, LedgerAccount.CHEQUES) == [(MARCH, 580), (app.today, -580)]
+    assert (moves(app, CASH), moves(app, BANK)) == ([(MARCH, -280)], [(app.today, 580)])
+    assert moves(app, CHEQUES) == [(MARCH, 580), (app.today, -580)]
 
 
 @pytest.mark.parametrize(
@@ -106,18 +106,18 @@ def test_dues_that_are_lowered_below_what_was_paid_leave_a_credit_to_refund(app:
     assert_undoable(app, lambda: app.dues.adjust_due(lowered))
     app.dues.refund_credit(refund(app, 150, app.today))
     assert (app.dues.member_dues(member)[0].balance, app.dues.member_dues(member, MAY)[0].paid) == (0, 600)
-    assert moves(app, LedgerAccount.BANK) == [(MARCH, 600), (app.today, -150)]
+    assert moves(app, BANK) == [(MARCH, 600), (app.today, -150)]
 
 
 def test_a_refund_that_the_bank_shows_is_neither_taken_away_nor_undone(app: Application) -> None:
     overpaid(app)
     refund_id = app.dues.refund_credit(refund(app, 100))
     entry = app.history(limit=1)[0].id
-    match_bank_line(app, statement(app, (APRIL, "VIR CAILLOU", -100)), MatchKind.CREDIT, refund_id=refund_id)
+    match_bank_line(app, statement(app, (APRIL, "VIR CAILLOU", -100)), MatchKind.CREDIT, transaction_id=refund_id)
     for refused in (lambda: app.dues.withdraw_refund(refund_id), lambda: app.undo(entry)):
         with pytest.raises(UserError):
             refused()
-    assert moves(app, LedgerAccount.BANK) == [(MARCH, 580), (APRIL, -100)]
+    assert moves(app, BANK) == [(MARCH, 580), (APRIL, -100)]
 
 
 def test_a_locked_credit_is_refunded_afterwards_and_a_locked_refund_stays(app: Application) -> None:
@@ -128,7 +128,7 @@ def test_a_locked_credit_is_refunded_afterwards_and_a_locked_refund_stays(app: A
         with pytest.raises(PeriodLockedError):
             refused()
     app.dues.refund_credit(refund(app, 180, app.today))
-    assert moves(app, LedgerAccount.BANK) == [(MARCH, 580), (APRIL, -100), (app.today, -180)]
+    assert moves(app, BANK) == [(MARCH, 580), (APRIL, -100), (app.today, -180)]
 
 
 @pytest.mark.parametrize(("paid_on", "ended_on"), [(MAY, MAY), (MARCH, MAY), (MARCH, APRIL)])
@@ -143,5 +143,5 @@ def test_a_cheque_that_comes_back_by_the_day_of_its_deposit_slip_leaves_the_depo
     row = app.dues.payments()[0]
     command = CancelPayment(id=row.id, version=row.version, reason="Sans provision", ended_on=ended_on)
     app.dues.cancel_payment(replace(command, ending=ending))
-    assert sorted(moves(app, LedgerAccount.BANK)) == [(MAY, -300), (MAY, 600)]
-    assert sum(amount for _on, amount in moves(app, LedgerAccount.CHEQUES)) == 0
+    assert sorted(moves(app, BANK)) == [(MAY, -300), (MAY, 600)]
+    assert sum(amount for _on, amount in moves(app, CHEQUES)) == 0

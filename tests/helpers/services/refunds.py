@@ -12,6 +12,7 @@ from tests.helpers.services.accounting_sample import YEAR, pay
 from tests.helpers.services.dues_sample import prepare_with_dues
 
 MARCH, APRIL, MAY = date(2027, 3, 1), date(2027, 4, 1), date(2027, 5, 1)
+BANK, CASH, CHEQUES = "512", "530", "5112"
 
 
 def overpaid(app: Application, currency: str = "EUR", **more: Any) -> dict[str, int]:

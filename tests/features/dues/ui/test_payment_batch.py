@@ -469,6 +469,7 @@ def test_an_earlier_slip_takes_the_cheques_of_its_day_to_the_chosen_bank_and_one
         app.dues.record_payment(cheque(party_id, "100", str(party_id), paid_on=date(2027, 5, day)))
         for party_id, day in ((BRUME, 10), (CAILLOU, 20))
     )
+    settle(window)
     window.go_to(NewDepositSlipRoute())
     settle(window)
     hands.press("Ctrl+P")
