@@ -166,7 +166,7 @@ def test_tv_cot_03_tax_is_collected_when_it_is_added_or_invoiced_and_goes_with_i
     app.dues.cancel_due(
         CancelDue(id=caillou.id, version=app.dues.member_dues(members["Caillou"])[0].version, reason="Fin")
     )
-    assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "7560": 250, "4110": -300}]
+    assert moves(app, NEXT_YEAR, JournalCode.DUES) == [{"4457": 50, "6540": 250, "4110": -300}]
     vouchers = [entry.piece for span in (YEAR, NEXT_YEAR) for entry in app.accounting.accounts(span).entries]
     assert {"FAC-2027-0001", "FAC-2027-0002", "AV-2028-0001"} <= set(vouchers), "TRE-13"
     assert [len(app.accounting.accounts(span).invoices) for span in (YEAR, NEXT_YEAR)] == [2, 1]
@@ -371,7 +371,7 @@ def test_on_the_cash_basis_a_payment_names_its_invoice(app: Application, tmp_pat
     pay(app, members["Caillou"], 300)
     rows = export_fec(app, tmp_path)
     assert {row["CompteNum"]: row["net"] for row in rows} == {"512000": 300, "756000": -250, "445710": -50}
-    assert {row["EcritureLib"] for row in rows} == {"Cotisation 2027 Caillou & Fils FAC-2027-0001"}
+    assert {row["EcritureLib"] for row in rows} == {"Cotisations 2027 Caillou & Fils FAC-2027-0001"}
 
 
 @on_a_file

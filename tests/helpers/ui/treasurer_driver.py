@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu, QWid
 
 from secretariat.core.clock import FixedClock
 from secretariat.core.locale_formatting import format_money
+from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.dashboard.ui.page import HomePage
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.ui.shell.main_window import MainWindow
@@ -208,7 +209,9 @@ class Treasurer:
 
     def reads_accounts(self, year: int) -> list[str]:
         """Return a year's totals, then its missing items."""
-        view = self.dues("Comptable")
+        self.window.go_to(AccountingRoute())
+        self.hands.wait(READ_MS)
+        view: Any = self.window.current_page()
         wanted = view.period.findText(f"Exercice {year}")
         if steps := wanted - view.period.currentIndex():
             self.click(view.period)

@@ -19,6 +19,7 @@ from secretariat.features.accounting.text import (
     format_closing_issue,
     format_lock_status,
 )
+from secretariat.features.bookkeeping.transaction_routes import AccountListRoute
 from secretariat.features.dues.routes import LateDuesRoute, NewDepositSlipRoute
 from secretariat.features.finance.routes import TransactionsRoute
 from secretariat.features.finance.rules.periods import DAY
@@ -49,7 +50,7 @@ def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route]:
     """Return ``(icon, button text, route)`` for an issue."""
     see = pgettext("books", "See")
     return {
-        ClosingIssueKind.NO_OPENING: ("euro", see, TransactionsRoute()),
+        ClosingIssueKind.NO_OPENING: ("euro", pgettext("books", "Enter"), AccountListRoute()),
         ClosingIssueKind.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
         ClosingIssueKind.STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
         ClosingIssueKind.DISAGREEING: ("alert", _("See to it"), BankLinesRoute()),
