@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.atomic_write import write_atomically
@@ -23,7 +23,7 @@ from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.accounting import queries
 from secretariat.features.accounting.commands import SetAccountNumbers, UnlockAccounts
 from secretariat.features.accounting.documents import AccountantArchive
-from secretariat.features.accounting.models import AccountantExport, AccountNumber, BankLine
+from secretariat.features.accounting.models import AccountantExport, AccountNumber
 from secretariat.features.accounting.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
 from secretariat.features.accounting.text import format_accounting_period
 from secretariat.features.association.base_service import BaseService, query_method
@@ -58,10 +58,9 @@ class PeriodLockActions(BaseService):
                 raise InvalidLockDateError(
                     N_("The accounts are locked already, until {date}."), date=format_short_date(locks[-1].until)
                 )
-            last_line_id = unit.session.scalar(select(func.max(BankLine.id))) or 0
             _restate_later_openings(unit, until)
             basis, person = load_accounting_basis(unit.session).value, self._store.person
-            unit.add(PeriodLock(until=until, locked_on=today, locked_by=person, basis=basis, last_line_id=last_line_id))
+            unit.add(PeriodLock(until=until, locked_on=today, locked_by=person, basis=basis))
             unit.is_undoable = False
 
     def unlock(self, command: UnlockAccounts) -> None:

@@ -1,7 +1,6 @@
 """Define the ORM models of the association, its signatories, statutes, templates and period locks."""
 
-from collections.abc import Iterable
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
 from sqlalchemy import String, Text, UniqueConstraint
@@ -9,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
-from secretariat.db.column_types import EnumType, Identifier, Json, JsonOrNone
+from secretariat.db.column_types import EnumType, Json, JsonOrNone
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     LegalRetention,
@@ -126,7 +125,7 @@ class CustomisedTemplate(Record):
 class PeriodLock(Record):
     """Lock the accounts up to and including the date ``until``. A lifted lock is kept, with the reason.
 
-    ``last_line_id`` is the last bank line imported before locking.
+    ``basis`` is the accounting basis that the accountant's file of the locked dates keeps.
     """
 
     __tablename__ = "books_lock"
@@ -134,20 +133,9 @@ class PeriodLock(Record):
     until: Mapped[date]
     locked_on: Mapped[date]
     locked_by: Mapped[str]
-    last_line_id: Mapped[int] = mapped_column(Identifier)
-    basis: Mapped[str] = mapped_column(String(32), default="accrual")  # that of the accountant's file
+    basis: Mapped[str] = mapped_column(String(32), default="accrual")
     unlocked_on: Mapped[date | None] = mapped_column(default=None)
     reason: Mapped[str] = mapped_column(default="")
-
-    def excludes_line(self, line_id: int, booked_on: date) -> bool:
-        """Return whether a bank line is dated in the locked period but was imported after locking."""
-        return booked_on <= self.until and line_id > self.last_line_id
-
-    @staticmethod
-    def compute_accounting_date(locks: Iterable["PeriodLock"], line_id: int, booked_on: date) -> date:
-        """Return a bank line's accounting date: its booking date, or the day after the locks that exclude it."""
-        after = (lock.until + timedelta(days=1) for lock in locks if lock.excludes_line(line_id, booked_on))
-        return max(after, default=booked_on)
 
 
 PERSONAL_DATA_SPECS = (

@@ -36,7 +36,7 @@ def _association(app: Application) -> None:
 
 def lock(app: Application) -> None:
     with app.store.write("Sample") as unit:
-        unit.add(PeriodLock(until=YEAR_END, locked_on=TODAY, locked_by="Inès", last_line_id=0))
+        unit.add(PeriodLock(until=YEAR_END, locked_on=TODAY, locked_by="Inès"))
 
 
 def owed(app: Application, on: date | None = None) -> list[Decimal]:

@@ -31,7 +31,7 @@ def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_loc
     claim, gift = add_claim(app, both.new, date(2027, 3, 2)), add_gift(app, 50, date(2027, 3, 3), party_id=both.new)
     if is_locked:
         with app.store.write("Locked") as unit:
-            unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by="", last_line_id=0))
+            unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by=""))
     before = dump_tables(app.store)
     assert "1 somme due, 1 opération" in [effect.title for effect in app.merge.compare(both.old, both.new).effects]
     merge_id = merge(app, both.old, both.new)

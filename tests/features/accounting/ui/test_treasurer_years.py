@@ -167,7 +167,13 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
             ]
         },
         payments="3 paiements · reçu 1000",
-        accounts={2026: ["0 + 4050 (8) − 1000 (3) + 0 = 3050 (6)", "Aucun relevé de banque"]},
+        accounts={
+            2026: [
+                "0 + 4050 (8) − 1000 (3) + 0 = 3050 (6)",
+                "Le solde de départ de « Banque » manque",
+                "Aucun relevé de banque",
+            ]
+        },
     )
 
 
@@ -247,7 +253,7 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
             ]
         },
         payments="5 paiements · reçu 2500",
-        accounts={2026: ["0 + 4050 (8) − 2500 (5) + 300 = 1850 (5)", "1 paiement avec un avoir: 300"]},
+        accounts={2026: ["0 + 4050 (8) − 2500 (5) + 300 = 1850 (5)"]},
     )
 
 
@@ -390,9 +396,9 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
         payments="8 paiements · reçu 3270",
         accounts={2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"]},
     )
-    # Members owe 4 460; the bank has 3 270 − 24 more; 2026 earned 4 050, and 3 680 are for the year after.
-    assert balances(she, "2026.zip") == {"411": 4460, "512": 3246, "627": 24, "756": -4050, "487": -3680}
-    assert "15 cotisations, 8 paiements et 2 remises" in she.click_and_agree("Verrouiller jusqu", "Verrouiller")
+    # Members owe 4 460; the bank has 2 000 + 3 270 − 24; 2026 earned 4 050, and 3 680 are for the year after.
+    assert balances(she, "2026.zip") == {"110": -2000, "411": 4460, "512": 5246, "627": 24, "756": -4050, "487": -3680}
+    assert "ne pourront plus être modifiés" in she.click_and_agree("Verrouiller jusqu", "Verrouiller")
 
 
 def balances(she: Treasurer, name: str) -> dict[str, Decimal]:
