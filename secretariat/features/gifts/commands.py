@@ -57,8 +57,9 @@ class SaveEntitlement:
         check = FieldValidator(self)
         check.collapse_all_spaces()
         check.parse_choice("quality", BeneficiaryQuality)
-        for field in ("purpose", "signatory_name", "signatory_title"):
-            check.require(field)
+        check.require("purpose")
+        check.require("signatory_name")
+        check.require("signatory_title")
         if self.quality is BeneficiaryQuality.PUBLIC_UTILITY:
             check.require("decree")
         if self.version is None and not self.is_confirmed:

@@ -18,7 +18,9 @@ from secretariat.features.gifts.rules import TaxReceiptError
 from secretariat.features.members.models import PartyMerge
 
 UNDO_RECEIPTS = "gifts.cancel_receipts"
-_PRINTED_COLUMNS = frozenset(("booked_on", "party_id", "payer", "method"))
+_PRINTED_COLUMNS = frozenset(
+    column.key for column in (Transaction.booked_on, Transaction.party_id, Transaction.payer, Transaction.method)
+)
 
 
 def undo_receipts(unit: WriteUnit, values: Mapping[str, Any]) -> None:

@@ -56,9 +56,10 @@ class DonorDetails:
 
     def list_missing_fields(self) -> list[str]:
         """List the empty fields that the cerfa form requires."""
-        french = ("postcode", "siren") if self.is_company else ("postcode",)
-        required = ("name", "street", "city", *(french if self.country == "FR" else ()))
-        return [name for name in (*required, *(("legal_form",) if self.is_company else ())) if not getattr(self, name)]
+        is_french = self.country == "FR"
+        required = {"name": True, "street": True, "city": True, "postcode": is_french}
+        required |= {"legal_form": self.is_company, "siren": self.is_company and is_french}
+        return [name for name, is_required in required.items() if is_required and not getattr(self, name)]
 
     @property
     def address(self) -> str:

@@ -87,7 +87,7 @@ def iter_timeline_entries(session: Session, party_id: int, currency: str) -> Ite
     """Yield a member's tax receipts as entries of their activity."""
     for row, route in _iter_routed_receipts(session, party_id):
         detail = join_details(format_money(row.amount, currency), _("cancelled") if row.cancelled_on else "")
-        title = f"{_('Tax receipt')} {row.number}"
+        title = join_details(_("Tax receipt"), row.number)
         yield MemberTimelineEntry(
             f"tax-receipt:{row.id}", MemberTimelineTopic.MONEY, "file", "ok", title, detail, row.issued_on, route=route
         )

@@ -32,6 +32,7 @@ from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.finance.models import Receivable, Transaction
 from secretariat.features.finance.mutations import reassign_to_party
+from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.features.meetings.models import Attendance, RollLine
@@ -186,7 +187,11 @@ def _join_registrations(unit: WriteUnit, *both: Registration) -> None:
     def progress(row: Registration) -> tuple[bool, bool]:
         return row.state is RegistrationState.PRESENT, row.state in EXPECTED
 
-    staying, other = sorted(both, key=lambda row: (_is_referenced(unit, row), progress(row)), reverse=True)
+    def is_used(row: Registration) -> bool:
+        is_paid = row.receivable_id is not None and load_amount_and_paid(unit.session, row.receivable_id)[1] > 0
+        return is_paid or _is_referenced(unit, row)
+
+    staying, other = sorted(both, key=lambda row: (is_used(row), progress(row)), reverse=True)
     if progress(other) > progress(staying):
         staying.state, staying.arrived_at = other.state, other.arrived_at
     other.state, other.arrived_at = RegistrationState.CANCELLED, None

@@ -11,15 +11,18 @@ from sqlalchemy import select, update
 from secretariat.application import Application
 from secretariat.db.change_journal import journal_change
 from secretariat.features.association.models import PeriodLock
+from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.finance.models import Payment, Receivable, Transaction
 from secretariat.features.finance.mutations import refund_credit
 from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
 from secretariat.features.finance.rules import PaymentMethod, ReceivableKind
 from secretariat.features.members.rules.errors import InUseError
+from tests.helpers.services import event_tickets
 from tests.helpers.services.accounting_sample import pay
 from tests.helpers.services.duplicates_sample import merge, prepare_duplicates
 from tests.helpers.services.other_money import add_claim, add_gift
 from tests.helpers.services.privacy_sample import add_person_member
+from tests.helpers.services.tickets_sample import prepare_workshop, registrations_by_name
 from tests.helpers.tables import dump_tables
 
 pytestmark = pytest.mark.both_databases
@@ -78,6 +81,21 @@ def test_a_merge_journaled_with_allocations_is_separated_without_moving_money(ap
     with app.store.read() as unit:
         assert unit.session.scalar(select(Payment.party_id).filter_by(id=payment_id)) == both.new
     assert app.finance.count_unbalanced() == 0
+
+
+def test_of_two_registrations_the_paid_one_stays(app: Application) -> None:
+    event_id = prepare_workshop(app)
+    kept, absorbed = add_person_member(app, "Anne", "Roy"), add_person_member(app, "Anna", "Roy")
+    for person_id in (kept, absorbed):
+        app.events.register(RegisterParticipant(event_id=event_id, person_id=person_id))
+    paid = event_tickets.pay(app, registrations_by_name(app, event_id)["Anna Roy"], 10)
+    before = dump_tables(app.store)
+    merge_id = merge(app, kept, absorbed)
+    rows = [row for row in app.events.registrations(event_id) if row.person_id == kept and row.state != "cancelled"]
+    assert [(row.id, row.paid) for row in rows] == [(paid.id, 10)]
+    app.merge.unmerge(merge_id)
+    assert dump_tables(app.store)["split"] == before["split"]
+    assert all(row.state != "cancelled" for row in app.events.registrations(event_id))
 
 
 def test_a_member_who_gave_or_is_owed_money_is_not_deleted(app: Application) -> None:
