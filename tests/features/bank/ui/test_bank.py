@@ -10,6 +10,8 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton
 
+from secretariat.features.finance.commands import SaveReceivable
+from tests.helpers.services.bank_sample import classed
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_date, format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
@@ -106,7 +108,7 @@ def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands:
     hands.press("Return", "Tab")
     hands.type(dues[6].number)
     hands.press("Tab")
-    press(hands, "Return", "N", "S", "N", "A")
+    press(hands, "Return", "Return", "N", "A")
     hands.type("Loyer")
     press(hands, "Return")
     assert view.done.title.text() == "Tout est rapproché."
@@ -204,9 +206,8 @@ def test_shares_that_do_not_add_up_are_refused_where_they_are_typed(
 def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUser) -> None:
     """TRE-08."""
     app = get_app(opened)
-    event_id = prepare_workshop(app)
-    app.events.register(RegisterParticipant(event_id=event_id, name="Nadia Nasri"))
-    price = registrations_by_name(app, event_id)["Nadia Nasri"].price
+    price, category = Decimal(37), classed(app, 0, CategoryKey.EVENTS).counterpart
+    app.finance.save_receivable(SaveReceivable(counterparty="Nadia Nasri", description="Gala", amount=price, category_id=category.category_id, called_on=app.today))
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{price:.0f},00")
     opened.go_to(BankLinesRoute())
     hands.wait(READ_MS)
@@ -218,7 +219,7 @@ def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUs
     places = card.parts[0].record
     places.setCurrentIndex(places.findText("Nadia Nasri", Qt.MatchFlag.MatchContains))
     press(hands, "Ctrl+Return")
-    assert registrations_by_name(app, event_id)["Nadia Nasri"].paid == price
+    assert [share.kind for share in app.service(BankService).matched_lines()[0].shares] == [MatchKind.PAYMENT]
 
 
 def test_who_accepts_what_a_colleague_just_did_is_told(
@@ -368,25 +369,33 @@ def test_a_transfer_of_helloasso_asks_for_its_payments_and_ctrl_i_brings_them(
     assert not app.service(BankService).unmatched_lines()
 
 
+def go_to_the_part_before(opened: MainWindow, hands: SimulatedUser) -> list[str]:
+    """Open the part that precedes « Banque », and return the keys of the tab's parts."""
+    opened.go_to(AccountingRoute())
+    hands.wait(READ_MS)
+    parts = list(opened.subtabs._tabs)
+    hands.click(opened.subtabs._tabs[parts[parts.index("bank") - 1]])
+    hands.wait(READ_MS)
+    return parts
+
+
 def test_arrows_pass_over_the_bank_to_the_next_tab(opened: MainWindow, hands: SimulatedUser) -> None:
     app = get_app(opened)
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;17,00")
-    opened.go_to(AccountingRoute())
-    hands.wait(READ_MS)
+    parts = go_to_the_part_before(opened, hands)
     next(button for button in opened.subtabs.findChildren(QAbstractButton) if button.isChecked()).setFocus()
     press(hands, "Right", "Right")
-    assert opened.subtabs.current() == list(opened.subtabs._tabs)[6]
+    assert opened.subtabs.current() == parts[parts.index("bank") + 1]
 
 
 def test_a_key_leads_into_the_next_part_and_round_to_the_first(opened: MainWindow, hands: SimulatedUser) -> None:
     import_sample_statement(get_app(opened))
-    opened.go_to(AccountingRoute())
-    hands.wait(READ_MS)
+    parts = go_to_the_part_before(opened, hands)
     hands.press("Ctrl+PgDown")
     hands.wait(READ_MS)
     assert opened.page("bank").isAncestorOf(opened.focusWidget())
-    hands.press(*["Ctrl+Tab"] * (len(opened.subtabs.buttons) - 5))
-    assert opened.subtabs.current() == "debts"
+    hands.press(*["Ctrl+Tab"] * (len(parts) - parts.index("bank")))
+    assert opened.subtabs.current() == parts[0]
 
 
 def test_a_line_pays_the_grant_of_its_funder(opened: MainWindow, hands: SimulatedUser, tmp_path: Path) -> None:
