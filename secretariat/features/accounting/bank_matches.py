@@ -40,6 +40,9 @@ from secretariat.features.finance.rules import ZERO, AccountKind, PaymentMethod
 UNMATCH_ACTION = "bank.unmatch"
 _RELEASED = "released bank lines"
 _BATCH_SIZE = 5_000
+_MOVING_COLUMNS = frozenset(
+    column.key for column in (Transaction.amount, Transaction.account_id, Transaction.booked_on)
+)
 
 
 class PaymentReversedError(UserError):
@@ -223,7 +226,7 @@ def check_matches_add_up(unit: WriteUnit) -> None:
         if change.table == BankMatch.__tablename__:
             match_ids.update(range(change.first_id, change.last_id + 1))
         elif change.table == Transaction.__tablename__ and change.operation == "update":
-            if not {"amount", "account_id", "booked_on"}.isdisjoint(change.after):
+            if not _MOVING_COLUMNS.isdisjoint(change.after):
                 transaction_ids.add(change.first_id)
         elif change.table == Split.__tablename__ and (values := change.before or change.after or {}).get("account_id"):
             transaction_ids.add(values.get("transaction_id", 0))

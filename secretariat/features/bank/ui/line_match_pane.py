@@ -184,7 +184,9 @@ class _ShareEditor(QWidget):
             self._counterparts.append((share.counterpart, share.counterpart.name))
         records = [(record, day) for record, day in choices.records if record.amount * self._sign > 0]
         self._records = [record for record, _day in records]
-        self._options: dict[object, list[tuple[int | None, str]]] = {kind: [(None, _("Choose…"))] for kind in (_OWED, _TYPED)}
+        self._options: dict[object, list[tuple[int | None, str]]] = {
+            kind: [(None, _("Choose…"))] for kind in (_OWED, _TYPED)
+        }
         for index, (record, day) in enumerate(records):
             amount = format_bank_amount(abs(record.amount), line.currency)
             text = f"{format_shares_summary([record])} · {amount} · {format_short_date(day)}"

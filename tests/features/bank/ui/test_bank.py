@@ -10,8 +10,6 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton
 
-from secretariat.features.finance.commands import SaveReceivable
-from tests.helpers.services.bank_sample import classed
 from secretariat.application import Application
 from secretariat.core.locale_formatting import format_date, format_month_year
 from secretariat.core.routes import BankLinesRoute, HomeRoute, MembersImportRoute
@@ -22,12 +20,11 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.bank.ui.reconciliation_view import BankView
 from secretariat.features.dues.commands import AdjustDue, CancelPayment
 from secretariat.features.dues.rows import DueRow
-from secretariat.features.events.commands import RegisterParticipant
+from secretariat.features.finance.commands import SaveReceivable
 from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.ui.shell.main_window import MainWindow
-from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
+from tests.helpers.services.bank_sample import accept_first_proposals, classed, import_bank_lines
 from tests.helpers.services.grants import granted
-from tests.helpers.services.tickets_sample import prepare_workshop, registrations_by_name
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -207,7 +204,15 @@ def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUs
     """TRE-08."""
     app = get_app(opened)
     price, category = Decimal(37), classed(app, 0, CategoryKey.EVENTS).counterpart
-    app.finance.save_receivable(SaveReceivable(counterparty="Nadia Nasri", description="Gala", amount=price, category_id=category.category_id, called_on=app.today))
+    app.finance.save_receivable(
+        SaveReceivable(
+            counterparty="Nadia Nasri",
+            description="Gala",
+            amount=price,
+            category_id=category.category_id,
+            called_on=app.today,
+        )
+    )
     import_bank_lines(app, f"{app.today:%d/%m/%Y};VIR M UNTEL;;{price:.0f},00")
     opened.go_to(BankLinesRoute())
     hands.wait(READ_MS)
