@@ -176,7 +176,8 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
     context, form = page.context, FormWidget()
     form.add("amount", _("Amount"), MoneyEdit(currency=get_currency(detail.currency)), 4, required=True)
     means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
-    form.add("method", _("Means of payment"), ComboField(means), 4, missing=_("Say how it was paid."))
+    method = ComboField(means)
+    form.add("method", _("Means of payment"), method, 4, missing=_("Say how it was paid."))
     form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, required=True)
     cheque_fields = (
         ()
@@ -184,11 +185,11 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
         else (form.add("cheque_number", _("Cheque n°"), QLineEdit(), 4), form.add("bank", _("Bank"), QLineEdit(), 8))
     )
 
-    def show_cheque_fields(_key: str = "") -> None:
+    def show_cheque_fields(_index: int = 0) -> None:
         for field in cheque_fields:
-            field.setVisible(form.value("method") == PaymentMethod.CHEQUE)
+            field.setVisible(method.currentData() == PaymentMethod.CHEQUE)
 
-    form.changed.connect(show_cheque_fields)
+    method.currentIndexChanged.connect(show_cheque_fields)
     title = _("Refund to {name}", name=row.name) if is_refund else _("Payment of {name}", name=row.name)
     price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
     balance_text = _("price {price}, paid {paid}", price=price, paid=paid)

@@ -1,0 +1,89 @@
+"""Check that the places of a file from before the one book show what they showed, with each payment counted once."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from pathlib import Path
+from typing import Any
+
+import pytest
+import sqlalchemy as sa
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from secretariat.features.finance.queries.entries import load_entries
+from secretariat.features.finance.rules import AccountingBasis
+from secretariat.features.finance.rules.entries import TargetKind
+from tests.helpers.revisions import create_at_revision
+
+LOCKED_UNTIL, LOCKED_DAY, OPEN_DAY = date(2026, 12, 31), date(2026, 11, 5), date(2027, 3, 5)
+# name: (event, state, kept, typed payments as (cents, method), bank lines as (cents, text), paid, left)
+PLACES = {
+    "typed and banked": (2, "present", 0, [(3500, "transfer")], [(3500, "VIR LUC")], 35, 0),
+    "cash beside a transfer": (2, "present", 0, [(1000, "cash")], [(2000, "VIR ZOE")], 30, 5),
+    "cheque partly banked": (2, "present", 0, [(3500, "cheque")], [(2000, "REMISE CHÈQUES")], 35, 0),
+    "kept": (2, "cancelled", 2000, [(3500, "cash"), (-1000, "cash")], [], 25, -5),
+    "waiting": (2, "waiting", 0, [(3500, "cash")], [], 35, 0),
+    "unpaid": (2, "absent", 0, [], [], 0, 35),
+    "locked and banked": (1, "present", 0, [], [(3500, "VIR ANA")], 35, 0),
+    "locked cash": (1, "present", 0, [(3500, "cash")], [], 35, 0),
+}  # fmt: skip
+
+
+def insert(connection: sa.Connection, table_name: str, **values: Any) -> int:
+    """Insert a row, giving blank values to the required columns that are left out, and return its id."""
+    table = sa.Table(table_name, sa.MetaData(), autoload_with=connection, resolve_fks=False)
+    for column in table.c:
+        if not (column.nullable or column.primary_key or column.server_default or column.name in values):
+            kind = column.type.python_type
+            values[column.name] = {date: LOCKED_DAY, datetime: datetime(2026, 10, 1)}.get(kind) or kind()
+    return connection.execute(table.insert().values(values)).inserted_primary_key[0]
+
+
+def fill_old_file(connection: sa.Connection) -> None:
+    insert(connection, "association", name="Club", currency="EUR", time_zone="Europe/Paris", territory="metropole")
+    account_id = insert(connection, "bank_account", name="Banque")
+    statement_id = insert(connection, "bank_statement", account_id=account_id)
+    insert(connection, "books_lock", until=LOCKED_UNTIL, locked_on=date(2027, 1, 9), last_line_id=99)
+    for day in (LOCKED_DAY, OPEN_DAY):
+        hours = dict.fromkeys(("starts_at", "ends_at"), datetime(day.year, day.month, day.day, 9))
+        fields = {"kind": "training", "mode": "on_site", "state": "open", "time_zone": "Europe/Paris"}
+        insert(connection, "event", uid=str(day), title="Stage", **fields, **hours)
+    for name, (event_id, state, kept, typed, lines, *_expected) in PLACES.items():
+        day = LOCKED_DAY if event_id == 1 else OPEN_DAY
+        id_ = insert(connection, "registration", event_id=event_id, name=name, state=state, price=3500, kept=kept)
+        for amount, method in typed:
+            insert(connection, "registration_payment", registration_id=id_, amount=amount, method=method, paid_on=day)
+        for amount, text in lines:
+            line = {"account_id": account_id, "statement_id": statement_id, "booked_on": day, "fingerprint": id_}
+            line_id = insert(connection, "bank_line", amount=amount, text=text, **line)
+            match = {"kind": "classed", "heading": "event", "registration_id": id_, "matched_on": day}
+            insert(connection, "bank_match", line_id=line_id, amount=amount, **match)
+
+
+def test_upgrade_keeps_what_places_paid_and_owe_and_the_locked_income(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, clock: FixedClock
+) -> None:
+    target = str(tmp_path / "old.secretariat")
+    with monkeypatch.context() as patch:
+        create_at_revision("0032", target, tmp_path, patch)
+        store = Store.open(target)
+        with store.engine.execution_options(secretariat_write=True).begin() as connection:
+            fill_old_file(connection)
+        store.close()
+    app = Application(Store.open(target, clock=clock))
+    rows = [row for event_id in (1, 2) for row in app.events.registrations(event_id)]
+    assert {row.name: (row.paid, row.left) for row in rows} == {name: place[-2:] for name, place in PLACES.items()}
+    assert {account.kind: account.balance for account in app.finance.accounts()} == {
+        "bank": 125,
+        "cash": 70,
+        "cheques": 0,
+    }
+    with app.store.read() as unit:
+        for basis in AccountingBasis:
+            locked = load_entries(unit.session, basis, LOCKED_UNTIL)
+            assert sum(entry.sum_postings(TargetKind.CATEGORY) for entry in locked) == -35
+    app.events.cancel_event(1)
+    assert [row.left for row in app.events.registrations(1)] == [-35, -35]
+    app.close_without_backup()
