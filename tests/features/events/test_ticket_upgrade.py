@@ -42,7 +42,17 @@ def insert(connection: sa.Connection, table_name: str, **values: Any) -> int:
 
 
 def fill_old_file(connection: sa.Connection) -> None:
-    insert(connection, "association", name="Club", currency="EUR", time_zone="Europe/Paris", territory="metropole")
+    insert(
+        connection,
+        "association",
+        name="Club",
+        currency="EUR",
+        time_zone="Europe/Paris",
+        territory="metropole",
+        year_kind="fixed",
+        year_start_month=1,
+        member_kind="persons",
+    )
     account_id = insert(connection, "bank_account", name="Banque")
     statement_id = insert(connection, "bank_statement", account_id=account_id)
     insert(connection, "books_lock", until=LOCKED_UNTIL, locked_on=date(2027, 1, 9), last_line_id=99)
