@@ -9,7 +9,7 @@ from types import SimpleNamespace
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, exists, func, or_, select
 
 from secretariat.core.i18n import _
 from secretariat.db.column_types import Cents
@@ -92,19 +92,26 @@ class TicketLedger:
         changes = select(func.coalesce(func.sum(ReceivableAdjustment.amount), 0, type_=Cents)).where(
             ReceivableAdjustment.receivable_id == TicketReceivable.id, ReceivableAdjustment.is_automatic
         )
+        has_history = or_(
+            *(exists().where(kind.receivable_id == TicketReceivable.id) for kind in (Invoice, ReceivableAdjustment))
+        )
         query = (
-            select(Registration, TicketReceivable, changes.scalar_subquery())
+            select(Registration, TicketReceivable, changes.scalar_subquery(), has_history)
             .outerjoin(TicketReceivable, TicketReceivable.id == Registration.receivable_id)
             .where(condition, (Registration.price > ZERO) | Registration.receivable_id.is_not(None))
             .order_by(Registration.id)
             .execution_options(populate_existing=True)  # an undo rewrites rows behind the ORM
         )
         records = self._session.execute(query).all()
-        self.create_receivables(row for row, _receivable, _change in records if self._compute_owed(row))
-        for row, receivable, change in records:
-            if receivable is not None:
-                self._update_labels(row, receivable)
-                self._update_amount(row, receivable, receivable.amount + change)
+        self.create_receivables(row for row, *_others in records if self._compute_owed(row))
+        for row, receivable, change, is_invoiced_or_adjusted in records:
+            if receivable is None:
+                continue
+            self._update_labels(row, receivable)
+            if is_invoiced_or_adjusted or receivable.called_on < self.open_on:
+                self._adjust_to_price(row, receivable, receivable.amount + change)
+            else:
+                receivable.amount = self._compute_owed(row)
         self._session.flush()
 
     def limit_kept_amounts(self, receivable_ids: Collection[int]) -> None:
@@ -246,7 +253,7 @@ class TicketLedger:
         if receivable.finance_category_id != self._get_category_id(event) and self._is_unlocked(receivable):
             receivable.finance_category_id = self._get_category_id(event)
 
-    def _update_amount(self, row: Registration, receivable: TicketReceivable, former: Decimal) -> None:
+    def _adjust_to_price(self, row: Registration, receivable: TicketReceivable, former: Decimal) -> None:
         """Follow a new price or state. That ends a waiver, and a kept amount stays only as far as it is overpaid."""
         if (owed := self._compute_owed(row)) == former:
             return
@@ -254,11 +261,7 @@ class TicketLedger:
             check_not_invoiced(self._unit, receivable)
         else:
             credit_active_invoice(self._unit, receivable, _("Place cancelled"), self._today)
-        was_invoiced = self._session.scalar(select(Invoice.id).filter_by(receivable_id=receivable.id).limit(1))
-        if was_invoiced or receivable.called_on < self.open_on:
-            self.adjust(receivable, owed - former, "" if owed else _("Place cancelled"), is_automatic=True)
-        else:
-            receivable.amount += owed - former
+        self.adjust(receivable, owed - former, "" if owed else _("Place cancelled"), is_automatic=True)
         if (manual := self._sum_manual_adjustments(receivable.id)) < 0:
             self.adjust(receivable, -manual)
         elif manual:

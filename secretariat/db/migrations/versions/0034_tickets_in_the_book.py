@@ -184,9 +184,11 @@ class _Converter:
         return self._metadata.tables[name]
 
     def _insert(self, table_name: str, **values: Any) -> int:
-        """Insert a row and return its id; required columns that are not given are empty, false or zero."""
+        """Insert a row and return its id; required columns without a value or default are empty, false or zero."""
         table = self._table(table_name)
-        required = (column for column in table.c if not (column.nullable or column.primary_key))
+        required = (
+            column for column in table.c if not (column.nullable or column.primary_key or column.server_default)
+        )
         blanks = {column.name: column.type.python_type() for column in required if column.name not in values}
         result = self._connection.execute(table.insert(), blanks | {"version": 1} | values)
         return int(result.inserted_primary_key[0])  # type: ignore[index]
