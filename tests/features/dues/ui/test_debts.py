@@ -50,13 +50,13 @@ def test_the_tab_opens_on_what_is_owed_of_every_year_the_oldest_first(opened: Ma
     dues.call_dues(copy_fields(CallDues, dues.campaign_draft(), called_on=get_app(opened).today))
     opened.show_tab("dues")
     hands.wait(200)
-    page, owed = opened.current_page(), get_app(opened).dues.debts()
+    page, owed = opened.current_page(), (*dues.debts(), *dues.other_debts())
     assert isinstance(page, DuesPage)
     view = page.debts
     rows, total = view.list.model.shown_rows(), format_money(sum(due.balance for due in owed), "EUR")
     assert view.isVisible()
     assert len({due.year for due in owed}) > 1
-    assert view.card.title.text() == f"{len({due.party_id for due in owed})} adhérents doivent {total}"
+    assert view.card.title.text() == f"{total} à encaisser"
     assert [row.since for row in rows] == sorted(row.since for row in rows)
     assert view.inspector.name.text() == rows[0].name
     assert_accessible(view)
@@ -151,6 +151,11 @@ def test_when_nobody_owes_it_says_so(opened: MainWindow, hands: SimulatedUser, v
             app.dues.record_payment(RecordPayment(party_id=due.party_id, allocation={due.id: due.balance}, **paid))
         else:
             app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Remise"))
+    hands.wait(200)
+    assert [row.is_for_dues for row in view.list.model.shown_rows()] == [False] * len(app.dues.debts_detail().others)
+    for debt in app.dues.other_debts():
+        paid = {"amount": debt.balance, "paid_on": app.today, "is_another": True}
+        app.dues.record_payment(RecordPayment(payer=debt.name, allocation={debt.id: debt.balance}, **paid))
     hands.wait(200)
     assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est réglé")
 
