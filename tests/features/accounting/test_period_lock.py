@@ -68,10 +68,13 @@ NO_FIGURES = {
     "registration",
     "subsidy",
     "subsidy_step",
+    "action_budget",
+    "tax_receipt",
+    "tax_receipt_line",
     "project",
     "hour_rate",
 }
-"""Tables with amounts that are in no account: prices, plans, what the bank said, and what an hour is worth."""
+"""Tables with amounts that are in no account: prices, plans, what the bank or a receipt says, and what an hour is worth."""
 
 
 def pay(app: Application, party_id: int, amount: str, paid_on: date = JUNE, **more: Any) -> int:

@@ -13,7 +13,6 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu, QWid
 
 from secretariat.core.clock import FixedClock
 from secretariat.core.locale_formatting import format_money
-from secretariat.features.accounting.routes import AccountingRoute
 from secretariat.features.dashboard.ui.page import HomePage
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.ui.shell.main_window import MainWindow
@@ -144,6 +143,13 @@ class Treasurer:
         self.click(part, self.window.subtabs)
         return self.window.current_page()
 
+    def accounts(self, part: str) -> Any:
+        """Click a sub-tab of « Comptes » and return its page."""
+        if not self.window.header.tab("accounts").isChecked():
+            self.hands.press("Ctrl+4")
+        self.click(part, self.window.subtabs)
+        return self.window.current_page()
+
     def member_menu(self, name: str, prefix: str) -> None:
         """Right-click a member in the list and choose a menu item."""
         page = self.members()
@@ -162,7 +168,7 @@ class Treasurer:
             rows.append(f"{day};{text};{amount},00;{opening},00")
         file.write_text("\n".join(rows), encoding="cp1252")
         self.window.context.ask_open = lambda *_args: file
-        self.dues("Banque")
+        self.accounts("Banque")
         self.click("Importer")
 
     # Reading screens: assert_screens finds these methods by their "reads_" prefix.
@@ -205,13 +211,11 @@ class Treasurer:
 
     def reads_bank(self) -> list[str]:
         """Return whether the balances reconcile, and the detail shown with that verdict."""
-        return labels(self.dues("Banque").account_pane.status_label.parentWidget()).split(" · ", 1)
+        return labels(self.accounts("Banque").account_pane.status_label.parentWidget()).split(" · ", 1)
 
     def reads_accounts(self, year: int) -> list[str]:
         """Return a year's totals, then its missing items."""
-        self.window.go_to(AccountingRoute())
-        self.hands.wait(READ_MS)
-        view: Any = self.window.current_page()
+        view = self.accounts("Comptable")
         wanted = view.period.findText(f"Exercice {year}")
         if steps := wanted - view.period.currentIndex():
             self.click(view.period)

@@ -419,7 +419,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     """Fougère owes 2026 again, from that day on: the locked year does not move."""
     she.advance_to(2027, 1, 18)
     she.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
-    assert cells(she.dues("Banque").account_pane.model, "amount", "state")[0] == "−300 Impayé"
+    assert cells(she.accounts("Banque").account_pane.model, "amount", "state")[0] == "−300 Impayé"
     assert she.reads_home()[2].startswith("1 ligne de banque sans explication")  # she was called away
     she.click("Expliquer")
     she.press("Return")
