@@ -74,7 +74,7 @@ NO_FIGURES = {
     "project",
     "hour_rate",
 }
-"""Tables with amounts that are in no account: prices, plans, what the bank or a receipt says, and what an hour is worth."""
+"""Tables with amounts that are in no account: prices, plans, statements, tax receipts and hourly rates."""
 
 
 def pay(app: Application, party_id: int, amount: str, paid_on: date = JUNE, **more: Any) -> int:

@@ -109,7 +109,7 @@ def _load_expected_balance(session: Session, account_id: int, span: AccountingPe
     )
     if (row := session.execute(stated.order_by(closing_on.desc(), BankStatement.id.desc()).limit(1)).first()) is None:
         return None
-    (on, closing), is_of_account = row, BankLine.account_id == account_id
+    on, closing, is_of_account = row[0], row[1] or ZERO, BankLine.account_id == account_id
     is_waiting = BankLine.booked_on.between(span.first_on, on) & ~exists().where(BankMatch.line_id == BankLine.id)
     if session.scalar(select(BankLine.id).where(is_of_account, is_waiting).limit(1)):
         return None

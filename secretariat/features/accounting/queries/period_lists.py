@@ -172,7 +172,7 @@ def list_period_cheques(session: Session, members: MemberNames, span: Accounting
     return tuple(
         PeriodChequeRow(
             deposit_slip=number,
-            on=on,
+            on=on or cheque.paid_on,
             name=members[party_id][1] if (party_id := cheque.booked_to or cheque.party_id) else cheque.payer,
             bank=cheque.bank,
             cheque_number=cheque.cheque_number,
