@@ -131,6 +131,7 @@ class Treasurer:
     def work(self) -> None:
         """Do one action, sometimes undo and redo it, and compare the accounts with the notes."""
         action, is_undone = self.chance.choice(self.actions), self.chance.random() < 0.25
+        is_undone = is_undone and action != self.do_credit_invoice  # a credit note is final
         notes, last_entry = deepcopy(self.notes), self.app.history(limit=1)[0].id
         before = self._read_balances() if is_undone else None
         if self.attempt(action) and is_undone and self._count_entries_since(last_entry) == 1:

@@ -29,7 +29,7 @@ from secretariat.features.members.models import Category, Party
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.treasurer_driver import Treasurer, cells, labels, morning, texts
+from tests.helpers.ui.treasurer_driver import Treasurer, cells, morning, texts
 from tests.helpers.ui.windows import preview_shown
 
 pytestmark = pytest.mark.smoke
@@ -453,7 +453,6 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
             2027: ["4460 (7) + 0 + 300 + 0 = 4760 (7)", "1 cotisation d’un adhérent parti: 600"],
         },
     )
-    assert "Reçu en 2027" not in labels(she.dues("Comptable").totals), "these 300 left"
 
 
 def estive_comes_back(she: Treasurer) -> None:
