@@ -40,6 +40,7 @@ def _fill(connection: sa.Connection) -> None:
         year_kind="civil",
         year_start_month=1,
         territory="metropole",
+        departements="[]",
         enabled_features='["grants"]',
     )
     _insert(connection, "books_lock", until=date(2025, 12, 31), last_line_id=9)

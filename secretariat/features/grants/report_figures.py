@@ -126,6 +126,7 @@ def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
     )
 
 
+_RETIRED_KEY = "budget"  # no longer counted, but reports that an earlier version froze still show it
 _RECEIVED = N_("Subsidies received: the instalments that came in the period, whatever year they were granted for.")
 REPORT_CONTRIBUTION = ReportContribution(
     indicators={
@@ -137,7 +138,7 @@ REPORT_CONTRIBUTION = ReportContribution(
             FigureUnit.RATE,
             FigureUnit.MONEY,
         ),
-        "budget": Indicator(  # only in reports that an earlier version froze
+        _RETIRED_KEY: Indicator(
             ReportCard.MONEY,
             N_("Budget: expenses noted"),
             N_(

@@ -6,7 +6,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, time
 from decimal import Decimal
-from pathlib import Path
 from typing import Any
 
 from PySide6.QtWidgets import QComboBox, QLineEdit, QPlainTextEdit, QPushButton, QWidget
@@ -57,7 +56,6 @@ from secretariat.features.finance.routes import NewTransactionRoute
 from secretariat.features.finance.rules import CategoryKind
 from secretariat.features.grants.ui.forms import (
     open_action_budget_form,
-    open_expense_import_form,
     open_expense_shares_form,
     open_grant_answers_form,
     open_grant_form,
@@ -142,7 +140,7 @@ from tests.helpers.ui.forms import (
     open_charters_page,
     open_press_page,
 )
-from tests.helpers.ui.grants import grants
+from tests.helpers.ui.grants import grants, pick_expense
 from tests.helpers.ui.mail_page import SENDER, write_to
 from tests.helpers.ui.rare_forms import RARE
 from tests.helpers.ui.signing_steps import header_of
@@ -474,12 +472,8 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, subsidies": [
         (open_grant_form, lambda window: grants(window).new_record()),
         (open_grant_step_form, lambda window: grants(window, 5).open_sent_date_form()),
-        (open_expense_shares_form, lambda window: grants(window, 5).edit_expense(None)),
+        (open_expense_shares_form, pick_expense),
         (open_action_budget_form, lambda window: grants(window, 5).edit_budget()),
-        (
-            open_expense_import_form,
-            lambda window: open_expense_import_form(view := grants(window, 5), view.overview, view.row, Path("a.csv")),
-        ),
         (open_grant_answers_form, lambda window: grants(window, 5).dossier_card.entries.lines()[0].click()),
     ],
     "dues, instalments": [(build_instalments_form, instalments)],

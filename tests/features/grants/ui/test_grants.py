@@ -149,6 +149,16 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     )
 
 
+def test_an_import_asks_which_account_paid(opened: MainWindow, hands: SimulatedUser, home: Path) -> None:
+    (home / "frais.csv").write_text("Libellé;Payé\nBanderoles;91,13", "utf-8")
+    opened.context.ask_open = lambda *_given: home / "frais.csv"
+    view = grants(opened, 4)
+    view.import_expenses()
+    assert list(find_open_form(opened).fields) == ["account_id"]
+    fill(opened, hands)
+    assert "Banderoles" in [cost.label for cost in view.costs.table.shown_rows()]
+
+
 def test_in_a_narrow_window_the_keys_go_from_the_list_to_a_grant_and_back(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
