@@ -7,7 +7,9 @@ from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.ui import forms
 from secretariat.features.gifts.ui.page import GiftsPage
 from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services.gifts import confirm_entitlement, give, issue
+from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.windows import settle
 
 
@@ -31,9 +33,17 @@ def _run_action(window: MainWindow, text: str) -> None:
     next(call for row in gifts.rows for label, call, _is_on in gifts.list_actions(row) if label == text)()
 
 
+def _change_entitlement(window: MainWindow) -> None:
+    open_gifts_page(window).edit_entitlement()
+    settle(window)
+    set_control_value(
+        find_open_form(window).fields["purpose"].control, "Chanter"
+    )  # saved unchanged, it records nothing
+
+
 GIFT_OPENERS = [
     (forms.build_gift_form, lambda window: window.go_to(NewGiftRoute())),
-    (forms.build_entitlement_form, lambda window: open_gifts_page(window).edit_entitlement()),
+    (forms.build_entitlement_form, _change_entitlement),
     (forms.build_tax_receipt_form, lambda window: _run_action(window, "Établir le reçu…")),
     (forms.build_yearly_receipts_form, lambda window: open_gifts_page(window).issue_yearly_receipts()),
     (forms.build_receipt_cancellation_form, lambda window: _run_action(window, "Annuler le reçu…")),
