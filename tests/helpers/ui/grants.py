@@ -20,5 +20,5 @@ def grants(window: MainWindow, subsidy_id: int | None = None) -> GrantsView:
 def pick_expense(window: MainWindow) -> None:
     """Open the choice of expenses of this year's grant, and tick them."""
     book(window.context.opened, -90, CategoryKey.SUPPLIES, window.context.today())
-    (view := grants(window, 4)).edit_expense()
-    next(table for table in view.findChildren(CheckableTableView) if table.isVisible()).selectAll()
+    grants(window, 4).edit_expense()
+    next(table for table in window.findChildren(CheckableTableView) if table.isVisible()).selectAll()

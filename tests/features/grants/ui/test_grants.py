@@ -155,7 +155,8 @@ def test_an_import_asks_which_account_paid(opened: MainWindow, hands: SimulatedU
     view = grants(opened, 4)
     view.import_expenses()
     assert list(find_open_form(opened).fields) == ["account_id"]
-    fill(opened, hands)
+    hands.click(QApplication.activeModalWidget().record)
+    settle(opened)
     assert "Banderoles" in [cost.label for cost in view.costs.table.shown_rows()]
 
 
