@@ -29,7 +29,20 @@ from secretariat.features.finance.rules import LATEST
 from secretariat.features.members.commit_hooks import find_departures
 
 _CALLED_OFF = frozenset({EventState.CANCELLED, EventState.POSTPONED})
-_BOOKED_COLUMNS = frozenset(("state", "price", "name", "organisation_name", "person_id", "organisation_id"))
+_BOOKED_COLUMNS = frozenset(
+    column.key
+    for column in (
+        Registration.state,
+        Registration.price,
+        Registration.name,
+        Registration.organisation_name,
+        Registration.person_id,
+        Registration.organisation_id,
+    )
+)
+_BOOKED_EVENT_COLUMNS = [
+    column.key for column in (Event.state, Event.starts_at, Event.ends_at, Event.title, Event.kind)
+]
 _MAX_SPANS = 100  # beyond this, one range of ids is cheaper
 _STATES_TO_NOTIFY = EXPECTED | {RegistrationState.WAITING}
 
@@ -43,7 +56,7 @@ def update_tickets_before_commit(unit: WriteUnit) -> None:
             change.operation == "block" or not _BOOKED_COLUMNS.isdisjoint(change.after or ())
         ):
             spans.append(Registration.id.between(change.first_id, change.last_id))
-    events = unit.find_changed_rows(Event, "state", "starts_at", "ends_at", "title", "kind")
+    events = unit.find_changed_rows(Event, *_BOOKED_EVENT_COLUMNS)
     event_ids = [id_ for id_, (before, _after) in events.items() if before]
     if len(spans) > _MAX_SPANS:
         ids = unit.touched[Registration.__tablename__]

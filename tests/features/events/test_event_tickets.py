@@ -133,13 +133,15 @@ def test_what_is_paid_given_back_and_kept_leaves_dues_alone(app: Application) ->
 def test_an_order_of_helloasso_and_its_bank_line_are_the_same_money(app: Application, is_bank_first: bool) -> None:
     event_id = prepare_workshop(app)
     lines = TWELVE_TICKETS[8:9] if is_bank_first else TWELVE_TICKETS[5:7]
-    order = "6;27/05/2027;Validé;" + ("zoe@courriel.example;10,00" if is_bank_first else "nadia@cobalt.example;108,00")
+    order = "Billetterie;6;27/05/2027;Validé;" + (
+        "zoe@courriel.example;10,00" if is_bank_first else "nadia@cobalt.example;108,00"
+    )
     if is_bank_first:
         app.events.register(RegisterParticipant(event_id=event_id, name="Zoé Lenoir", email="zoe@courriel.example"))
         edit(app, registrations_by_name(app, event_id)["Zoé Lenoir"], price=Decimal(10))
     else:
         app.tickets.import_participants(build_list_import(event_id, HELLOASSO, *lines))
-    headers = "Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
+    headers = "Type de campagne;Référence commande;Date de la commande;Statut de la commande;Email payeur;Montant tarif"
     app.service(BankService).import_file(encode_lines(headers, order), file_name="paiements.csv")
     (line,) = app.service(BankService).unmatched_lines()
     assert line.proposals[0].proof is MatchProof.TICKET
