@@ -109,6 +109,7 @@ from secretariat.features.events.commands.tickets import (
 )
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.evoting.commands import ImportOnlineVotes
+from secretariat.features.finance.commands import ReceiptFile, SaveAccount, SaveFinanceCategory
 from secretariat.features.finance.models import Account, Transaction
 from secretariat.features.finance.rules import CategoryKey, PaymentMethod
 from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift
@@ -986,6 +987,9 @@ EXPECTED_STATE_FIELDS = (
 # A command that could say it is listed with the module that sends it without.
 BLIND = {
     # Adds, and replaces nothing.
+    ReceiptFile,
+    (secretariat.features.bookkeeping.ui.accounts_and_categories, SaveAccount),
+    (secretariat.features.bookkeeping.ui.transaction_forms, SaveFinanceCategory),
     AddAnnex,
     AddBlock,
     AddConsent,

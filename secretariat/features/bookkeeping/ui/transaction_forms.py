@@ -296,6 +296,7 @@ class TransactionForm(BookForm):
             self.add_category(keys[0], _("Other category"), kind, part.category_id if part else None, 7)
             self.add_amount(keys[1], _("Of which"), part.amount * self._sign if part else None, 5, is_main=False)
             self._extra_keys.append(keys)
+        first_optional = len(self.fields)
         if kind is CategoryKind.EXPENSE:
             self._add_person(_("Paid to"))
         self._event_id = self._parts[0].event_id if self._parts else self.setting.defaults.event_id
@@ -304,6 +305,7 @@ class TransactionForm(BookForm):
         self.add(
             "receipt", _("Supporting document"), ReceiptButton(self.setting.page, edited.receipt_name if edited else "")
         )
+        self._optional_keys = list(self.fields)[first_optional:]
         self.more = button(_("More options"), "link", on=self._expand)
         self.split_button = button(_("Split between several categories"), "link", on=self._add_split)
         self.add_widget(wrap_layout(row(self.more, self.split_button, None)))
@@ -311,7 +313,7 @@ class TransactionForm(BookForm):
     def _expand(self) -> None:
         self._is_expanded = True
         self.update_fields()
-        self.focus("party_id" if self._sign < 0 else "event_id")
+        self.focus(next(key for key in self._optional_keys if self.fields[key].isVisible()))
 
     def _add_split(self) -> None:
         self._extra_count += 1
@@ -323,14 +325,11 @@ class TransactionForm(BookForm):
             self._offers.set_options(self._list_offers([owed]))
         elif draft.get("receivable_id"):  # it was settled meanwhile
             draft = {**draft, "receivable_id": None}
-        self._is_expanded |= any(key in draft for key in self._list_optional_keys())
+        self._is_expanded |= any(key in draft for key in self._optional_keys)
         for count, keys in enumerate(self._extra_keys, start=1):
             if any(key in draft for key in keys):
                 self._extra_count, self._is_expanded = max(self._extra_count, count), True
         super().restore_draft(draft)
-
-    def _list_optional_keys(self) -> tuple[str, ...]:
-        return ("event_id", "note", "receipt", *(("party_id",) if self._sign < 0 else ()))
 
     def _list_offers(self, owed: Sequence[ReceivableRow]) -> list[tuple[int | None, str]]:
         def describe(debt: ReceivableRow) -> str:
@@ -388,7 +387,7 @@ class TransactionForm(BookForm):
             for key, other_key in ((category_key, amount_key), (amount_key, category_key)):
                 self.show_field(key, index < self._extra_count)
                 self.set_required(key, self.value(other_key) is not None)
-        for key in self._list_optional_keys():
+        for key in self._optional_keys:
             self.show_field(key, self._is_expanded and (key != "event_id" or has_category))
         self.more.setVisible(not self._is_expanded)
         self.split_button.setVisible(self._is_expanded and self._extra_count < len(self._extra_keys))

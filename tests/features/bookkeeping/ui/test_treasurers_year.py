@@ -57,8 +57,6 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     assert book.balances() == "1200 · 3000 · 110 · 257"
     book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Faire la remise"))
     hands.press("Ctrl+P")
-    if not app.dues.deposit_slips():  # the slip's date is asked for
-        hands.press("Ctrl+Return")
     close_dialogs(window)
     window.activateWindow()
     assert [slip.total for slip in app.dues.deposit_slips()] == [257]
