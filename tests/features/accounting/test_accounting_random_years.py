@@ -366,7 +366,8 @@ class Treasurer:
         service.record_decision(
             RecordGrantDecision(subsidy_id=service.save_grant(command), done_on=day, granted=amount)
         )
-        self.notes.billed.append((day, amount))
+        open_on = (self.app.accounting.locked_until() or date.min) + timedelta(days=1)
+        self.notes.billed.append((max(day, open_on), amount))  # a notice says so
 
     def do_receive_grant(self) -> None:
         row, day = self._receivable(ReceivableKind.GRANT), self._day()

@@ -573,8 +573,8 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
             2027: ["4460 (7) + 4960 (9) − 3020 (5) + 0 = 6400 (8)", "Relevé du 01/05/2027 au 31/12/2027"],
         },
     )
-    # Brought forward: 4 460 owed, less the 3 680 that were for this year.
-    assert balances(she, "2027.zip") == {"411": 6400, "512": 3020, "756": -4320, "487": -4320, "890": -780}
+    # Brought forward: 2 000 at the start, and the 4 050 − 24 of 2026; the bank has 5 246 + 3 020.
+    assert balances(she, "2027.zip") == {"411": 6400, "512": 8266, "756": -4320, "487": -4320, "110": -6026}
     she.reads_accounts(2026)
     balances(she, "again.zip")
     assert (she.folder / "again.zip").read_bytes() == (she.folder / "2026.zip").read_bytes()
