@@ -34,6 +34,15 @@ CREDIT = """
     FROM payment LEFT JOIN allocation ON allocation.payment_id = payment.id
     WHERE payment.cancelled_on IS NULL GROUP BY payment.number, payment.amount
 """
+# How today's book gives the rows of that revision.
+FORMER_TABLES = {
+    "payment": "(SELECT * FROM full.payment WHERE kind = 'payment')",
+    "allocation": """(
+        SELECT split.id, split.version, transaction_id AS payment_id, receivable_id AS due_id, split.amount
+        FROM full.split JOIN full.payment ON payment.id = transaction_id JOIN full.due ON due.id = receivable_id
+        WHERE payment.kind = 'payment' AND due.kind = 'due'
+    )""",
+}
 DAYS = [date(2025, 1, 2) + timedelta(days=61 * step) for step in range(18)]
 Figures = dict[date, dict[str, tuple[int, int]]]
 
@@ -101,7 +110,8 @@ def test_the_demonstration_of_before_keeps_every_figure(
                 shape = connection.execute(f'PRAGMA main.table_info("{table}")').fetchall()
                 columns = ", ".join(f'"{row[1]}"' for row in shape)
                 held = " AND ".join(f'"{row[1]}" IS NOT NULL' for row in shape if row[3])
-                kept = f'SELECT {columns} FROM full."{table}" WHERE {held}'
+                source = FORMER_TABLES.get(table, f'full."{table}"')
+                kept = f"SELECT {columns} FROM {source} WHERE {held}"
                 connection.execute(f'INSERT OR REPLACE INTO main."{table}" ({columns}) {kept}')
         connection.execute("PRAGMA user_version = 0")
         connection.commit()

@@ -58,7 +58,7 @@ _CLUSTER_ITEMS = (
     _YearlyItem("Téléphone et internet", CategoryKey.POSTAGE, -6, (1, 7)),
     _YearlyItem("Frais de tenue de compte", CategoryKey.BANK_FEES, -1, (5, 11)),
     _YearlyItem("Partenariat annuel", CategoryKey.SPONSORING, 45, (2,), "Banque du Val"),
-    _YearlyItem("Don", CategoryKey.GIFTS, 10, (8,), "Fondation de l’Estuaire"),
+    _YearlyItem("Don", CategoryKey.GIFTS, 10, (8,), "Fondation Horizon"),
     _YearlyItem("Intérêts du livret", CategoryKey.INTEREST, 7, (0,), "", AccountKind.SAVINGS),
 )
 _OPENING_SHARES = {AccountKind.BANK: 620, AccountKind.SAVINGS: 900, AccountKind.CASH: 2}
