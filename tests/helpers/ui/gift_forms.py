@@ -8,7 +8,7 @@ from secretariat.features.gifts.ui import forms
 from secretariat.features.gifts.ui.page import GiftsPage
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
-from tests.helpers.services.gifts import confirm_entitlement, give, issue
+from tests.helpers.services.gifts import DONOR, confirm_entitlement, give, issue
 from tests.helpers.ui.forms import find_open_form
 from tests.helpers.ui.windows import settle
 
@@ -19,7 +19,7 @@ def open_gifts_page(window: MainWindow) -> GiftsPage:
     if not app.service(GiftsService).receipts():
         confirm_entitlement(app)
         issue(app, give(app, "50"))
-    if not any(row.pending for row in app.service(GiftsService).book().gifts):
+    if not any(row.pending and row.name == DONOR for row in app.service(GiftsService).book().gifts):
         give(app, "20")
     window.go_to(GiftsRoute())
     settle(window)
@@ -30,7 +30,8 @@ def open_gifts_page(window: MainWindow) -> GiftsPage:
 
 def _run_action(window: MainWindow, text: str) -> None:
     gifts = open_gifts_page(window).gifts
-    next(call for row in gifts.rows for label, call, _is_on in gifts.list_actions(row) if label == text)()
+    rows = (row for row in gifts.rows if row.name == DONOR)
+    next(call for row in rows for label, call, _is_on in gifts.list_actions(row) if label == text)()
 
 
 def _change_entitlement(window: MainWindow) -> None:
