@@ -10,6 +10,16 @@ import pytest
 from secretariat.db.migrate import get_migrations_folder
 from secretariat.db.store import Store
 
+# The rows of tables before revision 0017, read from a current file that is attached as « full ».
+FORMER_TABLES = {
+    "payment": "(SELECT * FROM full.payment WHERE kind = 'payment')",
+    "allocation": """(
+        SELECT split.id, split.version, transaction_id AS payment_id, receivable_id AS due_id, split.amount
+        FROM full.split JOIN full.payment ON payment.id = transaction_id JOIN full.due ON due.id = receivable_id
+        WHERE payment.kind = 'payment' AND due.kind = 'due'
+    )""",
+}
+
 
 def create_at_revision(revision: str, file: Path | str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Create a database at ``revision``; later migrations stay hidden until the patch is undone."""

@@ -19,7 +19,7 @@ from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from tests.helpers.revisions import create_at_revision
+from tests.helpers.revisions import FORMER_TABLES, create_at_revision
 
 BEFORE = "0016"
 # What the program answered then: money that was cancelled since, and dues too, counted for no day.
@@ -34,15 +34,6 @@ CREDIT = """
     FROM payment LEFT JOIN allocation ON allocation.payment_id = payment.id
     WHERE payment.cancelled_on IS NULL GROUP BY payment.number, payment.amount
 """
-# How today's book gives the rows of that revision.
-FORMER_TABLES = {
-    "payment": "(SELECT * FROM full.payment WHERE kind = 'payment')",
-    "allocation": """(
-        SELECT split.id, split.version, transaction_id AS payment_id, receivable_id AS due_id, split.amount
-        FROM full.split JOIN full.payment ON payment.id = transaction_id JOIN full.due ON due.id = receivable_id
-        WHERE payment.kind = 'payment' AND due.kind = 'due'
-    )""",
-}
 DAYS = [date(2025, 1, 2) + timedelta(days=61 * step) for step in range(18)]
 Figures = dict[date, dict[str, tuple[int, int]]]
 

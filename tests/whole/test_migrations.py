@@ -30,7 +30,7 @@ from secretariat.features.mail.rules import MessageState
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Channel, PartyKind
-from tests.helpers.revisions import create_at_revision
+from tests.helpers.revisions import FORMER_TABLES, create_at_revision
 from tests.helpers.whole.migrations import _insert
 
 # What made files is never edited: a change is a new script. Add a script here once it has made files.
@@ -201,8 +201,9 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
                 # What the first version could not hold: the seats of a body in a roll, for one.
                 held = " AND ".join(f'"{row[1]}" IS NOT NULL' for row in shape if row[3])
                 connection.execute(f'DELETE FROM main."{table}"')
+                source = FORMER_TABLES.get(table, f'full."{table}"')
                 connection.execute(
-                    f'INSERT INTO main."{table}" ({columns}) SELECT {columns} FROM full."{table}" WHERE {held}'
+                    f'INSERT INTO main."{table}" ({columns}) SELECT {columns} FROM {source} WHERE {held}'
                 )
         # There, minutes were signed after their approval: the state is called by its last step (decision 050).
         connection.execute("UPDATE main.meeting SET minutes_state = 'signed' WHERE minutes_state = 'approved'")
@@ -217,6 +218,10 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
     assert build_integrity_report(application)["members"] == 184
     application.close()
     after = _contents(file)
+    # Places and credits are receivables now, after the dues, and allocations are splits.
+    after["due"] = after["due"][: len(before["due"])]
+    settled = {(payment_id, due_id, amount) for _id, _version, payment_id, amount, due_id, *_rest in after["split"]}
+    assert {row[2:] for row in before.pop("allocation")} <= settled
     for table, rows in before.items():
         if table not in ("alembic_version", "sqlite_sequence", "convocation_issued"):
             kept = len(rows[0]) if rows else 0
