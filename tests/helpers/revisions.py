@@ -12,6 +12,7 @@ from secretariat.db.store import Store
 
 # The rows of tables before revision 0017, read from a current file that is attached as « full ».
 FORMER_TABLES = {
+    "counter": "(SELECT * FROM full.counter WHERE series NOT LIKE 'BIL-%')",
     "payment": "(SELECT * FROM full.payment WHERE kind = 'payment')",
     "allocation": """(
         SELECT split.id, split.version, transaction_id AS payment_id, receivable_id AS due_id, split.amount

@@ -220,6 +220,7 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
     after = _contents(file)
     # Places and credits are receivables now, after the dues, and allocations are splits.
     after["due"] = after["due"][: len(before["due"])]
+    after["counter"] = [row for row in after["counter"] if not str(row[0]).startswith("BIL-")]
     settled = {(payment_id, due_id, amount) for _id, _version, payment_id, amount, due_id, *_rest in after["split"]}
     assert {row[2:] for row in before.pop("allocation")} <= settled
     for table, rows in before.items():

@@ -12,7 +12,7 @@ from secretariat.features.finance.rules import CategoryKey
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AccountRow:
+class BankAccountRow:
     """Describe a bank account with its line count and last known balance."""
 
     id: int
@@ -63,7 +63,7 @@ class BankLineRow:
 class AccountFinding:
     """Attach a statement issue to its account. For contradicting ``files``, ``line`` is only in the first."""
 
-    account: AccountRow
+    account: BankAccountRow
     finding: StatementFinding
     files: tuple[str, ...] = ()
     line: BankMovement | None = None
@@ -143,7 +143,7 @@ class BankAccountDetail:
     For HelloAsso, ``paid_out_on`` is the date on which the bank received the latest file's total, less its ``fees``.
     """
 
-    account: AccountRow
+    account: BankAccountRow
     currency: str
     statement: StatementRow | None
     statements: tuple[StatementRow, ...]
@@ -180,7 +180,7 @@ class BankOverview:
     """Hold the data of the bank page."""
 
     accounts: tuple[BankAccountDetail, ...]
-    importable: tuple[AccountRow, ...] = ()  # the accounts that a file may be of
+    importable: tuple[BankAccountRow, ...] = ()  # the accounts that a file may be of
     choices: MatchChoices = MatchChoices()
     is_demonstration: bool = False
 

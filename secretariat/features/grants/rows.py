@@ -273,7 +273,7 @@ class GrantExpenseRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class StatementLine:
+class GrantStatementLine:
     """Hold an action's budget and spending in one category, whose id it has; ``budgets`` is by year."""
 
     id: int
@@ -341,7 +341,7 @@ class GrantDetail:
     row: GrantRow
     costs: tuple[GrantExpenseRow, ...]
     other_costs: tuple[GrantExpenseRow, ...]
-    lines: tuple[StatementLine, ...]
+    lines: tuple[GrantStatementLine, ...]
     receipts: Mapping[int, tuple[str, str]]
     co_funding: tuple[tuple[GrantRow, Decimal], ...]
     unreported: tuple[GrantRow, ...]
@@ -425,7 +425,7 @@ class GrantDetail:
         return sum_optional_amounts(cost.twice for cost in self.costs) + self.funded_twice
 
     @property
-    def lines_to_explain(self) -> tuple[StatementLine, ...]:
+    def lines_to_explain(self) -> tuple[GrantStatementLine, ...]:
         """Return the categories whose variance from the budget must be explained; empty without a budget."""
         return tuple(
             line

@@ -10,14 +10,14 @@ from sqlalchemy.orm import Session
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.features.accounting.models import BankLayout, BankLine, BankStatement
 from secretariat.features.association.queries import load_year_starting_in
-from secretariat.features.bank.rows import AccountFinding, AccountRow, BankLineRow, StatementRow
+from secretariat.features.bank.rows import AccountFinding, BankAccountRow, BankLineRow, StatementRow
 from secretariat.features.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
 from secretariat.features.bank.rules.matching_types import BankMovement
 from secretariat.features.finance.models import Account
 from secretariat.features.finance.rules import AccountKind
 
 
-def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[AccountRow, ...]:
+def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[BankAccountRow, ...]:
     """Load the accounts that have statements, in creation order, with their line counts and latest balances.
 
     ``with_unused`` adds the open accounts that could have statements.
@@ -37,7 +37,7 @@ def load_bank_accounts(session: Session, *, with_unused: bool = False) -> tuple[
         (count, last_on), closed = lines.get(account.id, (0, None)), latest.get(account.id)
         rows.append(
             copy_fields(
-                AccountRow,
+                BankAccountRow,
                 account,
                 name=account.display_name,
                 is_online=account.kind is AccountKind.ONLINE,
@@ -100,7 +100,7 @@ def get_shared_line_ids(statement: BankStatement) -> set[int]:
     return {id_ for first, last in (statement.shared or {}).get("runs", ()) for id_ in range(first, last + 1)}
 
 
-def _locate_contradiction(session: Session, account: AccountRow, finding: StatementFinding) -> AccountFinding:
+def _locate_contradiction(session: Session, account: BankAccountRow, finding: StatementFinding) -> AccountFinding:
     """Find the latest line that is in one file but not in another covering the same date.
 
     The file containing the line is named first in the result.

@@ -22,8 +22,8 @@ from secretariat.features.bank.commands import MatchLine
 from secretariat.features.bank.demo import import_sample_statement
 from secretariat.features.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
 from secretariat.features.bank.rows import (
-    AccountRow,
     BankAccountDetail,
+    BankAccountRow,
     BankImportResult,
     BankOverview,
     ReconciliationLineRow,
@@ -87,7 +87,7 @@ class BankImportPanel(Panel):
         super().__init__("window", margins=(0,))
         self._context = context
         self.files: dict[str, Path] = {}  # last imported file, by account name
-        self.accounts: Sequence[AccountRow] = ()
+        self.accounts: Sequence[BankAccountRow] = ()
         self._file, self.question, self._choices = label("", "small", wrap=True), label("", "sub", wrap=True), column()
         self.choices: list[QPushButton] = []
         self._lines = label("", wrap=True)

@@ -32,7 +32,13 @@ from secretariat.features.finance.queries.transactions import load_transaction_r
 from secretariat.features.finance.rows import TransactionFilter, TransactionRow
 from secretariat.features.finance.rules import CategoryKey, CategoryKind, TransactionKind
 from secretariat.features.grants.models import ActionBudget, ExpenseShare
-from secretariat.features.grants.rows import ExpenseShareRow, GrantExpenseRow, GrantIncomeRow, GrantRow, StatementLine
+from secretariat.features.grants.rows import (
+    ExpenseShareRow,
+    GrantExpenseRow,
+    GrantIncomeRow,
+    GrantRow,
+    GrantStatementLine,
+)
 from secretariat.features.grants.rules import ZERO, compute_overclaimed_amount, split_expense
 from secretariat.features.members.models import Party
 from secretariat.features.tasks.models import Task
@@ -163,7 +169,7 @@ def _load_expenses(session: Session, first_on: date, closed_on: date, shared_ids
 
 def load_statement_lines(
     session: Session, row: GrantRow, costs: Sequence[GrantExpenseRow]
-) -> tuple[StatementLine, ...]:
+) -> tuple[GrantStatementLine, ...]:
     """Load the budget of a grant's action beside its costs, by category, in the order of account numbers."""
     budgets: defaultdict[int, dict[int, Decimal]] = defaultdict(dict)
     query = select(ActionBudget).where(ActionBudget.year.between(row.year_from, row.year_to))
@@ -178,7 +184,11 @@ def load_statement_lines(
     used = select(FinanceCategory).where(FinanceCategory.id.in_([*budgets, *kept]))
     return tuple(
         copy_fields(
-            StatementLine, category, label=category.display_name, budgets=budgets[category.id], kept=kept[category.id]
+            GrantStatementLine,
+            category,
+            label=category.display_name,
+            budgets=budgets[category.id],
+            kept=kept[category.id],
         )
         for category in session.scalars(used.order_by(FinanceCategory.ledger_number, FinanceCategory.id))
     )

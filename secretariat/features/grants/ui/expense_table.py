@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
 from secretariat.features.grants import text as grants_text
-from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow, StatementLine
+from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow, GrantStatementLine
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
@@ -143,7 +143,7 @@ class ActionBudgetCard(_AmountsCard):
     def _request_edit(self) -> None:
         self.edit_requested.emit(None)
 
-    def _format_variance(self, line: StatementLine) -> str:
+    def _format_variance(self, line: GrantStatementLine) -> str:
         detail = self._detail
         if detail is None or not detail.uses_actual_cost or line not in detail.lines_to_explain:
             return ""
