@@ -109,11 +109,13 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
     running = [round_half_up(total * min(index, count) / count, row.currency) for index in range(len(receivables) + 1)]
     paid = [load_amount_and_paid(session, receivable.id)[1] for receivable in receivables]
     amounts = _cover_payments([after - before for before, after in pairwise(running)], paid)
+    is_corrected = False
     for year, (receivable, amount) in enumerate(zip(receivables, amounts, strict=True), row.year_from):
         changes = session.scalars(select(ReceivableAdjustment).filter_by(receivable_id=receivable.id)).all()
         difference = amount - receivable.amount - sum(change.amount for change in changes if not change.is_automatic)
         if receivable.called_on < open_on:
             _adjust(unit, receivable, difference, max(row.today, open_on))
+            is_corrected = is_corrected or bool(difference)
             continue
         if not amount and not changes and not session.scalar(select(Split.id).filter_by(receivable_id=receivable.id)):
             unit.delete(receivable)
@@ -124,6 +126,9 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         receivable.called_on = max(decided_on, open_on)
         receivable.starts_on, receivable.ends_on = period.starts_on, period.ends_on
         receivable.due_on = max(receivable.called_on, row.report_due_on)
+    if is_corrected:
+        message = N_("The accounts of the decision are locked: the change of amount is dated {date}.")
+        add_notice(unit, _(message, date=format_short_date(max(row.today, open_on))))
 
 
 def _cover_payments(amounts: list[Decimal], paid: list[Decimal]) -> list[Decimal]:

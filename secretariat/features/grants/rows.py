@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.money import Currency
+from secretariat.core.money import Currency, round_half_up
 from secretariat.features.finance.rows import AccountRow, FinanceCategoryRow
 from secretariat.features.grants import rules as shares_and_funding_limits
 from secretariat.features.grants.rules import (
@@ -363,6 +363,22 @@ class GrantDetail:
         return sum_optional_amounts(line.planned for line in self.lines)
 
     @property
+    def is_running(self) -> bool:
+        """Return whether more may be spent: the grant's years run, and no report is due, sent or being printed."""
+        row = self.row
+        is_reported = self.printed_for is GrantStepKind.REPORT or row.step(GrantStepKind.REPORT).done_on is not None
+        return row.today <= row.closed_on and row.standing is GrantStatus.RUNNING and not is_reported
+
+    @property
+    def left_to_justify(self) -> Decimal:
+        """Return what a running action that has no budget, or exceeds it, must still spend to keep the whole grant."""
+        if not (self.is_running and self.uses_actual_cost and self.over_ceiling):
+            return ZERO
+        row = self.row
+        needed = round_half_up(row.funding * 100 / (row.cap_percent or 100), row.currency) - (row.volunteering or ZERO)
+        return max(needed, row.funding) - self.actual_cost
+
+    @property
     def uses_actual_cost(self) -> bool:
         """Return whether the grant is assessed on actual spending rather than on its budget.
 
@@ -372,12 +388,7 @@ class GrantDetail:
         row = self.row
         if self.printed_for is not None:
             return bool(row.granted) and self.printed_for is GrantStepKind.REPORT
-        return bool(row.granted) and (
-            row.today > row.closed_on
-            or row.standing is not GrantStatus.RUNNING
-            or self.actual_cost > self.planned
-            or row.step(GrantStepKind.REPORT).done_on is not None
-        )
+        return bool(row.granted) and (not self.is_running or self.actual_cost > self.planned)
 
     @property
     def cost(self) -> Decimal:
@@ -404,7 +415,7 @@ class GrantDetail:
     @property
     def withheld(self) -> Decimal:
         """Return by how much the money still to come falls; only the rest of the excess is given back."""
-        return min(self.over_ceiling, self.row.awaited) if self.uses_actual_cost else ZERO
+        return min(self.over_ceiling, self.row.awaited) if self.uses_actual_cost and not self.is_running else ZERO
 
     @property
     def expected_balance(self) -> Decimal:
@@ -415,7 +426,7 @@ class GrantDetail:
     @property
     def funded_twice(self) -> Decimal:
         """Return the part of the cost covered by both this funder and others; zero for aid in kind."""
-        if self.row.aid is AidType.IN_KIND:
+        if self.row.aid is AidType.IN_KIND or self.left_to_justify:
             return ZERO
         return max(ZERO, min(self.row.funding, self.cost) + min(self.co_funding_total, self.cost) - self.cost)
 

@@ -117,13 +117,13 @@ def format_grant_subtitle(row: GrantRow) -> str:
 
 
 def format_funder_share(detail: GrantDetail) -> str:
-    """Format the share of the cost that the funder pays; empty if there is no cost.
+    """Format the share of the cost that the funder pays; empty if there is no cost, or too little so far.
 
     Example: « Région Arvenne : 72 %, pour un plafond de 75 % ». It is not a full sentence because the French article of
     a funder's name is unknown.
     """
     row = detail.row
-    if not detail.cost:
+    if not detail.cost or detail.left_to_justify:
         return ""
     share = format_whole_percent(
         shares_and_funding_limits.whole_percent(row.funding, detail.cost + (row.volunteering or 0))
@@ -216,7 +216,13 @@ def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
             "bad", _("{amount} are asked for twice", amount=format_sum(detail.claimed_twice)), "\n".join(lines)
         )
     account = replace(detail, printed_for=detail.printed_for or GrantStepKind.REPORT)
-    if detail.over_ceiling and not detail.uses_actual_cost:
+    if detail.left_to_justify:
+        text = _("{amount} of expenses are still to be justified", amount=format_sum(detail.left_to_justify))
+        spent, funding = format_sum(detail.actual_cost), format_sum(row.funding)
+        yield GrantWarning(
+            "info", text, _("{spent} spent so far, for a subsidy of {amount}.", spent=spent, amount=funding)
+        )
+    elif detail.over_ceiling and not detail.uses_actual_cost:
         yield _build_ceiling_warning(detail, "warn", _("{amount} over what the budget allows"))
     elif overpaid := detail.over_ceiling - detail.withheld:
         yield _build_ceiling_warning(detail, "bad", _("{amount} would have to be given back"), overpaid)
@@ -249,6 +255,12 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
         yield GrantWarning("neutral", _("Refused by the funder: {reason}", reason=row.refusal))
         return
     yield from iter_funding_warnings(detail)
+    if detail.withheld:
+        yield GrantWarning(
+            "info",
+            _("The accounts still expect the whole subsidy of {amount}", amount=format_sum(row.funding)),
+            _("If the funder pays less, click “Decision” and correct the amount granted."),
+        )
     if row.is_over:
         return
     is_report_pending = row.granted and not row.step(GrantStepKind.REPORT).done_on
@@ -329,12 +341,11 @@ def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) ->
     if activity.events:
         sentences.append(
             _(
-                "In {year}, the association brought {members} members together in {events} events: "
-                "{participations} participations.",
+                "In {year}, the association brought {members} together in {events}: {participations}.",
                 year=activity.label,
-                members=locale_formatting.format_number(activity.members),
-                events=locale_formatting.format_number(activity.events),
-                participations=locale_formatting.format_number(activity.participations),
+                members=ngettext("{count} member", "{count} members", activity.members),
+                events=ngettext("{count} gathering", "{count} gatherings", activity.events),
+                participations=ngettext("{count} participation", "{count} participations", activity.participations),
             )
         )
     if detail.actual_cost:

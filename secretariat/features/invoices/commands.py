@@ -5,17 +5,45 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from secretariat.core.field_copying_and_validation import FieldValidator
+from secretariat.core.identifier_validation import check_email, check_siret
+from secretariat.core.postal_addresses import parse_country_code
+from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.dues.commands import REASON_REQUIRED
 from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.invoices.rows import DebtorDetails
+from secretariat.features.members.rules import PartyKind
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveDebtor(DebtorDetails):
+    """Create or correct the record of a debtor who is not a member."""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse_choice("kind", PartyKind)
+        check.require("street")
+        check.require("city")
+        check.parse("country", parse_country_code)
+        object.__setattr__(self, "country", self.country or "FR")
+        if self.country == "FR":
+            check.parse("postcode", check_postcode)
+        check.parse("siret", check_siret)
+        check.parse("email", check_email)
+        check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IssueInvoices:
-    """Issue one invoice per receivable of ``due_ids``; ``order_reference`` is the debtor's own reference."""
+    """Issue one invoice per receivable of ``due_ids``; ``order_reference`` is the debtor's own reference.
+
+    ``debtor`` applies to a single receivable only.
+    """
 
     due_ids: tuple[int, ...]
     taxation: Taxation
     order_reference: str = ""
+    debtor: SaveDebtor | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)

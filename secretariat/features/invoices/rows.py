@@ -9,6 +9,7 @@ from decimal import Decimal
 from secretariat.features.association.rules import Territory
 from secretariat.features.finance.rows.invoices import InvoiceRow
 from secretariat.features.finance.rules.invoice_tax import Taxation
+from secretariat.features.members.rules import PartyKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,6 +23,7 @@ class InvoiceBook:
     rows: tuple[InvoiceRow, ...]
     territory: Territory
     currency: str
+    has_seller_address: bool = True
     unaddressed: frozenset[int] = frozenset()
     due_ids: frozenset[int] = frozenset()  # the invoiced receivables that are dues
 
@@ -29,6 +31,19 @@ class InvoiceBook:
         """Return the tax of the last invoice for dues, or for anything else: the two are often taxed differently."""
         alike = (row for row in reversed(self.rows) if (row.receivable_id in self.due_ids) == is_for_dues)
         return next((row.taxation for row in alike), None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DebtorDetails:
+    """Hold what an invoice needs to know of a debtor who is not a member."""
+
+    kind: PartyKind = PartyKind.ORGANISATION
+    street: str = ""
+    postcode: str = ""
+    city: str = ""
+    country: str = ""
+    siret: str = ""
+    email: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,6 +67,7 @@ class InvoicedDebt:
     balance: Decimal
     last_paid_on: date | None
     is_invoiceable: bool  # something is asked, and it is not a grant
+    non_member: DebtorDetails | None = None  # loaded by ``InvoicesService.debts`` only
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,6 +78,7 @@ class ListedInvoice:
     invoice: InvoiceRow
     debt: InvoicedDebt
     currency: str
+    is_for_member: bool
 
     @property
     def signed_total(self) -> Decimal:

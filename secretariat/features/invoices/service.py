@@ -49,17 +49,18 @@ from secretariat.features.finance.queries.invoices import load_invoice_rows
 from secretariat.features.finance.queries.receivable_balances import BalanceSql, load_amount_and_paid
 from secretariat.features.finance.rules import LATEST, ZERO, AdjustmentKind, ReceivableKind
 from secretariat.features.finance.rules.invoice_tax import Taxation
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.documents import InvoiceLetters
 from secretariat.features.invoices.routes import SendInvoicesRoute
-from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt, ListedInvoice
+from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.rules import TaxMismatchError, compute_net_amounts
 from secretariat.features.invoices.templates import DUES_CREDIT_NOTE, DUES_INVOICE
 from secretariat.features.mail.queries import load_messages_by_document, load_personal_document
 from secretariat.features.mail.rows import Addressee, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.features.mail.service.common_letter_data import LetterServiceBase
 from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
-from secretariat.features.members.models import Party
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.mutations.edit_member import set_departement, update_party_names
 from secretariat.features.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.features.members.rows import MemberAddressee
 from secretariat.features.members.rules import PartyKind
@@ -86,6 +87,7 @@ def load_invoice_book(session: Session) -> InvoiceBook:
         due_ids=frozenset(session.scalars(select(Due.id).join(Invoice, Invoice.receivable_id == Due.id))),
         territory=load_territory(session),
         currency=load_currency(session).code,
+        has_seller_address=_has_address(load_association_detail(session)),
     )
 
 
@@ -108,6 +110,7 @@ def load_debts(session: Session, *conditions: ColumnElement[bool]) -> list[Invoi
             balance=balance,
             last_paid_on=last_paid_on,
             is_invoiceable=amount > 0 and row.cancelled_on is None and row.kind is not ReceivableKind.GRANT,
+            non_member=None,
         )
         for row, name, amount, paid, balance, last_paid_on in session.execute(query).all()
     ]
@@ -117,6 +120,30 @@ def _find_party_id(session: Session, name: str) -> int | None:
     """Find the only record with a debtor's name, which may have been created after the debt."""
     ids = session.scalars(select(Party.id).where(Party.folded_name == name, ~Party.is_archived).limit(2)).all()
     return ids[0] if name and len(ids) == 1 else None
+
+
+def _load_non_member(session: Session, debt: InvoicedDebt) -> DebtorDetails | None:
+    """Load what is known of a debtor who is not in the directory; None for one who is."""
+    if debt.party_id is None:
+        return DebtorDetails()
+    if session.scalar(select(Membership.id).filter_by(party_id=debt.party_id).limit(1)):
+        return None
+    party = session.get_one(Party, debt.party_id)
+    return copy_fields(DebtorDetails, party, country="" if party.country == "FR" else party.country)
+
+
+def _save_debtor(unit: WriteUnit, debt: InvoicedDebt, command: SaveDebtor) -> InvoicedDebt:
+    """Store a debtor's details in a record without a membership, and return the debt with that record."""
+    values = asdict(command)
+    if debt.party_id is None:
+        party = Party(name=debt.name, first_name="", last_name=debt.name * (command.kind is PartyKind.PERSON), **values)
+        update_party_names(party)
+    else:
+        party = unit.get(Party, debt.party_id)
+        for field in values.keys() - {"kind"}:
+            setattr(party, field, values[field])
+    set_departement(party)
+    return replace(debt, party_id=unit.add(party).id)
 
 
 class InvoicesService(LetterServiceBase):
@@ -130,15 +157,25 @@ class InvoicesService(LetterServiceBase):
             session, code = unit.session, load_currency(unit.session).code
             is_invoiced = Receivable.id.in_(select(Invoice.receivable_id).correlate(None))
             debts = {debt.id: debt for debt in load_debts(session, is_invoiced)}
+            members = set(
+                session.scalars(select(Invoice.party_id).join(Membership, Membership.party_id == Invoice.party_id))
+            )
             return tuple(
-                ListedInvoice(id=row.id, invoice=row, debt=debts[row.receivable_id], currency=code)
+                ListedInvoice(
+                    id=row.id,
+                    invoice=row,
+                    debt=debts[row.receivable_id],
+                    currency=code,
+                    is_for_member=row.party_id in members,
+                )
                 for row in reversed(load_invoice_rows(session))
             )
 
     def debts(self, receivable_ids: Collection[int]) -> list[InvoicedDebt]:
         """Return the present state of receivables, in order of reference."""
         with self._store.read() as unit:
-            return load_debts(unit.session, Receivable.id.in_(receivable_ids))
+            debts = load_debts(unit.session, Receivable.id.in_(receivable_ids))
+            return [replace(debt, non_member=_load_non_member(unit.session, debt)) for debt in debts]
 
     def find_debt(self, reference: str) -> InvoicedDebt | None:
         """Return the receivable with a reference, such as « BIL-2027-0012 »."""
@@ -163,8 +200,12 @@ class InvoicesService(LetterServiceBase):
             }
             uninvoiced = Receivable.id.in_(set(command.due_ids) - existing.keys())
             debts = load_debts(session, uninvoiced)
+            if command.debtor is not None and len(debts) == 1:
+                debts = [_save_debtor(unit, debts[0], command.debtor)]
             dues = {due.id: due for due in queries.load_due_rows(session, today, uninvoiced)}
-            people = load_addressees(session, today, DUES_RECIPIENT_ROLES, {debt.party_id or 0 for debt in debts})
+            people = load_addressees(
+                session, today, DUES_RECIPIENT_ROLES, {debt.party_id or 0 for debt in debts}, with_non_members=True
+            )
             invoices = [
                 _issue_invoice(unit, command, association, debt, dues.get(debt.id), people.get(debt.party_id or 0))
                 for debt in debts
@@ -209,7 +250,9 @@ class InvoicesService(LetterServiceBase):
             kind = DUES_CREDIT_NOTE if last.cancels else DUES_INVOICE
             by_party = {row.party_id: row for row in rows if bool(row.cancels) == bool(last.cancels)}
             people = sorted(
-                load_addressees(session, self._today(unit), DUES_RECIPIENT_ROLES, by_party).values(),
+                load_addressees(
+                    session, self._today(unit), DUES_RECIPIENT_ROLES, by_party, with_non_members=True
+                ).values(),
                 key=lambda person: person.sort_key,
             )
             currency, on = load_currency(session), self._today(unit)
@@ -279,10 +322,14 @@ def _end_debt(unit: WriteUnit, receivable: Receivable, reason: str, today: date)
     receivable.cancelled_on, receivable.reason = receivable.cancelled_on or today, reason
 
 
+def _has_address(association: AssociationDetail) -> bool:
+    return bool(association.city and (association.street or association.locality))
+
+
 def _check_seller(association: AssociationDetail, taxation: Taxation) -> None:
     if taxation.territory is not association.territory:
         raise ValidationError({"taxation": UserError(N_("Choose one of the listed values."))})
-    if not (association.city and (association.street or association.locality)):
+    if not _has_address(association):
         raise CannotInvoiceError(N_("An invoice names the seat of the association: complete it in the settings."))
     if taxation.rate and not (association.siret or association.ridet):
         raise CannotInvoiceError(N_("An invoice with tax names the SIRET or the RIDET: complete it in the settings."))
@@ -299,7 +346,7 @@ def _issue_invoice(
     if not debt.is_invoiceable:
         raise CannotInvoiceError(N_("Nothing is asked of {name}: there is nothing to invoice."), name=debt.name)
     if reader is None:
-        message = N_("An invoice names the address of {name}: first create a record with this name.")
+        message = N_("The address of {name} is missing. Issue this invoice alone, in the window, to type it.")
         raise CannotInvoiceError(message, name=debt.name)
     if not reader.address_lines:
         raise CannotInvoiceError(

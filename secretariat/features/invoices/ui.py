@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import asdict, fields
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -12,6 +13,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.routes import DuesRoute, MemberRoute, Route
+from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
@@ -19,11 +21,12 @@ from secretariat.features.finance.routes import InvoiceReceivablesRoute
 from secretariat.features.finance.rows.invoices import InvoiceRow
 from secretariat.features.finance.rules import ZERO
 from secretariat.features.finance.rules.invoice_tax import Taxation
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.routes import SendInvoicesRoute
-from secretariat.features.invoices.rows import InvoiceBook, InvoicedDebt, ListedInvoice
+from secretariat.features.invoices.rows import DebtorDetails, InvoiceBook, InvoicedDebt, ListedInvoice
 from secretariat.features.invoices.rules import format_undeliverable_invoice_warning
 from secretariat.features.invoices.service import InvoicesService
+from secretariat.features.members.rules import PartyKind
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
@@ -108,7 +111,9 @@ class InvoicesPage(ListPage[ListedInvoice]):
             actions.append((title, partial(print_copy, is_updated=True), True))
         if invoice.is_active:
             actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.can_write))
-        return [*actions, (_("Open the record"), partial(context.go_to, MemberRoute(invoice.party_id)), True)]
+        if row.is_for_member:
+            actions.append((_("Open the record"), partial(context.go_to, MemberRoute(invoice.party_id)), True))
+        return actions
 
     def go_to(self, route: Route) -> None:
         """Open the form for the receivables of a route that have no invoice; if all have one, select it."""
@@ -133,10 +138,10 @@ class InvoicesPage(ListPage[ListedInvoice]):
         def on_issued(invoice_ids: tuple[int, ...]) -> None:
             self.select_row(invoice_ids[-1])
             # A mailing has one letter per recipient, so the others are sent from the list.
-            if len({debt.party_id for debt in offered if debt.party_id}) == len(invoice_ids):
+            if len({debt.party_id for debt in _list_addressed(offered)}) == len(invoice_ids):
                 _send_invoices(self.context, invoice_ids)
 
-        form = build_invoice_form(offered, book, self.context.drafts)
+        form = build_invoice_form(offered, book, self.context)
         self.pane.show_form(form, self.context.opened.service(InvoicesService).issue_invoices, on_issued)
 
     def _cancel(self, row: ListedInvoice) -> None:
@@ -198,10 +203,12 @@ class InvoiceMenu:
 
     def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
         debts = [
-            copy_fields(InvoicedDebt, due, is_due=True, description="", amount=due.called, is_invoiceable=True)
+            copy_fields(
+                InvoicedDebt, due, non_member=None, is_due=True, description="", amount=due.called, is_invoiceable=True
+            )
             for due in dues
         ]
-        self._open(build_invoice_form(debts, book, self._context.drafts), self._service.issue_invoices)
+        self._open(build_invoice_form(debts, book, self._context), self._service.issue_invoices)
 
     def _cancel(self, invoice: InvoiceRow, currency_code: str) -> None:
         form = build_credit_note_form(invoice, currency_code, self._context.drafts)
@@ -243,9 +250,32 @@ def _print_invoice(owner: QWidget, context: UiContext, invoice: InvoiceRow, *, i
     )
 
 
-def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, drafts: FormDrafts) -> SideForm:
-    """Build the form that issues invoices, preselecting the tax of the last one alike. Debtors need a record."""
-    form, debts = FormWidget(), [debt for debt in offered if debt.party_id] or offered
+def _list_addressed(offered: Sequence[InvoicedDebt]) -> Sequence[InvoicedDebt]:
+    """List the debts whose address need not be typed, or else the first one."""
+    return [debt for debt in offered if debt.non_member is None or debt.non_member.street] or offered[:1]
+
+
+def _add_debtor_fields(form: FormWidget, details: DebtorDetails, territory: Territory, *, is_new: bool) -> None:
+    if is_new:
+        kinds = [(PartyKind.ORGANISATION, _("A business")), (PartyKind.PERSON, _("An individual"))]
+        form.add("kind", _("Issued to"), ComboField(kinds))
+    form.add("street", _("Address"), QLineEdit(), required=True)
+    form.add("postcode", _("Postcode"), QLineEdit(), 4)
+    form.add("city", _("City"), QLineEdit(), 8, required=True)
+    form.add("country", _("Country"), QLineEdit(), help=_("Leave empty for France."))
+    if territory is Territory.METROPOLE:
+        form.add("siret", _("SIRET"), QLineEdit(), help=_("Optional"))
+    form.add("email", _("E-mail"), QLineEdit(), help=_("Optional"))
+    form.set_values({key: value for key, value in asdict(details).items() if key in form.fields})
+
+
+def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, context: UiContext) -> SideForm:
+    """Build the form that issues invoices, preselecting the tax of the last one alike."""
+    form, debts = FormWidget(), _list_addressed(offered)
+    non_member = debts[0].non_member if len(debts) == 1 else None
+    if not book.has_seller_address:
+        form.add_widget(label(_("The address of the association is missing."), "small", tone="warn", wrap=True))
+        form.add_widget(button(_("Give the address"), on=lambda: context.go_to(IdentitySettingsRoute())))
     taxes = ComboField([(regime, _(regime.label)) for regime in Taxation if regime.territory is book.territory])
     last_taxation = book.find_last_taxation(is_for_dues=debts[0].is_due)
     taxes.setCurrentIndex(taxes.findData(last_taxation) if last_taxation else -1)
@@ -258,8 +288,10 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, draft
     )
     if len(debts) == 1:
         form.add("order_reference", _("Order number"), QLineEdit(), help=_("Optional"))
-    if names := ", ".join(dict.fromkeys(debt.name for debt in offered if not debt.party_id)):
-        missing = _("To be invoiced, these need a record with an address: {names}.", names=names)
+    if non_member is not None:
+        _add_debtor_fields(form, non_member, book.territory, is_new=debts[0].party_id is None)
+    if names := ", ".join(dict.fromkeys(debt.name for debt in offered if debt not in debts)):
+        missing = _("Invoice these one by one, to type their address: {names}.", names=names)
         form.add_widget(label(missing, "small", tone="warn", wrap=True))
     form.add_widget(reform := label("", "small", wrap=True))
     form.add_widget(warning := label("", "small", tone="warn", wrap=True))
@@ -281,7 +313,10 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, draft
     )
 
     def build_command(values: Mapping[str, Any]) -> IssueInvoices:
-        return IssueInvoices(due_ids=tuple(debt.id for debt in debts), **values)
+        own = dict(values)
+        typed = {field.name: own.pop(field.name) for field in fields(DebtorDetails) if field.name in own}
+        debtor = None if non_member is None else SaveDebtor(**asdict(non_member) | typed)
+        return IssueInvoices(due_ids=tuple(debt.id for debt in debts), debtor=debtor, **own)
 
     verb = ngettext("Issue the invoice", "Issue the invoices", len(debts))
     return SideForm(
@@ -290,8 +325,9 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, draft
         form,
         build_command,
         verb=verb,
-        drafts=drafts,
+        drafts=context.drafts,
         draft_name=f"due-invoiced:{debts[0].id}:{len(debts)}",
+        is_long=non_member is not None,
     )
 
 

@@ -27,6 +27,7 @@ from secretariat.features.finance.commands import (
     ReceiptFile,
     SaveAccount,
     SaveFinanceCategory,
+    SaveReceivable,
     SaveTransaction,
 )
 from secretariat.features.finance.mutations import SplitDraft
@@ -440,3 +441,33 @@ def test_the_book_is_compared_with_the_balance_of_the_statement(app: Application
     assert find_bank_issues() == {}
     record(app, -70, CategoryKey.RENT, date(2027, 4, 1))
     assert find_bank_issues() == {ClosingIssueKind.BANK_DIFFERENCE: (1, -70), ClosingIssueKind.UNSEEN: (1, -70)}
+
+
+@on_a_file
+def test_each_invoice_and_credit_note_of_one_day_has_its_entry(app: Application, tmp_path: Path) -> None:
+    members, service = prepare_with_dues(app), app.service(InvoicesService)
+    add_invoicing_details(app)
+    (due,) = app.dues.member_dues(members["Caillou"])
+    for is_still_owed in (True, False):
+        (invoice,) = service.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.VAT))
+        service.credit_invoice(CreditInvoice(id=invoice, reason="Erreur", is_still_owed=is_still_owed))
+    rows = export_fec(app, tmp_path)
+    assert [(row["PieceRef"], row["net"]) for row in rows if row["CompteNum"] == "445710"] == [
+        ("FAC-2027-0001", -50),
+        ("AV-2027-0001", 50),
+        ("FAC-2027-0002", -50),
+        ("AV-2027-0002", 50),
+    ]
+    assert sum(row["net"] for row in rows if row["PieceRef"] == "AV-2027-0002" and row["CompteNum"] == "756000") == 250
+
+
+@on_a_file
+def test_a_label_gives_a_name_once(app: Application, tmp_path: Path) -> None:
+    prepare_with_dues(app)
+    add_invoicing_details(app)
+    category = next(row for row in app.finance.categories() if row.key is CategoryKey.SPONSORING)
+    names = {"description": "Logo Sylva", "counterparty": "Sylva"}
+    app.finance.save_receivable(
+        SaveReceivable(called_on=app.today, amount=Decimal(8), category_id=category.id, **names)
+    )
+    assert "Logo Sylva" in {row["EcritureLib"] for row in export_fec(app, tmp_path)}

@@ -13,6 +13,7 @@ from secretariat.features.events.commands import CreateEvent, PostponeEvent, Reg
 from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import EventMoney
 from secretariat.features.events.rules import EventKind
+from secretariat.features.events.ui.shared.event_text import format_prices
 from secretariat.features.finance.models import Transaction
 from secretariat.features.finance.mutations import SplitDraft, add_transaction
 from secretariat.features.finance.queries.accounts import load_default_account_id
@@ -162,4 +163,7 @@ def test_an_event_totals_what_its_filter_on_the_book_lists(app: Application) -> 
             account_id = load_default_account_id(unit.session)
             add_transaction(unit, Transaction(account_id=account_id, paid_on=TODAY, amount=split.amount), [split])
     assert app.events.detail(event_id).money == EventMoney(Decimal(145), Decimal(90), Decimal(420))
+    text = " ".join(format_prices(app.events.detail(event_id)).replace("−", "-").split())
+    assert "90,00 € à recevoir" in text
+    assert text.endswith("résultat à ce jour -275,00 € · résultat prévu -185,00 €")
     assert sum(row.share for row in app.finance.transactions(TransactionFilter(event_id=event_id))) == 145 - 420

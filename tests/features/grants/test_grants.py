@@ -848,3 +848,15 @@ def test_a_payment_that_looks_noted_is_noted_once_it_is_said_to_be_another(app: 
     pay(app, id_, 5000, id=awaited, transaction_id=second.transaction_id, due_on=PAID_ON)  # it was said once
     pay(app, id_, 5000, done_on=TODAY)
     assert row(app, id_).received == 15_000
+
+
+def test_a_running_action_tells_what_is_left_to_justify_then_what_the_accounts_expect(app: Application) -> None:
+    id_ = granted(app, 4000, year_from=2027)
+    pay(app, id_, 1500)
+    spend(app, id_, "Étude", 900, year=2027)
+    detail = app.service(GrantsService).detail(id_)
+    assert cautions(app, id_).startswith("Il reste 3 100 € de dépenses à justifier")
+    assert (detail.expected_balance, grants_text.format_funder_share(detail)) == (2500, "")
+    render(app, id_)
+    assert cautions(app, id_).startswith("600 € seraient à rendre")
+    assert "Les comptes attendent toujours la totalité des 4 000 €" in cautions(app, id_)

@@ -161,3 +161,13 @@ def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app
     assert ([cost.on for cost in service.detail(id_).costs], "01/01/2027" in notices[0]) == ([date(2027, 1, 1)], True)
     with pytest.raises(UserError, match="déjà là"):
         service.import_expenses(id_, file)
+
+
+def test_a_new_amount_for_a_locked_decision_says_its_date(app: Application) -> None:
+    id_, notices = granted(app), list[str]()
+    lock(app)
+    app.changes.subscribe(lambda changes: notices.extend(changes.notices))
+    app.service(GrantsService).record_decision(
+        RecordGrantDecision(subsidy_id=id_, done_on=NOTIFIED, granted=Decimal(9))
+    )
+    assert ["01/06/2027" in notice for notice in notices] == [True]

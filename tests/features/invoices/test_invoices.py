@@ -19,6 +19,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import AddDueLines, AdjustDue, CancelDue
+from secretariat.features.dues.queries.other_debts import load_other_debts
 from secretariat.features.events.commands import CreateEvent, RegisterParticipant
 from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import RegistrationRow
@@ -26,17 +27,18 @@ from secretariat.features.events.rules import EventKind
 from secretariat.features.finance.commands import SaveReceivable
 from secretariat.features.finance.invoicing import InvoiceImmutableError
 from secretariat.features.finance.queries.entries import load_entries
+from secretariat.features.finance.rows import ReceivableFilter
 from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, CategoryKey
 from secretariat.features.finance.rules.entries import TargetKind
 from secretariat.features.finance.rules.invoice_tax import Taxation
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.invoices.rules import compute_late_penalty, compute_net_amounts
 from secretariat.features.invoices.service import CannotInvoiceError, InvoicesService
 from secretariat.features.mail.correspondence import Correspondence
 from secretariat.features.mail.mail_merge import queue_mailing
 from secretariat.features.mail.rules import MessageState, StaleReason
 from secretariat.features.members.commands import EditMember
-from secretariat.features.members.rules import Channel
+from secretariat.features.members.rules import Channel, PartyKind
 from tests.helpers.mail_server import USER
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
@@ -460,3 +462,30 @@ def test_a_sale_is_invoiced_to_the_record_that_has_the_name_of_its_debtor(
     ids = service.issue_invoices(IssueInvoices(due_ids=(app.finance.save_receivable(sale),), taxation=Taxation.OUTSIDE))
     for text in read_letter_texts(service.prepare_invoices(ids), members["Écume"]):
         assert ("Bannière" in text, "800,00 €" in text) == (True, True)
+
+
+@pytest.mark.parametrize("kind", PartyKind)
+@pytest.mark.usefixtures("members")
+def test_a_non_member_is_invoiced_at_the_typed_address_and_not_chased_before_the_due_date(
+    app: Application, kind: PartyKind
+) -> None:
+    category = next(row for row in app.finance.categories() if row.key is CategoryKey.SPONSORING)
+    called_on, service = app.today - timedelta(days=60), app.service(InvoicesService)
+    sale = SaveReceivable(
+        called_on=called_on,
+        amount=Decimal(800),
+        category_id=category.id,
+        description="Logo Sylva",
+        counterparty="Sylva",
+    )
+    id_ = app.finance.save_receivable(sale)
+    debtor = SaveDebtor(kind=kind, street="2 rue du Port", postcode="79000", city="Niort")
+    ids = service.issue_invoices(IssueInvoices(due_ids=(id_,), taxation=Taxation.OUTSIDE, debtor=debtor))
+    (debt,) = service.debts([id_])
+    assert debt.non_member.street == "2 rue du Port"
+    for text in read_letter_texts(service.prepare_invoices(ids), debt.party_id):
+        assert "Sylva, 2 rue du Port, 79000 Niort" in text
+    with app.store.read() as unit:
+        assert [(row.due_on, row.overdue) for row in load_other_debts(unit.session, app.today)] == [(app.today, 0)]
+    service.credit_invoice(CreditInvoice(id=ids[0], reason="Erreur"))
+    assert app.finance.receivables(ReceivableFilter(ids=(id_,)))[0].due_on == called_on

@@ -145,9 +145,10 @@ class JournalBuilder:
                 for invoice in issued
                 if invoice.issued_on == entry.on or (invoice is issued[-1] and not invoice.cancels_id)
             ]
+        text = entry.description or ", ".join(filter(None, dict.fromkeys(subjects)))
         words = (
-            entry.description or ", ".join(filter(None, dict.fromkeys(subjects))),
-            name,
+            text,
+            "" if f" {name} ".casefold() in f" {text} ".casefold() else name,
             *(number for number in dict.fromkeys(invoice_numbers) if number != entry.voucher),
         )
         subject = " ".join(filter(None, words)) or entry.voucher

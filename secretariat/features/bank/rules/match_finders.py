@@ -417,6 +417,12 @@ class ReceivableMatcher:
                 self._open[party_id].append(owed)
         for due in (due for due in context.dues if due.left > 0 and due.party_id in self._open):
             self._dues[due.party_id].append(due)
+        self._open_on = context.open_on
+        self._awaited: defaultdict[int, list[MatchablePayment]] = defaultdict(list)
+        for payment in context.payments:
+            if payment.is_awaited and not (payment.ended_on or payment.is_cheque or payment.is_cash):
+                for party_id in payment.party_ids:
+                    self._awaited[party_id].append(payment)
 
     def propose(self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]) -> Iterator[BankMatchProposal]:
         """Yield the receivables that a line may settle. A name and an amount are never certain."""
@@ -463,11 +469,27 @@ class ReceivableMatcher:
                 yield self._build_part(owed, amount, candidate.score + change - penalty, clues)
         if len(pool) > _MAX_COMBINED_DUES and sum(owed.left for owed in pool) == amount:
             yield self._build(pool, candidate.score, candidate.clues)
+        yield from self._propose_with_recorded(parsed.line, candidate, pool)
         dues = self._dues.get(candidate.party_id, []) if pool and stated is None and amount > 0 else []
         pool = [owed for owed in (*dues, *pool) if abs(owed.left) < abs(amount)][:_MAX_COMBINED_DUES]
         for chosen in (chosen for size in range(2, len(pool) + 1) for chosen in combinations(pool, size)):
             if sum(owed.left for owed in chosen) == amount and chosen[-1] not in dues:
                 yield self._build(chosen, candidate.score, candidate.clues)
+
+    def _propose_with_recorded(
+        self, line: BankMovement, candidate: MemberCandidate, pool: Sequence[MatchableDue]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose a payment entered by hand together with one, or all, of its payer's open receivables."""
+        groups = [[owed] for owed in pool] + [list(pool)] * (len(pool) > 1)
+        for payment in self._awaited.get(candidate.party_id, ()) if line.amount > 0 else ():
+            is_near = abs((line.booked_on - payment.paid_on).days) <= USUAL_GAP_DAYS
+            for chosen in groups if is_near and payment.account_id in (None, line.account_id) else ():
+                if payment.amount + sum(owed.left for owed in chosen) == line.amount:
+                    shares = (build_payment_share(payment), *self._build(chosen, 0, ()).shares)
+                    dated = build_payment_date_clue(payment, line, self._open_on)
+                    yield BankMatchProposal(
+                        shares, candidate.score - 1, (*candidate.clues, _build_sum_clue(shares), dated)
+                    )
 
     def _build(self, chosen: Sequence[MatchableDue], score: int, clues: Sequence[Clue]) -> BankMatchProposal:
         shares = tuple(build_receivable_share(owed, owed.left, self._members[owed.party_id].name) for owed in chosen)

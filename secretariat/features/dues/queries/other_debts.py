@@ -18,6 +18,7 @@ from secretariat.features.dues.rows.deposit_slips_and_batches import PayerKey, g
 from secretariat.features.dues.rules import Charge, compute_single_due_status
 from secretariat.features.finance.models import Receivable, Split, Transaction
 from secretariat.features.finance.queries.allocations import is_held, select_splits
+from secretariat.features.finance.queries.invoices import build_due_date
 from secretariat.features.finance.queries.receivable_balances import BalanceSql
 from secretariat.features.finance.rules import LATEST, ZERO, ReceivableKind
 from secretariat.features.members.models import Membership, Party
@@ -42,15 +43,17 @@ def load_other_debts(
     held = select_splits(func.max(Transaction.deposit_from)).where(Split.receivable_id == Receivable.id, is_held())
     number = select(func.max(Membership.number)).where(Membership.party_id == Receivable.party_id)
     columns = (ledger.amount, ledger.paid, ledger.last_paid_on, held.scalar_subquery(), number.scalar_subquery())
+    due_date = build_due_date(on).label("pay_by")
     query = (
-        ledger.select(Receivable, Party.name, Party.sort_key, *columns)
+        ledger.select(Receivable, Party.name, Party.sort_key, due_date, *columns)
         .outerjoin(Party, Party.id == Receivable.party_id)
         .where(Receivable.cancelled_on.is_(None) | (Receivable.cancelled_on > on), Receivable.called_on <= on)
         .where(ledger.amount > 0, (ledger.amount > ledger.paid) | Receivable.id.in_(settled))
-        .order_by(Receivable.due_on, Receivable.id)
+        .order_by(due_date, Receivable.id)
     )
     rows, stand_in_ids = [], dict[str, int]()
-    for debt, party_name, sort_key, amount, paid, last_paid_on, kept_until, member_number in session.execute(query):
+    for row in session.execute(query):
+        debt, party_name, sort_key, due_on, amount, paid, last_paid_on, kept_until, member_number = row
         name = party_name or debt.counterparty
         rows.append(
             DueRow(
@@ -70,13 +73,13 @@ def load_other_debts(
                 called=amount,
                 paid=paid,
                 balance=amount - paid,
-                overdue=amount - paid if debt.due_on < on else ZERO,
+                overdue=amount - paid if due_on < on else ZERO,
                 starts_on=debt.starts_on,
                 ends_on=debt.ends_on,
                 called_on=debt.called_on,
-                due_on=debt.due_on,
+                due_on=due_on,
                 instalments=(),
-                standing=compute_single_due_status(amount, paid, debt.due_on, on),
+                standing=compute_single_due_status(amount, paid, due_on, on),
                 last_paid_on=last_paid_on,
                 last_sent_on=None,
                 reminded_on=None,

@@ -148,8 +148,13 @@ def load_event_money(session: Session, event_id: int) -> EventMoney:
     )
     totals: dict[CategoryKind, Decimal] = dict(session.execute(query.group_by(FinanceCategory.kind)).all())
     balances = BalanceSql(Receivable, LATEST, Receivable.event_id == event_id)
-    owed = session.scalar(balances.select(func.sum(balances.balance, type_=Cents)).where(balances.balance > ZERO))
-    return EventMoney(totals.get(CategoryKind.INCOME, ZERO), owed or ZERO, -totals.get(CategoryKind.EXPENSE, ZERO))
+    left = session.scalars(balances.select(balances.balance).where(balances.balance != ZERO)).all()
+    return EventMoney(
+        received=totals.get(CategoryKind.INCOME, ZERO),
+        owed=sum((amount for amount in left if amount > 0), ZERO),
+        spent=-totals.get(CategoryKind.EXPENSE, ZERO),
+        payable=-sum((amount for amount in left if amount < 0), ZERO),
+    )
 
 
 def load_registration_balances(session: Session, *conditions: ColumnElement[bool]) -> list[RegistrationBalanceRow]:

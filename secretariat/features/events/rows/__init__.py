@@ -142,6 +142,7 @@ class EventMoney:
     received: Decimal = ZERO
     owed: Decimal = ZERO
     spent: Decimal = ZERO
+    payable: Decimal = ZERO  # bills and refunds that are still to be paid
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

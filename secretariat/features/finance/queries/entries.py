@@ -119,10 +119,12 @@ def _load_receivables(session: Session, *conditions: ColumnElement[bool]) -> dic
         is_waiver = row.kind is AdjustmentKind.REDUCTION and not row.is_automatic and row.former_headcount is None
         change = AmountChange(row.noted_on, row.amount, row.kind is AdjustmentKind.VAT, is_waiver)
         receivables[row.receivable_id].changes.append(change)
-    invoices = select(Invoice.receivable_id, Invoice.issued_on, Invoice.number, Invoice.tax, Invoice.cancels_id)
+    invoices = select(
+        Invoice.receivable_id, Invoice.issued_on, Invoice.number, Invoice.net, Invoice.tax, Invoice.cancels_id
+    )
     invoices = invoices.join(Receivable, Receivable.id == Invoice.receivable_id).where(*conditions)
-    for receivable_id, on, number, tax, cancels_id in session.execute(invoices.order_by(Invoice.id)):
-        receivables[receivable_id].invoices.append(InvoiceIssue(on, number, None if cancels_id else tax))
+    for receivable_id, on, number, net, tax, cancels_id in session.execute(invoices.order_by(Invoice.id)):
+        receivables[receivable_id].invoices.append(InvoiceIssue(on, number, None if cancels_id else tax, net + tax))
     return receivables
 
 

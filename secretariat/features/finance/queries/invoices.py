@@ -6,18 +6,36 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
 
-from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import alias
-from secretariat.features.finance.models import Invoice
+from secretariat.features.finance.models import Invoice, Receivable
 from secretariat.features.finance.rows.invoices import InvoiceRow
+from secretariat.features.finance.rules import ReceivableKind
 
 
 def is_credited() -> ColumnElement[bool]:
     """Build the SQL condition that an invoice is cancelled by a credit note."""
     return exists().where(alias(Invoice, "later").cancels_id == Invoice.id)
+
+
+def build_due_date(on: date) -> ColumnElement[date]:
+    """Build the SQL for a receivable's due date as of a date: that of its invoice in force, if later.
+
+    Dues keep their own, on which the right to vote may depend.
+    """
+    note = alias(Invoice, "later")
+    invoiced = select(func.max(Invoice.due_on)).where(
+        Invoice.receivable_id == Receivable.id,
+        Receivable.kind != ReceivableKind.DUE,
+        Invoice.cancels_id.is_(None),
+        Invoice.issued_on <= on,
+        Invoice.due_on > Receivable.due_on,
+        ~exists().where(note.cancels_id == Invoice.id, note.issued_on <= on),
+    )
+    return func.coalesce(invoiced.scalar_subquery(), Receivable.due_on)
 
 
 def load_invoice_rows(

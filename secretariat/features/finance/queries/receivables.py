@@ -9,6 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.finance.models import Receivable
 from secretariat.features.finance.queries.accounts import load_category_rows
+from secretariat.features.finance.queries.invoices import build_due_date
 from secretariat.features.finance.queries.receivable_balances import BalanceSql
 from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow
 from secretariat.features.finance.rules import LATEST, ReceivableKind
@@ -19,11 +20,12 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
     """Load the receivables that match a filter, earliest due date first."""
     on = chosen.on or LATEST
     balances = BalanceSql(Receivable, on, *_build_conditions(chosen))
+    due_date = build_due_date(on).label("pay_by")
     query = (
-        balances.select(Receivable, Party.name, balances.amount, balances.paid)
+        balances.select(Receivable, Party.name, balances.amount, balances.paid, due_date)
         .outerjoin(Party, Party.id == Receivable.party_id)
         .where(Receivable.called_on <= on, Receivable.kind.not_in((ReceivableKind.CREDIT, ReceivableKind.VAT)))
-        .order_by(Receivable.due_on, Receivable.id)
+        .order_by(due_date, Receivable.id)
     )
     if chosen.is_open:
         query = query.where(balances.balance != 0)
@@ -42,12 +44,12 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             event_id=receivable.event_id,
             grant_id=receivable.grant_id,
             called_on=receivable.called_on,
-            due_on=receivable.due_on,
+            due_on=due_on,
             is_cancelled=receivable.cancelled_on is not None and receivable.cancelled_on <= on,
             amount=amount,
             paid=paid,
         )
-        for receivable, name, amount, paid in session.execute(query)
+        for receivable, name, amount, paid, due_on in session.execute(query)
     )
 
 

@@ -107,11 +107,16 @@ class AmountChange(NamedTuple):
 
 
 class InvoiceIssue(NamedTuple):
-    """Hold an invoice's date, number and tax; ``tax`` is None for a credit note."""
+    """Hold an invoice's date, number, tax and total; ``tax`` is None for a credit note."""
 
     on: date
     number: str
     tax: Decimal | None
+    total: Decimal
+
+    @property
+    def cause(self) -> EntryCause:
+        return EntryCause.CREDITED if self.tax is None else EntryCause.INVOICED
 
 
 class BookedSplit(NamedTuple):
@@ -191,7 +196,7 @@ class ReceivableHistory:
         """Map the dates on which something happened to it; of several things, the one assigned last counts."""
         causes = {self.earned_on: EntryCause.BEGUN} if self.earned_on > self.called_on else {}
         for invoice in self.invoices:
-            causes[invoice.on] = EntryCause.CREDITED if invoice.tax is None else EntryCause.INVOICED
+            causes[invoice.on] = invoice.cause
         for change in self.changes:
             causes[change.on] = EntryCause.CHANGED
         if self.cancelled_on is not None:
@@ -292,21 +297,32 @@ def _iter_accrual_entries(receivable: ReceivableHistory, settings: EntrySettings
     deferred = PostingTarget(TargetKind.PREPAID_EXPENSE if receivable.amount < 0 else TargetKind.DEFERRED_INCOME)
     bad_debts = PostingTarget(TargetKind.CATEGORY, settings.bad_debts_id)
     causes, before, lost = receivable.list_causes(), (ZERO,) * 5, ZERO
+    targets = (debt, _VAT, bad_debts, category, deferred)
     for on in sorted(causes):
         owed = receivable.compute_owed(on)
         tax = receivable.compute_tax(on, owed)
         if _is_given_up_late(receivable, on, settings.first_month):
             lost += max(ZERO, before[0] + before[1] - (owed - tax))
-        earned = tax - owed - lost
-        now = (owed, -tax, lost, *((earned, ZERO) if on >= receivable.earned_on else (ZERO, earned)))
-        if now != before:
-            changes = [after - former for after, former in zip(now, before, strict=True)]
-            targets = (debt, _VAT, bad_debts, category, deferred)
-            yield receivable.build_entry(on, causes[on], zip(targets, changes, strict=True))
-        elif owed and causes[on] in (EntryCause.INVOICED, EntryCause.CREDITED) and _has_new_rules(receivable, on):
-            # The debt was booked earlier under another voucher: the accountant must still find this number.
-            yield receivable.build_entry(on, causes[on], ((debt, owed), (debt, -owed)))
-        before = now
+        issued = [invoice for invoice in receivable.invoices if invoice.on == on and _has_new_rules(receivable, on)]
+        # Each of a day's invoices and credit notes has its entry. The last one leads to that day's balances.
+        steps: list[tuple[InvoiceIssue | None, Decimal, Decimal, Decimal]] = [
+            (invoice, ZERO if invoice.tax is None else invoice.total, invoice.tax or ZERO, before[2])
+            for invoice in issued[:-1]
+        ]
+        steps.append((issued[-1] if issued else None, owed, tax, lost))
+        for invoice, step_owed, step_tax, step_lost in steps:
+            earned = step_tax - step_owed - step_lost
+            now = (step_owed, -step_tax, step_lost, *((earned, ZERO) if on >= receivable.earned_on else (ZERO, earned)))
+            cause = invoice.cause if invoice and (issued[1:] or now == before) else causes[on]
+            if now != before:
+                changes = [after - former for after, former in zip(now, before, strict=True)]
+                entry = receivable.build_entry(on, cause, zip(targets, changes, strict=True))
+                yield entry._replace(voucher=invoice.number) if invoice else entry
+            elif invoice:
+                # The debt is booked under another voucher: the accountant must still find this number.
+                entry = receivable.build_entry(on, cause, ((debt, invoice.total), (debt, -invoice.total)))
+                yield entry._replace(voucher=invoice.number)
+            before = now
 
 
 def _has_new_rules(receivable: ReceivableHistory, on: date) -> bool:

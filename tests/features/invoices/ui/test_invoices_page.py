@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+
 import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.routes import DuesRoute
+from secretariat.features.finance.commands import SaveReceivable
 from secretariat.features.finance.routes import InvoiceReceivablesRoute
 from secretariat.features.finance.rows import ReceivableFilter
-from secretariat.features.finance.rules import ReceivableKind
+from secretariat.features.finance.rules import CategoryKey, ReceivableKind
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.routes import InvoicesRoute
@@ -79,3 +82,20 @@ def test_a_place_is_invoiced_from_the_route_of_its_menu(opened: MainWindow) -> N
     assert [(row.receivable_id, row.total) for row in app.service(InvoicesService).invoices().rows] == [
         (debt.id, debt.amount)
     ]
+
+
+def test_the_form_asks_the_address_of_a_sponsor_who_has_no_record(opened: MainWindow) -> None:
+    app = get_app(opened)
+    category = next(row for row in app.finance.categories() if row.key is CategoryKey.SPONSORING)
+    sale = SaveReceivable(
+        called_on=app.today, amount=Decimal(800), category_id=category.id, description="Logo", counterparty="Sylva"
+    )
+    opened.go_to(InvoiceReceivablesRoute((app.finance.save_receivable(sale),)))
+    settle(opened)
+    panel = opened.current_page().pane.form()
+    panel.form.set_values(
+        {"taxation": Taxation.OUTSIDE, "street": "2 rue du Port", "postcode": "79000", "city": "Niort"}
+    )
+    panel.submit()
+    settle(opened)
+    assert [row.name for row in app.service(InvoicesService).invoices().rows] == ["Sylva"]

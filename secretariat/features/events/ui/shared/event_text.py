@@ -150,18 +150,24 @@ def format_prices(detail: EventDetail) -> str:
     prices = _("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member
     sums = (
         (_("{amount} received"), money.received),
-        (_("{amount} to pay"), money.owed),
+        (_("{amount} to receive"), money.owed),
         (_("{amount} to give back"), -sum((row.left for row in detail.registrations if row.left < 0), Decimal(0))),
     )
-    spending = _(
-        "spent {spent} · result {result}",
+    result = money.received - money.spent
+    template = (
+        _("spent {spent} · result so far {result} · expected result {expected}")
+        if money.owed or money.payable
+        else _("spent {spent} · result {result}")
+    )
+    spending = template.format(
         spent=format_amount(money.spent),
-        result=format_amount(money.received - money.spent),
+        result=format_amount(result),
+        expected=format_amount(result + money.owed - money.payable),
     )
     lines = (
         prices if detail.member_price or detail.guest_price else "",
         " · ".join(template.format(amount=format_amount(total)) for template, total in sums if total),
-        spending if money.spent else "",
+        spending if money.spent or money.payable else "",
     )
     return "\n".join(filter(None, lines))
 
