@@ -30,10 +30,11 @@ _AUDITOR = re.compile(r"commissaire|verificat|control|auditor")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountsAssembly:
-    """Describe the coming assembly; ``file_name`` is that of the financial report attached to it, if any."""
+    """Describe the coming assembly, which approves ``year``; ``file_name`` is that of the report attached, if any."""
 
     id: int
     held_on: date
+    year: int
     file_name: str
     is_up_to_date: bool
 
@@ -66,6 +67,7 @@ class FinancialReportService(BaseService):
                 assembly = AccountsAssembly(
                     id=meeting.id,
                     held_on=meeting.held_on,
+                    year=meeting.year,
                     file_name=document.file_name if document and digest else "",
                     is_up_to_date=bool(digest) and digest == hashlib.sha256(_render(session, report)).hexdigest(),
                 )

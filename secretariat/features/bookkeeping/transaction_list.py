@@ -39,7 +39,12 @@ from secretariat.features.finance.models import (
     VatLiability,
 )
 from secretariat.features.finance.mutations import add_receivable
-from secretariat.features.finance.queries.accounts import load_account_balances, load_account_rows, load_category_rows
+from secretariat.features.finance.queries.accounts import (
+    load_account_balances,
+    load_account_rows,
+    load_category_rows,
+    load_default_account_id,
+)
 from secretariat.features.finance.queries.allocations import is_booked, select_splits
 from secretariat.features.finance.queries.entries import load_accounting_basis, load_entries
 from secretariat.features.finance.queries.receivables import load_receivable_rows
@@ -54,6 +59,7 @@ from secretariat.features.finance.rows import (
 )
 from secretariat.features.finance.rules import (
     ZERO,
+    AccountKind,
     AdjustmentKind,
     BookFigure,
     CategoryKind,
@@ -74,7 +80,10 @@ def load_book_listing(session: Session, chosen: TransactionFilter) -> BookListin
         BookLine(row.id, row.search_key, row, *_divide_share(row, chosen, sides))
         for row in load_transaction_rows(session, chosen)
     )
-    cleared_balance = None if chosen.account_id is None else _load_cleared_balance(session, chosen.account_id)
+    account = None if chosen.account_id is None else session.get(Account, chosen.account_id)
+    cleared_balance = (
+        _load_cleared_balance(session, account.id) if account and account.kind is not AccountKind.CHEQUES else None
+    )
     return BookListing(lines=lines, cleared_balance=cleared_balance)
 
 
@@ -166,6 +175,7 @@ class TransactionListService(BaseService):
                 owed=(*load_receivable_rows(session, ReceivableFilter()), *_iter_vat_rows(session, self._today(unit))),
                 first_on=session.scalar(select(func.min(Transaction.booked_on))),
                 conversion_notes=tuple(load_conversion_notes(session)),
+                cleared_balance=_load_cleared_balance(session, load_default_account_id(session)),
             )
 
     def choices(self) -> BookChoices:

@@ -9,7 +9,7 @@ from decimal import Decimal
 from secretariat.core.i18n import ngettext
 from secretariat.core.money import Currency
 from secretariat.features.finance.rows import AccountRow, FinanceCategoryRow, ReceivableRow, TransactionRow
-from secretariat.features.finance.rules import AccountKind
+from secretariat.features.finance.rules import ZERO, AccountKind
 from secretariat.features.members.rows import PayerRow
 
 VAT_ROW_ID = -1
@@ -32,7 +32,7 @@ class BookLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BookListing:
-    """Hold the lines that match a filter; ``cleared_balance`` is None unless the filter names an account."""
+    """Hold the lines that match a filter; ``cleared_balance`` is None unless the filter names an account to tick."""
 
     lines: tuple[BookLine, ...]
     cleared_balance: Decimal | None
@@ -48,6 +48,7 @@ class BookOverview:
     owed: tuple[ReceivableRow, ...]
     first_on: date | None
     conversion_notes: tuple[str, ...]
+    cleared_balance: Decimal = ZERO  # of the main bank account
 
     def find_account(self, kind: AccountKind) -> AccountRow | None:
         """Return the oldest open account of a kind."""

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date
-from secretariat.features.finance.rows import TransactionFilter
+from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
 from secretariat.features.finance.rows.financial_report import CategoryFigures, FinancialReport
 from secretariat.features.finance.rules import ZERO, AccountingBasis, BookFigure, CategoryKind
 
@@ -18,7 +18,7 @@ class ReportCell(NamedTuple):
     """Hold an amount with the ``filter`` that lists it, or with the ``(category id, year)`` of its budget."""
 
     amount: Decimal | None
-    filter: TransactionFilter | None = None
+    filter: TransactionFilter | ReceivableFilter | None = None
     budget_key: tuple[int, int] | None = None
 
 
@@ -51,7 +51,10 @@ def describe_basis(basis: AccountingBasis) -> str:
 
 
 def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()) -> list[ReportTable]:
-    """Build the tables of income, expenses and result, with the categories in use and those of ``shown_ids``."""
+    """Build the tables of income, expenses and result, with the categories in use and those of ``shown_ids``.
+
+    Last year has a column only if it has figures.
+    """
     headers = (
         report.format_year(),
         report.format_year(-1),
@@ -74,7 +77,8 @@ def build_result_tables(report: FinancialReport, shown_ids: Collection[int] = ()
     ]
     label = _("Result (surplus)") if report.result > 0 else _("Result (deficit)") if report.result else _("Result")
     cells = _build_cells(report, TransactionFilter(figure=BookFigure.RESULT), results)
-    return [*tables, ReportTable("", headers, (ReportLine(label, cells, is_total=True),))]
+    tables.append(ReportTable("", headers, (ReportLine(label, cells, is_total=True),)))
+    return tables if any(row.previous for row in report.categories) else _keep_columns(tables, (0, 2, 3))
 
 
 def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
@@ -88,17 +92,16 @@ def build_balance_tables(report: FinancialReport) -> list[ReportTable]:
             ReportLine(account.name, (ReportCell(account.opening, chosen), ReportCell(account.closing, chosen)))
         )
     totals = tuple(ReportCell(_add_up(line.cells[index].amount for line in lines) or ZERO) for index in (0, 1))
-    unsettled = tuple(
-        ReportLine(label, (ReportCell(amount, TransactionFilter(last_on=last_on, basis=report.basis, figure=figure)),))
-        for figure, label, amount in (
-            (BookFigure.OWED, _("Still owed to the association"), report.owed),
-            (BookFigure.TO_PAY, _("Bills and expense claims to pay"), report.to_pay),
-            (BookFigure.CREDITS, _("Credits and advances received"), report.credits),
-            (BookFigure.VAT, _("VAT to pay to the State"), report.vat),
-            (BookFigure.DEFERRED, _("Income for a later period"), report.deferred),
-        )
-        if amount or figure is BookFigure.OWED
-    )
+    held = TransactionFilter(last_on=last_on, basis=report.basis)
+    owed, to_pay = (ReceivableFilter(on=last_on, side=side) for side in (CategoryKind.INCOME, CategoryKind.EXPENSE))
+    cells = {
+        _("Still owed to the association"): ReportCell(report.owed, owed),
+        _("Bills and expense claims to pay"): ReportCell(report.to_pay, to_pay),
+        _("Credits and advances received"): ReportCell(report.credits, replace(held, figure=BookFigure.CREDITS)),
+        _("VAT to pay to the State"): ReportCell(report.vat, replace(held, figure=BookFigure.VAT)),
+        _("Income for a later period"): ReportCell(report.deferred, replace(held, figure=BookFigure.DEFERRED)),
+    }
+    unsettled = tuple(ReportLine(label, (cell,)) for label, cell in cells.items() if cell.amount or cell.filter is owed)
     return [
         ReportTable(_("Account balances"), headers, (*lines, ReportLine(_("Total"), totals, is_total=True))),
         ReportTable(_("To receive and to pay"), headers[1:], unsettled),
@@ -112,15 +115,18 @@ def build_printed_tables(report: FinancialReport) -> list[ReportTable]:
     kept = [
         index for index in range(len(tables[0].headers)) if not index or any(ln.cells[index].amount for ln in lines)
     ]
-    narrowed = (
+    return [*_keep_columns(tables, kept), *build_balance_tables(report)]
+
+
+def _keep_columns(tables: Iterable[ReportTable], kept: Sequence[int]) -> list[ReportTable]:
+    return [
         ReportTable(
             table.title,
             tuple(table.headers[index] for index in kept),
             tuple(line._replace(cells=tuple(line.cells[index] for index in kept)) for line in table.lines),
         )
         for table in tables
-    )
-    return [*narrowed, *build_balance_tables(report)]
+    ]
 
 
 def _build_category_line(report: FinancialReport, row: CategoryFigures) -> ReportLine:

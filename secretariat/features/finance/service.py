@@ -68,6 +68,7 @@ from secretariat.features.finance.queries.receivables import load_receivable_row
 from secretariat.features.finance.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.finance.rows.financial_report import FinancialReport
 from secretariat.features.finance.rules import (
+    STATEMENT_ACCOUNT_KINDS,
     ZERO,
     AccountingBasis,
     AccountKind,
@@ -182,15 +183,21 @@ class FinanceService(BaseService):
                 withdraw_transaction(unit, {"id": transaction_id})
 
     def set_cleared(self, transaction_ids: Collection[int], is_cleared: bool, account_id: int | None = None) -> None:
-        """Tick or untick transactions against a statement; for a transfer, ``account_id`` chooses the side."""
+        """Tick or untick transactions against a statement; a deposited cheque stands for its slip.
+
+        For a transfer, ``account_id`` chooses the side; by default it is the one that a bank statement shows.
+        """
         with self._store.write(N_("Ticked on the statement") if is_cleared else N_("Tick removed")) as unit:
+            at_bank = set(unit.session.scalars(select(Account.id).where(Account.kind.in_(STATEMENT_ACCOUNT_KINDS))))
             for transaction_id in transaction_ids:
                 transaction = unit.get(Transaction, transaction_id)
-                if account_id in (None, transaction.account_id):
-                    transaction.is_cleared = is_cleared
-                    continue
-                for split in unit.session.query(Split).filter_by(transaction_id=transaction_id, account_id=account_id):
-                    split.is_cleared = is_cleared
+                side_ids = at_bank if account_id is None else {account_id}
+                if transaction.slip_id is not None:
+                    transaction, side_ids = unit.get(Transaction, transaction.slip_id), at_bank
+                other = select(Split).where(Split.transaction_id == transaction.id, Split.account_id.in_(side_ids))
+                splits = () if transaction.account_id in side_ids else unit.session.scalars(other).all()
+                for side in splits or (transaction,):
+                    side.is_cleared = is_cleared
 
     def attach_receipt(self, transaction_id: int, receipt: ReceiptFile) -> None:
         """Keep a file with a transaction, or remove it; this is allowed in a locked period."""

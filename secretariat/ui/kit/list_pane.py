@@ -75,6 +75,7 @@ class ListPane(ListWithSidePanel):
             verb=_("Save"),
             drafts=self._context.drafts,
             draft_name=form.draft_name,
+            is_long=True,
         )
         self.show_form(panel, save, then)
 

@@ -73,8 +73,8 @@ class TableColumn:
         )
 
 
-def checkbox_column(is_ticked: Callable[[Any], bool] | None = None) -> TableColumn:
-    """Create a check box column. Its boxes mirror the selection unless ``is_ticked`` is given."""
+def checkbox_column(is_ticked: Callable[[Any], bool | None] | None = None) -> TableColumn:
+    """Create a check box column. Its boxes mirror the selection, or else ``is_ticked``, where None means no box."""
     return TableColumn(
         key="tick", title=lambda: "", text=lambda row: "", kind="tick", width=40, is_sortable=False, value=is_ticked
     )

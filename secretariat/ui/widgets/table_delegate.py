@@ -71,10 +71,10 @@ class CellPainter:
         """Paint one cell according to its column's kind; ``lead`` is the left padding."""
         kind = column.kind
         if kind == "tick":
-            is_ticked = column.value(row) if column.value else is_ticked
-            painter.drawPixmap(
-                left + 12, top + (height - 16) // 2, badge_and_gauge_painting.checkbox_pixmap(is_ticked, self.ratio)
-            )
+            if (tick := column.value(row) if column.value else is_ticked) is not None:
+                painter.drawPixmap(
+                    left + 12, top + (height - 16) // 2, badge_and_gauge_painting.checkbox_pixmap(tick, self.ratio)
+                )
             return
         cell_width = width - lead - PADDING
         if column.paint is not None:

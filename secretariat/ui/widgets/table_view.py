@@ -437,7 +437,7 @@ class TableHeader(QHeaderView):
         model = self._view.rows_model()
         column = model.columns[logical]
         look = theme.current()
-        if column.kind == "tick":
+        if column.kind == "tick" and not column.title():
             if self._view.has_ticks():
                 painter.drawPixmap(
                     rect.left() + 12,

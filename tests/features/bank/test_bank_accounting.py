@@ -415,6 +415,29 @@ def test_a_typed_expense_is_ticked_by_its_line_and_cannot_then_disagree_with_it(
     assert len(app.service(BankService).unmatched_dates()) == 1
 
 
+def test_a_transfer_keeps_the_other_accounts_tick_and_match_when_its_label_changes(app: Application) -> None:
+    cash_id = next(row.id for row in app.finance.accounts() if row.name == "Caisse")
+    splits, of_bank = (
+        (SplitDraft(Decimal(-300), account_id=account_id(app)),),
+        TransactionFilter(account_id=account_id(app)),
+    )
+    transfer_id = app.finance.save_transaction(SaveTransaction(account_id=cash_id, paid_on=THIRD, splits=splits))
+    accept_first_proposals(app, *import_bank_lines(app, "05/05/2027;VERSEMENT ESPECES;;300,00"))
+    (row,) = app.finance.transactions(of_bank)
+    app.finance.save_transaction(
+        SaveTransaction(
+            id=transfer_id,
+            version=row.version,
+            account_id=cash_id,
+            paid_on=row.booked_on,
+            splits=splits,
+            description="Buvette",
+        )
+    )
+    (row,) = app.finance.transactions(of_bank)
+    assert (row.description, row.is_cleared, len(app.service(BankService).unmatched_dates())) == ("Buvette", True, 0)
+
+
 def test_a_line_pays_a_bill(app: Application) -> None:
     category_id = classed(app, 0, CategoryKey.RECEPTIONS).counterpart.category_id
     app.finance.save_receivable(

@@ -20,8 +20,9 @@ from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.finance.models import Receivable, ReceivableAdjustment
 from secretariat.features.finance.queries.entries import load_entries
 from secretariat.features.finance.report_tables import build_printed_tables
+from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
 from secretariat.features.finance.rows.financial_report import FinancialReport
-from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, BookFigure, CategoryKey
+from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, CategoryKey, CategoryKind
 from secretariat.formats.table_reader import read_table
 from tests.helpers.backdating import on_day
 from tests.helpers.club_year import LATER_DAY, add_debt, enter_club_year, find_category, record, settle_debt
@@ -56,10 +57,12 @@ def assert_figures_equal_their_lists(app: Application, report: FinancialReport) 
     for index, table in enumerate(build_printed_tables(report)):
         for line in table.lines:
             for cell in line.cells[-1:] if index == 3 else line.cells:  # an account's list leads to its closing balance
-                if cell.filter is not None:
-                    is_spent = index == 1 or cell.filter.figure is BookFigure.TO_PAY
+                if isinstance(cell.filter, ReceivableFilter):
+                    total = sum(row.balance for row in app.finance.receivables(cell.filter))
+                    assert (-total if cell.filter.side is CategoryKind.EXPENSE else total) == cell.amount, line.label
+                elif cell.filter is not None:
                     total = sum(row.share for row in app.finance.transactions(cell.filter))
-                    assert (-total if is_spent else total) == (cell.amount or 0), line.label
+                    assert (-total if index == 1 else total) == (cell.amount or 0), line.label
 
 
 @pytest.mark.both_databases
@@ -89,6 +92,18 @@ def test_a_credit_is_held_and_is_no_income(club: Application, basis: AccountingB
     report = club.finance.report(2025, basis)
     assert (report.income, report.credits) == (before.income, 30)
     assert_figures_equal_their_lists(club, report)
+
+
+def test_an_accrued_due_is_named_by_its_year_and_says_what_is_paid(club: Application) -> None:
+    partly_paid = next(row for row in club.finance.receivables(ReceivableFilter()) if "Fanny" in row.name)
+    settle_debt(club, partly_paid.id, "15", LATER_DAY)
+    chosen = TransactionFilter(category_id=find_category(club, CategoryKey.DUES), basis=ACCRUAL)
+    labels = {" ".join(row.description.split()) for row in club.finance.transactions(chosen)}
+    assert labels >= {
+        "Anne Aubry · Cotisation 2025-2026 · impayée",
+        "Bruno Blanc · Cotisation 2025-2026 · payée",
+        "Fanny Faure · Cotisation 2025-2026 · reste 25,00 €",
+    }
 
 
 def test_vat_is_held_pro_rata_on_the_cash_basis_and_is_exact_once_all_is_paid(cluster: Application) -> None:

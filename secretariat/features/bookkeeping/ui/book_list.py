@@ -8,7 +8,7 @@ from typing import Protocol, TypeVar
 
 from secretariat.core.locale_formatting import format_money
 from secretariat.features.bookkeeping.transaction_list import TransactionListService
-from secretariat.features.bookkeeping.transaction_rows import BookOverview
+from secretariat.features.bookkeeping.transaction_rows import BookChoices, BookOverview
 from secretariat.features.bookkeeping.ui.transaction_forms import FormSetting
 from secretariat.features.finance.rows import ReceivableRow
 from secretariat.features.finance.rules import CategoryKind
@@ -23,6 +23,7 @@ class BookHost(Protocol):
 
     context: UiContext
     book: BookOverview
+    choices: BookChoices
 
     def prepare_form(self, open_form: Callable[[FormSetting], object]) -> None:
         """Call ``open_form`` once what the forms offer is loaded."""

@@ -18,6 +18,7 @@ from secretariat.core.locale_formatting import format_money, format_short_day_mo
 from secretariat.core.money import get_currency
 from secretariat.core.routes import Route
 from secretariat.features.bookkeeping.report_service import FinancialReportDetail, FinancialReportService
+from secretariat.features.bookkeeping.transaction_routes import ReceivablesRoute
 from secretariat.features.finance.report_tables import (
     ReportCell,
     ReportTable,
@@ -28,6 +29,7 @@ from secretariat.features.finance.report_tables import (
     format_report_title,
 )
 from secretariat.features.finance.routes import FinancialReportRoute, TransactionsRoute
+from secretariat.features.finance.rows import ReceivableFilter
 from secretariat.features.finance.rows.financial_report import FinancialReport
 from secretariat.features.finance.rules import AccountingBasis
 from secretariat.features.meetings.routes import MeetingRoute
@@ -188,8 +190,11 @@ class ReportTablesCard(CardPanel):
         return f"{table.lines[position[1]].label} · {table.headers[position[2]]}"
 
     def _open(self, position: CellPosition) -> None:
-        if (chosen := self._get_cell(position).filter) is not None:
-            self._context.go_to(TransactionsRoute(chosen, self._tables[position[0]].lines[position[1]].label))
+        chosen, table = self._get_cell(position).filter, self._tables[position[0]]
+        if isinstance(chosen, ReceivableFilter):
+            self._context.go_to(ReceivablesRoute(chosen, self._format_name(position)))
+        elif chosen is not None:
+            self._context.go_to(TransactionsRoute(chosen, table.lines[position[1]].label))
 
 
 def _pad(text: QLabel) -> QLabel:
@@ -307,6 +312,19 @@ class FinancialReportPage(Page):
         context, report = self.context, self.detail.report
         if assembly.is_up_to_date:
             context.go_to(MeetingRoute(assembly.id))
+            return
+        years = {"shown": report.format_year(), "approved": report.format_year(assembly.year - report.year)}
+        if (
+            assembly.year != report.year
+            and not assembly.file_name
+            and not context.ask(
+                self,
+                _("Attach the report of {shown}?", shown=years["shown"]),
+                _("This assembly approves the accounts of {approved}, not those of {shown}.", **years),
+                verb=_("Attach anyway"),
+                is_final=False,
+            )
+        ):
             return
         if assembly.file_name not in ("", f"{format_report_title(report)}.pdf") and not context.ask(
             self,

@@ -65,7 +65,7 @@ class ReceivablesList(BookList[ReceivableRow]):
 
     def add_columns(self, columns: Columns[ReceivableRow]) -> None:
         columns.add_name("name", _("Name"), lambda row: row.name, width=180, min_width=110)
-        columns.add_text("label", pgettext("book", "Label"), _describe, width=200, min_width=100, stretch=4)
+        columns.add_text("label", pgettext("book", "Label"), lambda row: row.label, width=200, min_width=100, stretch=4)
         columns.add_text("category", _("Category"), lambda row: row.category, width=150, min_width=80, stretch=2)
         columns.add_date("due_on", _("Payment deadline"), lambda row: row.due_on, width=112)
         for sign, key, title in ((1, "in", pgettext("book", "To receive")), (-1, "out", pgettext("book", "To pay"))):
@@ -90,7 +90,7 @@ class ReceivablesList(BookList[ReceivableRow]):
             _("Paid already"): self.format_amount(abs(row.paid)) if row.paid else "",
             _("Category"): row.category,
         }
-        return RecordSummary(_describe(row), [format_short_date(row.called_on), row.reference], sections)
+        return RecordSummary(row.label, [format_short_date(row.called_on), row.reference], sections)
 
     def list_actions(self, row: ReceivableRow) -> list[MenuItem]:
         def link(text: str, route: Route, is_possible: bool = self.can_write) -> MenuItem:
@@ -153,10 +153,6 @@ class ReceivablesList(BookList[ReceivableRow]):
         if row.kind is ReceivableKind.VAT:
             raise UserError(N_("The VAT follows from your invoices: it cannot be deleted."))
         app.finance.cancel_receivable(row.id)
-
-
-def _describe(row: ReceivableRow) -> str:
-    return row.description or row.reference
 
 
 def _get_balance(sign: int, row: ReceivableRow) -> Decimal | None:

@@ -28,7 +28,7 @@ from secretariat.features.members.rows import PayerRow
 from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
+from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
@@ -222,8 +222,7 @@ class TransactionForm(BookForm):
             settled = self._reopen_receivable(edited, others.pop(0).receivable_id)
         self._kept = [SplitDraft(split.amount, split.receivable_id, None, split.account_id) for split in others]
         self._extra_count = max(len(self._parts) - 1, 0)
-        self._is_expanded = bool(edited and (edited.note or edited.name or any(part.event_id for part in self._parts)))
-        self._is_expanded |= bool(setting.defaults.event_id or self._extra_count)
+        self._is_expanded = bool(self._extra_count or (edited and (edited.note or edited.name)))
         self._add_main_fields(kind, settled)
         self._add_other_fields(kind)
         self.changed.connect(self._suggest_category)
@@ -306,6 +305,9 @@ class TransactionForm(BookForm):
             "receipt", _("Supporting document"), ReceiptButton(self.setting.page, edited.receipt_name if edited else "")
         )
         self._optional_keys = list(self.fields)[first_optional:]
+        event = dict(self.setting.choices.events).get(self._event_id or 0)
+        self.event_text = label(_("Event: {title}", title=event) if event else "", "small", wrap=True)
+        self.add_widget(self.event_text)
         self.more = button(_("More options"), "link", on=self._expand)
         self.split_button = button(_("Split between several categories"), "link", on=self._add_split)
         self.add_widget(wrap_layout(row(self.more, self.split_button, None)))
@@ -334,7 +336,7 @@ class TransactionForm(BookForm):
     def _list_offers(self, owed: Sequence[ReceivableRow]) -> list[tuple[int | None, str]]:
         def describe(debt: ReceivableRow) -> str:
             amount = format_money(abs(debt.balance), self.book.currency)
-            return join_details(amount, debt.description or debt.category, debt.name, debt.reference)
+            return join_details(amount, debt.label, debt.name, debt.reference if debt.description else "")
 
         return [(None, _("Something else")), *((debt.id, describe(debt)) for debt in owed)]
 
@@ -389,6 +391,7 @@ class TransactionForm(BookForm):
                 self.set_required(key, self.value(other_key) is not None)
         for key in self._optional_keys:
             self.show_field(key, self._is_expanded and (key != "event_id" or has_category))
+        self.event_text.setVisible(bool(self.event_text.text()) and has_category and not self._is_expanded)
         self.more.setVisible(not self._is_expanded)
         self.split_button.setVisible(self._is_expanded and self._extra_count < len(self._extra_keys))
 

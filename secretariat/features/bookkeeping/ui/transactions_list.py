@@ -30,6 +30,7 @@ from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, T
 from secretariat.features.finance.rules import (
     ZERO,
     AccountingBasis,
+    AccountKind,
     BookFigure,
     CategoryKind,
     PaymentMethod,
@@ -176,7 +177,7 @@ class TransactionsList(BookList[BookLine]):
             (
                 "unticked",
                 _("Not ticked"),
-                lambda line: line.transaction.is_transaction and not line.transaction.is_cleared,
+                lambda line: line.transaction.is_on_statement and not line.transaction.is_cleared,
             )
         ]
 
@@ -187,7 +188,7 @@ class TransactionsList(BookList[BookLine]):
 
     def add_columns(self, columns: Columns[BookLine]) -> None:
         columns.add_date("date", _("Date"), lambda line: line.transaction.booked_on, width=112)
-        columns.add_name("label", pgettext("book", "Label"), _format_label, width=240, min_width=120)
+        columns.add_name("label", pgettext("book", "Label"), self._format_label, width=240, min_width=120)
         columns.add_text("category", _("Category"), self._format_category, width=170, min_width=90, stretch=1)
         columns.add_text("account", _("Account"), _format_accounts, width=140, min_width=80, stretch=1)
         for key, title in (("income", pgettext("transaction", "Income")), ("expense", pgettext("book", "Expense"))):
@@ -199,14 +200,35 @@ class TransactionsList(BookList[BookLine]):
                 kind="amount",
                 width=116,
             )
-        columns.append(replace(checkbox_column(self.is_ticked), tip=lambda _line: _("Seen on the statement")))
+        ticks = replace(checkbox_column(self._get_tick), title=lambda: pgettext("statement", "Ticked"), width=72)
+        columns.append(replace(ticks, tip=lambda _line: _("Seen on the statement")))
 
     def _format_side(self, key: str, line: BookLine) -> str:
         return self.format_amount(amount) if (amount := _get_amount(key, line)) else ""
 
+    def _name_transfer(self, row: TransactionRow) -> tuple[str, str]:
+        """Return the default label of a transfer, and a shorter name with its amount."""
+        amount = self.format_amount(abs(row.amount))
+        kinds = {account.id: account.kind for account in self.host.book.accounts}
+        ends = (row.account_id, row.splits[0].account_id)[:: -1 if row.amount > 0 else 1]
+        source, target = (kinds.get(account_id or 0) for account_id in ends)
+        if source is AccountKind.CHEQUES:
+            return _("Cheque deposit"), pgettext("cheques", "Deposit of {amount}", amount=amount)
+        if source is AccountKind.CASH and target is not AccountKind.CASH:
+            return _("Cash deposit"), pgettext("cash", "Deposit of {amount}", amount=amount)
+        if target is AccountKind.CASH and source is not AccountKind.CASH:
+            return _("Cash withdrawal"), _("Withdrawal of {amount}", amount=amount)
+        return _("Transfer between your accounts"), _("Transfer of {amount}", amount=amount)
+
+    def _format_label(self, line: BookLine) -> str:
+        row = line.transaction
+        text = row.description if row.name in row.description else join_details(row.description, row.name)
+        text = text or (self._name_transfer(row)[0] if row.is_transfer else row.destinations)
+        return join_details(text, pgettext("payment", "Bounced")) if row.is_bounced else text
+
     def _format_category(self, line: BookLine) -> str:
         if (row := line.transaction).is_transfer:
-            return _("Transfer of {amount}", amount=self.format_amount(abs(row.amount)))
+            return self._name_transfer(row)[1]
         return row.destinations
 
     def format_footer(self, rows: Sequence[BookLine]) -> str:
@@ -227,6 +249,7 @@ class TransactionsList(BookList[BookLine]):
         transaction = row.transaction
         amount = self.format_amount(abs(transaction.amount))
         subtitles = [format_short_date(transaction.booked_on), amount, transaction.number]
+        subtitles += [pgettext("payment", "Bounced")] if transaction.is_bounced else []
         if not transaction.is_transaction:
             return RecordSummary(transaction.description, subtitles, {_("Category"): transaction.destinations})
         sign = -1 if transaction.amount < 0 else 1
@@ -236,10 +259,14 @@ class TransactionsList(BookList[BookLine]):
             )
             for split in transaction.splits
         )
+        events = (
+            text for id_, text in self.host.choices.events if any(split.event_id == id_ for split in transaction.splits)
+        )
         sections = {
             _("Received from") if transaction.amount > 0 else _("Paid to"): transaction.name,
             _("Account"): _format_accounts(row),
             _("Category"): "" if transaction.is_transfer else "\n".join(parts),
+            _("Event"): "\n".join(events),
             _("Cheque number"): transaction.cheque_number,
             _("Supporting document"): transaction.receipt_name,
             _("Note"): transaction.note,
@@ -345,16 +372,21 @@ class TransactionsList(BookList[BookLine]):
             raise UserError(N_("This line is not a transaction. Open it to change it."))
         app.finance.delete_transactions([row.id])
 
+    def _get_tick(self, line: BookLine) -> bool | None:
+        """Return a line's tick, or None if no statement can show it, such as a cheque in hand."""
+        row = line.transaction
+        if line.id in self._ticks:
+            return self._ticks[line.id][1]
+        is_of_account = row.is_transaction and self._listing.cleared_balance is not None
+        return row.is_cleared if row.is_cleared or row.is_on_statement or row.slip_number or is_of_account else None
+
     def is_ticked(self, row: BookLine) -> bool:
-        if row.id in self._ticks:
-            return self._ticks[row.id][1]
-        return row.transaction.is_cleared
+        """Count a line without a box as ticked, so that Ctrl+A can untick the others."""
+        return self._get_tick(row) is not False
 
     def _tick(self, lines: Sequence[BookLine], is_ticked: bool) -> None:
         """Save ticks, and show them at once so that the user can go down a statement without waiting."""
-        rows = [
-            line.transaction for line in lines if line.transaction.is_transaction and self.is_ticked(line) != is_ticked
-        ]
+        rows = [line.transaction for line in lines if self._get_tick(line) not in (None, is_ticked)]
         if not rows or not self.can_write:
             return
         if len(rows) > 1:
@@ -407,13 +439,7 @@ def _is_edited_here(row: TransactionRow) -> bool:
     return row.kind in _PLAIN_KINDS and not row.is_cancelled and not (of_dues and row.number)
 
 
-def _format_label(line: BookLine) -> str:
-    row = line.transaction
-    text = row.description if row.name in row.description else join_details(row.description, row.name)
-    return text or (_("Transfer between your accounts") if row.is_transfer else row.destinations)
-
-
 def _format_accounts(line: BookLine) -> str:
     if not (row := line.transaction).is_transfer:
-        return row.account
+        return _("Slip {number}", number=row.slip_number) if row.slip_number else row.account
     return " → ".join((row.destinations, row.account) if row.amount > 0 else (row.account, row.destinations))

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QSize, Qt
+from PySide6.QtGui import QHideEvent, QShowEvent
 from PySide6.QtWidgets import QPlainTextEdit, QPushButton, QWidget
 
 from secretariat.core.i18n import _, pgettext
@@ -33,7 +34,7 @@ from secretariat.features.bookkeeping.ui.transaction_forms import FormSetting
 from secretariat.features.bookkeeping.ui.transactions_list import TransactionsList
 from secretariat.features.dues.routes import NewDepositSlipRoute
 from secretariat.features.finance.routes import NewTransactionRoute, TransactionsRoute
-from secretariat.features.finance.rows import AccountRow, ReceivableRow, TransactionFilter
+from secretariat.features.finance.rows import AccountRow, ReceivableFilter, ReceivableRow, TransactionFilter
 from secretariat.features.finance.rules import AccountKind, CategoryKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -65,8 +66,9 @@ class TransactionsPage(Page):
         super().__init__(parent)
         self.context, self._can_write = context, not context.opened.store.is_read_only
         self.book = BookOverview(currency=EUR, accounts=(), categories=(), owed=(), first_on=None, conversion_notes=())
-        self._choices = BookChoices(payers=(), events=())
+        self.choices = BookChoices(payers=(), events=())
         self._shown_accounts: list[AccountRow] = []
+        self._has_route_filter = self._was_left = False
         self.transactions, self.receivables = TransactionsList(self), ReceivablesList(self)
         self.accounts, self.categories = AccountsList(self), FinanceCategoriesList(self)
         self._lists: dict[str, BookList[Any]] = {
@@ -109,7 +111,11 @@ class TransactionsPage(Page):
         return top
 
     def _build_switch(self) -> Panel:
-        self.choice = SegmentedControl([(key, _(page.title)) for key, page in self._lists.items()], name=_("Lists"))
+        # « Opérations » and « Comptes » already name the tabs above.
+        names = {key: _(page.title) for key, page in self._lists.items()}
+        names |= {"transactions": _("List"), "accounts": pgettext("accounts", "Balances")}
+        self.choice = SegmentedControl(list(names.items()), name=_("Lists"))
+        self.cleared_balance = label("", "strong")
         self.choice.chosen.connect(self._show_current_list)
         start = self.receivables.start
         self._list_buttons = {
@@ -126,7 +132,7 @@ class TransactionsPage(Page):
         self.opening_strip.add_action(self.opening_button)
         switch = Panel("window", margins=(16, 8, 16, 4))
         buttons = (new_button for group in self._list_buttons.values() for new_button in group)
-        switch.add(self.notes_strip, self.opening_strip, row(self.choice, None, *buttons))
+        switch.add(self.notes_strip, self.opening_strip, row(self.choice, None, self.cleared_balance, *buttons))
         for strip in (self.notes_strip, self.opening_strip):
             strip.hide()
         return switch
@@ -137,16 +143,20 @@ class TransactionsPage(Page):
 
     def _show_current_list(self) -> None:
         self._stack.setCurrentWidget(self.current_list)
+        self.cleared_balance.setVisible(self.current_list is self.transactions)
         for key, buttons in self._list_buttons.items():
             for list_button in buttons:
                 list_button.setVisible(key == self.choice.current())
 
     def _keep_choices(self, choices: BookChoices) -> None:
-        self._choices = choices
+        self.choices = choices
 
     def _show_book(self, book: BookOverview) -> None:
         self.book = book
         self._show_balances()
+        if (bank := book.find_account(AccountKind.BANK)) is not None:
+            amount = format_money(book.cleared_balance, book.currency)
+            self.cleared_balance.setText(_("Ticked balance ({account}): {amount}", account=bank.name, amount=amount))
         for shown in (self.transactions, self.receivables, self.accounts, self.categories):
             shown.show_book()
         count = len(book.conversion_notes)
@@ -183,7 +193,7 @@ class TransactionsPage(Page):
 
     def _show_account(self, account_id: int) -> None:
         self.choice.choose("transactions")
-        chosen = self.transactions.filter
+        chosen, self._has_route_filter = self.transactions.filter, False
         self.transactions.set_filter(
             TransactionFilter(first_on=chosen.first_on, last_on=chosen.last_on, account_id=account_id)
         )
@@ -206,7 +216,7 @@ class TransactionsPage(Page):
             setting = FormSetting(
                 page=self,
                 book=self.book,
-                choices=self._choices,
+                choices=self.choices,
                 on=(is_listed and self.transactions.last_date) or self.context.today(),
                 defaults=self.transactions.filter if is_listed else TransactionFilter(),
                 labels=labels,
@@ -235,7 +245,29 @@ class TransactionsPage(Page):
 
     # Page interface
 
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        self._was_left |= not event.spontaneous()  # not a minimised window
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Drop the filter that another page asked for, once the user has left and come back."""
+        super().showEvent(event)
+        if self._was_left and self._has_route_filter and self.current_list.pane.form() is None:
+            self._drop_route_filter()
+        self._was_left = False
+
+    def _drop_route_filter(self) -> None:
+        self._has_route_filter = False
+        self.receivables.set_filter(ReceivableFilter())
+        self.transactions.show_route(TransactionsRoute())
+        self.choice.choose("transactions")
+
     def go_to(self, route: Route) -> None:
+        if self._was_left and self._has_route_filter:
+            self._drop_route_filter()
+        if isinstance(route, (TransactionsRoute, ReceivablesRoute)):
+            self._has_route_filter |= route.filter not in (TransactionFilter(), ReceivableFilter())
+        self._was_left = False
         match route:
             case TransactionsRoute():
                 self.choice.choose("transactions")

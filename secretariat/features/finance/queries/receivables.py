@@ -7,12 +7,14 @@ from datetime import date
 from sqlalchemy import ColumnElement
 from sqlalchemy.orm import Session
 
+from secretariat.core.locale_formatting import format_year_containing
+from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.finance.models import Receivable
 from secretariat.features.finance.queries.accounts import load_category_rows
 from secretariat.features.finance.queries.invoices import build_due_date
 from secretariat.features.finance.queries.receivable_balances import BalanceSql
 from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow
-from secretariat.features.finance.rules import LATEST, ReceivableKind
+from secretariat.features.finance.rules import LATEST, CategoryKind, ReceivableKind
 from secretariat.features.members.models import Party
 
 
@@ -29,6 +31,11 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
     )
     if chosen.is_open:
         query = query.where(balances.balance != 0)
+    if chosen.side is CategoryKind.INCOME:
+        query = query.where(balances.balance > 0, balances.amount > 0)
+    elif chosen.side is CategoryKind.EXPENSE:
+        query = query.where(balances.balance < 0, balances.amount < 0)
+    month = load_year_starting_in(session, 2000).starts_on.month  # the same in every year
     categories = {category.id: category.name for category in load_category_rows(session)}
     return tuple(
         ReceivableRow(
@@ -48,6 +55,7 @@ def load_receivable_rows(session: Session, chosen: ReceivableFilter) -> tuple[Re
             is_cancelled=receivable.cancelled_on is not None and receivable.cancelled_on <= on,
             amount=amount,
             paid=paid,
+            year=format_year_containing(receivable.starts_on, month) if receivable.kind is ReceivableKind.DUE else "",
         )
         for receivable, name, amount, paid, due_on in session.execute(query)
     )

@@ -12,7 +12,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency
 from secretariat.core.text_normalization import search_key
@@ -22,11 +22,19 @@ from secretariat.features.finance.models import Account, FinanceCategory, Receiv
 from secretariat.features.finance.queries.accounts import load_account_balances
 from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
 from secretariat.features.finance.queries.entries import load_entries
-from secretariat.features.finance.queries.receivables import load_unsettled_rows
-from secretariat.features.finance.rows import SplitRow, TransactionFilter, TransactionRow
+from secretariat.features.finance.queries.receivables import load_receivable_rows
+from secretariat.features.finance.rows import (
+    ReceivableFilter,
+    ReceivableRow,
+    SplitRow,
+    TransactionFilter,
+    TransactionRow,
+)
 from secretariat.features.finance.rules import (
     LATEST,
+    STATEMENT_ACCOUNT_KINDS,
     ZERO,
+    AccountKind,
     BookFigure,
     PaymentMethod,
     PaymentReversal,
@@ -60,8 +68,7 @@ def load_transaction_rows(session: Session, chosen: TransactionFilter) -> tuple[
         return _load_rows(session, chosen)
     if chosen.figure is BookFigure.BALANCE:
         return (*_load_rows(session, chosen), _load_opening_row(session, chosen))
-    rows = _load_unsettled_rows if chosen.figure in (BookFigure.OWED, BookFigure.TO_PAY) else _load_entry_rows
-    return tuple(sorted(rows(session, chosen), key=lambda row: (row.booked_on, abs(row.id)), reverse=True))
+    return tuple(sorted(_load_entry_rows(session, chosen), key=lambda row: (row.booked_on, abs(row.id)), reverse=True))
 
 
 def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[TransactionRow]:
@@ -73,6 +80,9 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
     names = dict(session.execute(select(Party.id, Party.name)).all())
     first_on, last_on = chosen.first_on or date.min, chosen.last_on or LATEST
     entries = load_entries(session, chosen.basis, last_on, first_on=first_on, category_ids=category_ids)
+    owed_ids = tuple({entry.receivable_id for entry in entries if entry.receivable_id is not None})
+    of_entries = ReceivableFilter(is_open=False, ids=owed_ids if len(owed_ids) <= _MOST_IDS else None)
+    owed = {row.id: row for row in load_receivable_rows(session, of_entries)} if owed_ids else {}
     for index, entry in enumerate(entries, start=1):
         postings = [
             posting
@@ -86,7 +96,10 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
             continue
         name = names.get(entry.party_id or 0, entry.name)
         category_id = postings[0].target.id if postings[0].target.kind is TargetKind.CATEGORY else None
-        label = " · ".join(filter(None, (name, entry.description, _(_CAUSE_LABELS[entry.cause]))))
+        debt, state = owed.get(entry.receivable_id or 0), _(_CAUSE_LABELS[entry.cause])
+        if debt is not None and entry.cause in (EntryCause.CALLED, EntryCause.BEGUN):
+            state = _describe_settlement(debt, currency)
+        label = " · ".join(filter(None, (name, debt.label if debt else entry.description, state)))
         row = _build_derived_row(-index, entry.on, label, share, currency, number=entry.voucher, name=name)
         destination = categories[category_id].display_name if category_id else ""
         rows.append(_link_to_receivable(row, entry.party_id, entry.receivable_id, category_id, destination))
@@ -95,16 +108,15 @@ def _load_entry_rows(session: Session, chosen: TransactionFilter) -> list[Transa
     return [*rows, *(replace(row, share=shares[row.id]) for row in _load_rows(session, chosen) if row.id in shares)]
 
 
-def _load_unsettled_rows(session: Session, chosen: TransactionFilter) -> list[TransactionRow]:
-    currency, rows = load_currency(session), []
-    for owed in load_unsettled_rows(session, chosen.last_on or LATEST):
-        if (owed.balance > 0) == (chosen.figure is BookFigure.OWED):
-            label = " · ".join(filter(None, (owed.name, owed.description)))
-            row = _build_derived_row(
-                -owed.id, owed.called_on, label, owed.balance, currency, number=owed.reference, name=owed.name
-            )
-            rows.append(_link_to_receivable(row, owed.party_id, owed.id, owed.category_id, owed.category))
-    return rows
+def _describe_settlement(debt: ReceivableRow, currency: Currency) -> str:
+    """Say how much of a debt is paid by now."""
+    if debt.is_cancelled or not debt.amount:
+        return _("no longer owed")
+    if debt.balance * debt.amount <= 0:
+        return pgettext("amount owed", "paid")
+    if debt.paid:
+        return _("{amount} left", amount=format_money(abs(debt.balance), currency))
+    return pgettext("amount owed", "unpaid")
 
 
 def _load_opening_row(session: Session, chosen: TransactionFilter) -> TransactionRow:
@@ -161,19 +173,24 @@ def _link_to_receivable(
 
 
 def _load_rows(session: Session, chosen: TransactionFilter) -> tuple[TransactionRow, ...]:
-    accounts = {account.id: account.display_name for account in session.scalars(select(Account))}
+    all_accounts = session.scalars(select(Account)).all()
+    accounts = {account.id: account.display_name for account in all_accounts}
+    kinds = (*STATEMENT_ACCOUNT_KINDS, AccountKind.ONLINE) if chosen.account_id else STATEMENT_ACCOUNT_KINDS
+    with_statement = {account.id for account in all_accounts if account.kind in kinds}
     categories = {category.id: category for category in session.scalars(select(FinanceCategory))}
     category_ids = _list_category_ids(chosen, categories.values())
     split_conditions = _build_split_conditions(chosen, category_ids)
     conditions = _build_conditions(chosen, split_conditions)
     splits: defaultdict[int, list[SplitRow]] = defaultdict(list)
     shares: defaultdict[int, Decimal] = defaultdict(lambda: ZERO)
-    other_ticks: dict[int, bool] = {}
+    other_ticks: dict[int, tuple[int, bool]] = {}  # by transaction, the other account and its tick
     for row in session.execute(_select_split_rows(split_conditions).where(*conditions)):
         splits[row.transaction_id].append(_build_split_row(row, accounts, categories))
-        if chosen.account_id is not None and row.account_id == chosen.account_id:
+        if chosen.account_id is None and row.account_id in with_statement and row.own_account_id not in with_statement:
+            other_ticks[row.transaction_id] = row.account_id, row.is_cleared
+        elif chosen.account_id is not None and row.account_id == chosen.account_id:
             shares[row.transaction_id] -= row.amount
-            other_ticks[row.transaction_id] = row.is_cleared
+            other_ticks[row.transaction_id] = row.account_id, row.is_cleared
         elif row.is_chosen and (row.account_id is None or chosen.account_id is not None):
             is_own = chosen.account_id in (None, row.own_account_id)
             shares[row.transaction_id] += row.amount if is_own else ZERO
@@ -181,6 +198,7 @@ def _load_rows(session: Session, chosen: TransactionFilter) -> tuple[Transaction
     for row in session.execute(_select_transactions().where(*conditions)):
         name, parts = row.party_name or row.payer, tuple(splits[row.id])
         description = row.description or _describe(row, name)
+        ticked_id, is_cleared = other_ticks.get(row.id, (row.account_id, row.is_cleared))
         rows.append(
             TransactionRow(
                 id=row.id,
@@ -202,7 +220,10 @@ def _load_rows(session: Session, chosen: TransactionFilter) -> tuple[Transaction
                 note=row.note,
                 payment_id=row.payment_id,
                 is_cancelled=row.cancelled_on is not None,
-                is_cleared=other_ticks.get(row.id, row.is_cleared),
+                is_cleared=row.is_slip_cleared if row.slip_number else is_cleared,
+                is_on_statement=ticked_id in with_statement and not row.slip_number,
+                is_bounced=row.payment_id is None and row.ending is PaymentReversal.BOUNCED,
+                slip_number=row.slip_number or "",
                 receipt_name=row.receipt_name,
                 search_key=search_key(
                     description,
@@ -301,32 +322,36 @@ def _select_split_rows(split_conditions: list[ColumnElement[bool]]) -> Select[An
 
 
 def _select_transactions() -> Select[Any]:
-    original = alias(Transaction, "original")
+    original, slip = alias(Transaction, "original"), alias(Transaction, "slip")
+    columns: tuple[Any, ...] = (
+        Transaction.id,
+        Transaction.version,
+        Transaction.kind,
+        Transaction.number,
+        Transaction.booked_on,
+        Transaction.description,
+        Transaction.account_id,
+        Transaction.amount,
+        Transaction.method,
+        Transaction.note,
+        Transaction.payment_id,
+        Transaction.cancelled_on,
+        Transaction.is_cleared,
+        Transaction.receipt_name,
+        original.party_id,
+        original.payer,
+        original.cheque_number,
+        original.bank,
+        original.ending,
+        Party.name.label("party_name"),
+        slip.number.label("slip_number"),
+        slip.is_cleared.label("is_slip_cleared"),
+    )
     return (
-        select(
-            Transaction.id,
-            Transaction.version,
-            Transaction.kind,
-            Transaction.number,
-            Transaction.booked_on,
-            Transaction.description,
-            Transaction.account_id,
-            Transaction.amount,
-            Transaction.method,
-            Transaction.note,
-            Transaction.payment_id,
-            Transaction.cancelled_on,
-            Transaction.is_cleared,
-            Transaction.receipt_name,
-            original.party_id,
-            original.payer,
-            original.cheque_number,
-            original.bank,
-            original.ending,
-            Party.name.label("party_name"),
-        )
+        select(*columns)
         .join(original, original.id == original_payment_id())
         .outerjoin(Party, Party.id == original.party_id)
+        .outerjoin(slip, slip.id == Transaction.slip_id)
         .order_by(Transaction.booked_on.desc(), Transaction.id.desc())
     )
 

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
+from secretariat.core.i18n import pgettext
 from secretariat.features.finance.rules import (
     ZERO,
     AccountingBasis,
@@ -94,8 +95,9 @@ class TransactionRow:
     """Hold a transaction as it was entered, and its signed ``share`` in the filter that selected it.
 
     The share is the part in the chosen category, event or grant, or the movement of the chosen account; otherwise it is
-    the amount less any transfer. ``is_cleared`` is the tick of the chosen account. In a figure of the financial
-    report, a row with a negative ``id`` is no transaction: it is an amount owed or an opening balance.
+    the amount less any transfer. ``is_cleared`` is the tick of the chosen account, or else of the bank's side; a
+    cheque has the tick of its deposit slip. ``is_on_statement`` means that a statement shows it as a line of its own.
+    In a figure of the financial report, a row with a negative ``id`` is an amount owed or an opening balance.
     """
 
     id: int
@@ -120,6 +122,9 @@ class TransactionRow:
     is_cleared: bool
     receipt_name: str
     search_key: str
+    slip_number: str = ""
+    is_bounced: bool = False
+    is_on_statement: bool = False
 
     @property
     def is_transaction(self) -> bool:
@@ -137,10 +142,14 @@ class TransactionRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReceivableFilter:
-    """Select receivables, credits and VAT apart, with their balances on a date (by default the latest)."""
+    """Select receivables, credits and VAT apart, with their balances on a date (by default the latest).
+
+    ``side`` keeps only what is still to receive (income) or to pay (expense), without overpayments.
+    """
 
     on: date | None = None
     is_open: bool = True
+    side: CategoryKind | None = None
     kinds: tuple[ReceivableKind, ...] | None = None
     party_id: int | None = None
     event_id: int | None = None
@@ -168,6 +177,12 @@ class ReceivableRow:
     is_cancelled: bool
     amount: Decimal
     paid: Decimal
+    year: str = ""  # of a due
+
+    @property
+    def label(self) -> str:
+        dues = pgettext("column", "Dues {year}", year=self.year) if self.year else ""
+        return self.description or dues or self.reference
 
     @property
     def balance(self) -> Decimal:

@@ -24,6 +24,10 @@ class AccountKind(TextChoices):
     CHEQUES = "cheques", N_("Cheques to be banked")
 
 
+STATEMENT_ACCOUNT_KINDS = (AccountKind.BANK, AccountKind.SAVINGS)
+"""The accounts for which a bank sends statements."""
+
+
 class AccountingBasis(enum.StrEnum):
     """List the dates on which income and expenses count: when money moves, or when it comes to be owed."""
 
@@ -36,8 +40,6 @@ class BookFigure(enum.StrEnum):
 
     RESULT = "result"
     BALANCE = "balance"  # of an account
-    OWED = "owed"
-    TO_PAY = "to_pay"
     CREDITS = "credits"
     VAT = "vat"
     DEFERRED = "deferred"

@@ -52,6 +52,43 @@ def test_switching_the_basis_changes_the_result_and_the_explanation(
     assert "même impayées" in page.basis_text.text()
 
 
+def test_what_is_owed_opens_its_list_and_a_figures_filter_ends_when_the_page_is_left(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    assert not any("2024-2025" in cell.accessibleName() for cell in page.results.cells.values())
+    find_cell(page, "Cotisations · 2025-2026").click()
+    settle(window)
+    book = window.current_page()
+    assert book.transactions.filter.category_id is not None
+    window.go_to(FinancialReportRoute(2025))
+    window.subtabs.buttons[0].click()
+    settle(window)
+    assert (window.current_page(), book.transactions.filter.category_id) == (book, None)
+    window.go_to(FinancialReportRoute(2025))
+    settle(window)
+    page.balances.cells[1, 0, 0].click()
+    settle(window)
+    assert [(row.label, row.balance) for row in book.current_list.rows] == [("Cotisation 2025-2026", 40)] * 2
+
+
+def test_the_report_of_a_year_that_the_assembly_does_not_approve_is_attached_only_if_confirmed(
+    window: MainWindow, page: FinancialReportPage
+) -> None:
+    app, questions = window.context.opened, []
+    meeting_id = app.meetings.save_meeting(
+        SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20))
+    )
+    year = app.reports.reporting_year(meeting_id)
+    page.show_year(year + 1)
+    settle(window)
+    for answer in (False, True):
+        window.context.ask = lambda _parent, _title, text, answer=answer, **_options: questions.append(text) or answer
+        page.attach_to_assembly()
+        settle(window)
+        assert any(document.digest for document in app.meetings.detail(meeting_id).documents) is answer
+    assert f"approuve les comptes de {year}-{year + 1}" in questions[0]
+
+
 def test_enter_saves_a_budget_and_goes_down_the_column(window: MainWindow, page: FinancialReportPage) -> None:
     window.activateWindow()
     page.all_button.click()

@@ -93,10 +93,10 @@ def test_opening_balances_are_asked_for_until_given_and_are_one_undo_step(book: 
 def test_ticks_give_the_balance_of_the_statement_and_each_side_of_a_transfer_has_its_own(book: BookDriver) -> None:
     add_rent(book, 600)
     book.record(book.page.transfer_button, amount="300")
-    assert book.lines("category", "account", "income")[0] == "Virement de 300 Caisse → Banque –"
+    assert book.lines("label", "category", "account", "income")[0] == "Dépôt d’espèces Dépôt de 300 Caisse → Banque –"
     show_book(book.window, TransactionsRoute(TransactionFilter(account_id=1)))
     assert book.footer().startswith("Solde pointé : 0 · Entrées : 300 · Sorties : 600")
-    book.select("Virement")
+    book.select("Dépôt")
     book.hands.press("Space")
     assert book.footer().startswith("Solde pointé : 300 ")
     table, model = book.page.transactions.list.table, book.page.transactions.list.model
@@ -184,6 +184,22 @@ def test_an_expense_is_split_for_an_event_with_a_new_category_and_a_receipt(
     assert (corrected.splits, corrected.description) == (row.splits, "Courses")
     book.run_action("Courses", "Ouvrir le justificatif")
     assert Path(opened[0].toLocalFile()).read_bytes() == b"scan"
+
+
+def test_an_expense_of_an_event_takes_the_usual_five_fields_and_names_its_event(book: BookDriver) -> None:
+    event = CreateEvent(title="Concert", starts_on=TODAY, starts=time(20), ends_on=TODAY, ends=time(22))
+    chosen = TransactionFilter(event_id=book.app.events.create_event(event))
+    book.window.resize(1366, 700)
+    settle(book.window)
+    show_book(book.window, NewTransactionRoute(chosen, "Concert"))
+    assert "Concert" in labels(book.form)
+    assert not book.page.transactions.pane.form().submit_button.visibleRegion().isEmpty()
+    for text in ("12/03", "58", "Buffet", "Loy", "B"):
+        book.hands.type(text)
+        book.hands.press("Return")
+    assert len(book.app.finance.transactions(chosen)) == 1
+    book.select("Buffet")
+    assert "Concert" in labels(book.page.transactions.inspector)
 
 
 def test_a_figure_of_the_report_lists_what_makes_it_and_its_chip_can_be_removed(book: BookDriver) -> None:

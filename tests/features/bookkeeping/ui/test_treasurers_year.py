@@ -17,6 +17,7 @@ from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.book_driver import TODAY, BookDriver, show_book
 from tests.helpers.ui.forms import close_dialogs
 from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.treasurer_driver import simplify_amounts
 
 # Each member's rate, then what was paid and into which account.
 MEMBERS = {
@@ -83,6 +84,16 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
 
     assert book.balances() == "1053,60 · 3472 · 61,70"
     assert book.footer().endswith("Recettes : 1164 · Dépenses : 821,70 · Différence : 342,30")
+    assert {"Ana Roy · Impayé", "Bea Roy"} <= set(book.lines("label"))
+    (slip,) = app.dues.deposit_slips()
+    assert f"Bea Roy Remise {slip.number}" in book.lines("label", "account")
+    for text in ("Remise de 257", "Dépôt d’espèces"):
+        book.select(text)
+        hands.press("Space")
+    assert simplify_amounts(page.cleared_balance.text()) == "Solde pointé (Banque) : 1757"
+    assert book.select("Bea").transaction.is_cleared
+    page.transactions.list.select_filter("unticked")
+    assert set(book.lines("account")) == {"Banque", "Livret d’épargne", "Banque → Livret d’épargne"}
     report = app.finance.report()
     assert (report.income, report.expenses, report.owed) == (1164, Decimal("821.70"), 80)
     assert app.finance.report(basis=AccountingBasis.ACCRUAL).result == Decimal("422.30")
