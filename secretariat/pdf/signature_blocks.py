@@ -20,11 +20,15 @@ _PER_ROW = 3
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DocumentSignatory:
-    """Hold a signatory's role, name and optional signature picture (PNG or JPEG)."""
+    """Hold a signatory's role, name and optional signature picture (PNG or JPEG).
+
+    With ``must_sign``, a place to sign by hand is marked if there is no picture.
+    """
 
     role: str
     name: str
     image: bytes | None = None
+    must_sign: bool = False
 
 
 def build_signature_strips(
@@ -50,6 +54,10 @@ def build_signature_strips(
                 used = min(_PICTURE_HEIGHT, _PICTURE_WIDTH * high_px / wide_px)
                 alt_text = _("Signature of {name}", name=person.name or person.role)
                 pictures.append(PlacedPicture(name, x, baseline - 2.5, used * wide_px / high_px, used, alt_text))
+            elif person.must_sign:
+                (line,) = break_lines(_("Signature:"), 10.0, wide - 4, Face.REGULAR)
+                texts.append(PlacedText(x, baseline, line, 10.0, INK, PARAGRAPH))
+                used = max(used, _PICTURE_HEIGHT)
             deepest = max(deepest, baseline - 2.5 + used)
         strips += [gap(4.0), Strip(deepest + 1.0, tuple(texts), tuple(pictures))]
     return strips

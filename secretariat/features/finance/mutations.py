@@ -223,6 +223,10 @@ def delete_reallocations(unit: WriteUnit, payment: Transaction, since: date = da
         delete_transaction(unit, reallocation)
 
 
+class CreditedChequeError(UserError):
+    """Raised when cancelling a cheque would take out of the bank money that never left it."""
+
+
 def reverse_payment(
     unit: WriteUnit,
     payment: Payment,
@@ -235,15 +239,22 @@ def reverse_payment(
 
     There is none, and the payment counts on no date, if it is a held cheque, has no ``ended_on``, or was a mistake from
     the start and is on no deposit slip. The date is never before a refund or the cheque's deposit. Raises
-    ``PartlyRefundedError`` if the payment is fully refunded, or has a refund and no ``ending``.
+    ``PartlyRefundedError`` if the payment is fully refunded, or has a refund and no ``ending``, and
+    ``CreditedChequeError`` for a mistake on a slip that the bank has credited.
     """
     session = unit.session
     refunds = session.scalars(select(Refund).where(Refund.payment_id == payment.id)).all()
     rest = sum((refund.amount for refund in refunds), payment.amount)
     if ending is None or not rest:
         check_not_refunded(session, [payment.id])
-    payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
     slip = None if payment.slip_id is None else unit.get(DepositSlip, payment.slip_id)
+    if ending is None and slip is not None and slip.is_cleared:
+        message = N_(
+            "The bank has credited this cheque with the slip {number}: it is no mistake. Change its member, or say "
+            "that it came back unpaid."
+        )
+        raise CreditedChequeError(message, number=slip.number)
+    payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
     if ended_on is None or payment.booked_on is None or (not (ending or slip) and ended_on <= payment.booked_on):
         delete_reallocations(unit, payment)
         set_booking_date(unit, payment, None)

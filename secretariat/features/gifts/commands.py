@@ -9,12 +9,14 @@ from decimal import Decimal
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.core.identifier_validation import check_email
+from secretariat.core.identifier_validation import check_email, check_rna
 from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.gifts.rows import DonorDetails
 from secretariat.features.gifts.rules import BeneficiaryQuality
+
+ASSOCIATION_FIELDS = ("purpose", "street", "postcode", "city", "rna")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,21 +45,32 @@ class RecordGift:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveEntitlement:
-    """State whether the association may issue tax receipts, and what they say about it."""
+    """State whether the association may issue tax receipts, and what they say about it.
+
+    ``ASSOCIATION_FIELDS`` are saved to the association, which keeps its value for those that are None.
+    """
 
     version: int | None = None
     is_confirmed: bool
     quality: BeneficiaryQuality
     decree: str = ""
-    purpose: str
     signatory_name: str
     signatory_title: str
+    purpose: str | None = None
+    street: str | None = None
+    postcode: str | None = None
+    city: str | None = None
+    rna: str | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.collapse_all_spaces()
+        check.collapse_all_spaces("purpose")
         check.parse_choice("quality", BeneficiaryQuality)
-        check.require("purpose")
+        for field in ASSOCIATION_FIELDS:
+            if self.is_confirmed and getattr(self, field) is not None:
+                check.require(field)
+        check.parse("postcode", check_postcode)
+        check.parse("rna", lambda text: check_rna(text)[0])
         check.require("signatory_name")
         check.require("signatory_title")
         if self.quality is BeneficiaryQuality.PUBLIC_UTILITY:

@@ -52,7 +52,9 @@ class TaxReceiptLetters(LetterCorrespondence):
             text = f"<b>{notice.format(date=format_date(receipt.cancelled_on))}</b>"
             parts = (LetterParagraphs(paragraphs=(text,), is_boxed=True),)
         images = (row.signature for row in self.stationery.signatories if row.name == issuer.signatory_name)
-        signatory = DocumentSignatory(role=issuer.signatory_title, name=issuer.signatory_name, image=next(images, None))
+        signatory = DocumentSignatory(
+            role=issuer.signatory_title, name=issuer.signatory_name, image=next(images, None), must_sign=True
+        )
         return replace(
             letter,
             parts=parts if by_email else (*parts, *_build_mentions(receipt)),
@@ -77,11 +79,11 @@ def _build_mentions(receipt: TaxReceiptRow) -> tuple[LetterPart, ...]:
     lines = (
         (_("Beneficiary"), f"{issuer.name}, {issuer.address} ({issuer.identifier})"),
         (_("Purpose"), issuer.purpose),
-        (_("Tax status"), issuer.quality),
+        (_("Type of organisation"), issuer.quality),
         (_("Donor"), ", ".join(filter(None, identity))),
         (_("Amount"), f"{format_money(receipt.amount, EUR)} ({spell_amount(receipt.amount, EUR)})"),
         (_("Date of payment"), format_gift_dates(receipt)),
-        (_("Form and nature"), _("Declaration of a manual gift, in money")),
+        (_("Form and nature"), _("Gift of money") if donor.is_company else _("Declaration of a manual gift, in money")),
         (pgettext("gift", "Paid by"), ", ".join(methods)),
     )
     statement = _(

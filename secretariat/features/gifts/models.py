@@ -34,7 +34,6 @@ class TaxEntitlement(Record):
     is_confirmed: Mapped[bool]
     quality: Mapped[BeneficiaryQuality] = mapped_column(EnumType(BeneficiaryQuality))
     decree: Mapped[str] = mapped_column(default="")
-    purpose: Mapped[str]
     signatory_name: Mapped[str]
     signatory_title: Mapped[str]
     declared_until: Mapped[date | None] = mapped_column(default=None)

@@ -156,11 +156,15 @@ def load_entitlement(session: Session) -> EntitlementRow | None:
     association = load_association_detail(session)
     if association.territory is not Territory.METROPOLE:
         return None
+    missing = {} if association.siret or association.rna else {"rna": ""}
+    if not (association.city and (association.street or association.locality)):
+        missing |= {"street": association.street, "postcode": association.postcode, "city": association.city}
     if (stored := session.scalar(select(TaxEntitlement))) is not None:
-        return copy_fields(EntitlementRow, stored)
+        return copy_fields(EntitlementRow, stored, purpose=association.purpose, missing=missing)
     signer = max(load_signatories(session), key=lambda row: row.is_default, default=None)
     return EntitlementRow(
         purpose=association.purpose,
+        missing=missing,
         signatory_name=signer.name if signer else "",
         signatory_title=signer.title if signer else "",
     )

@@ -141,13 +141,17 @@ class TaxReceiptRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EntitlementRow:
-    """Hold the association's statement, or what is proposed for it until there is one (``version`` is then None)."""
+    """Hold the association's statement, or what is proposed for it until there is one (``version`` is then None).
+
+    ``purpose`` is the association's. ``missing`` holds, by field, its incomplete address or number, for completion.
+    """
 
     version: int | None = None
     is_confirmed: bool = False
     quality: BeneficiaryQuality | None = None
     decree: str = ""
     purpose: str
+    missing: dict[str, str]
     signatory_name: str
     signatory_title: str
 

@@ -14,10 +14,12 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.postal_addresses import PostalAddress, format_address_lines
 from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
 from secretariat.features.association.letterhead_data import format_registered_address
 from secretariat.features.association.queries import (
+    load_association,
     load_association_detail,
     load_currency,
     load_today,
@@ -31,7 +33,13 @@ from secretariat.features.finance.queries.allocations import is_of_payments
 from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.finance.service import UNDO_PAYMENT, record_transaction
 from secretariat.features.gifts import queries
-from secretariat.features.gifts.commands import CancelTaxReceipt, IssueTaxReceipt, RecordGift, SaveEntitlement
+from secretariat.features.gifts.commands import (
+    ASSOCIATION_FIELDS,
+    CancelTaxReceipt,
+    IssueTaxReceipt,
+    RecordGift,
+    SaveEntitlement,
+)
 from secretariat.features.gifts.commit_hooks import UNDO_RECEIPTS
 from secretariat.features.gifts.documents import TaxReceiptLetters
 from secretariat.features.gifts.models import TaxEntitlement, TaxReceipt, TaxReceiptLine
@@ -96,6 +104,10 @@ class GiftsService(LetterServiceBase):
             if stored_id is not None and command.version is None:
                 raise StaleRecordError
             unit.save(TaxEntitlement, stored_id, command)
+            association = load_association(unit.session)
+            for field in ASSOCIATION_FIELDS:
+                if (value := getattr(command, field)) is not None:
+                    setattr(association, field, value)
 
     def issue_receipt(self, command: IssueTaxReceipt) -> int:
         """Issue a receipt dated today and return its id. Raises ``TaxReceiptError`` or ``ValidationError``."""
@@ -194,10 +206,12 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
         raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
     if not entitlement.is_confirmed or entitlement.quality is None:
         raise TaxReceiptError(N_("First confirm, in “Gifts”, that the association may issue tax receipts."))
-    if not (association.city and (association.street or association.locality)):
+    if "city" in entitlement.missing:
         raise TaxReceiptError(N_("A tax receipt gives the address of the association. Complete it in the settings."))
-    if not (association.siret or association.rna):
+    if "rna" in entitlement.missing:
         raise TaxReceiptError(N_("A tax receipt gives the RNA number of the association. Add it in the settings."))
+    if not association.purpose:
+        raise TaxReceiptError(N_("A tax receipt gives the purpose of the association. Add it in the settings."))
     has_decree = entitlement.quality is BeneficiaryQuality.PUBLIC_UTILITY
     return copy_fields(
         ReceiptIssuer,
@@ -205,6 +219,7 @@ def _load_and_hold_issuer(unit: WriteUnit) -> ReceiptIssuer:
         name=association.name,
         address=format_registered_address(association),
         city=association.city,
+        purpose=collapse_spaces(association.purpose),
         identifier=join_details(
             association.siret and f"SIREN\N{NO-BREAK SPACE}{association.siret[:9]}",
             association.rna and f"RNA\N{NO-BREAK SPACE}{association.rna}",

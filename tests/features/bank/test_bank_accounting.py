@@ -22,8 +22,9 @@ from secretariat.features.bank.text import format_late_booking
 from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
+from secretariat.features.dues.text import describe_payment_cancellation
 from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.mutations import CreditedChequeError, SplitDraft
 from secretariat.features.finance.queries.accounts import load_account_balances
 from secretariat.features.finance.rows import TransactionFilter
 from secretariat.features.finance.rules import (
@@ -295,6 +296,27 @@ def test_a_cheque_that_is_kept_is_no_line_yet(app: Application, brume: int) -> N
     kept = pay(app, brume, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
     with pytest.raises(ValidationError, match="gardé"):
         match_bank_line(app, import_bank_lines(app, BRUME)[0].id, MatchKind.PAYMENT, transaction_id=kept)
+
+
+def test_a_cheque_that_the_bank_credited_is_no_mistake(app: Application, brume: int) -> None:
+    app.dues.create_deposit_slip([pay(app, brume, 600, method=PaymentMethod.CHEQUE)])
+    accept_first_proposals(app, *import_bank_lines(app, "01/06/2027;REMISE CHEQUES;;600,00"))
+    with pytest.raises(CreditedChequeError, match="REM-2027-001"):
+        end(app)
+    end(app, PaymentReversal.BOUNCED)
+
+
+@pytest.mark.parametrize(
+    ("ending", "word"), [(PaymentReversal.BOUNCED, "Impayé"), (PaymentReversal.REFUNDED, "Remboursé")]
+)
+def test_a_payment_shows_the_day_on_which_it_went_back(
+    app: Application, brume: int, ending: PaymentReversal, word: str
+) -> None:
+    pay(app, brume, 600, THIRD, method=PaymentMethod.CHEQUE)
+    (row,) = app.dues.payments()
+    day = date(2027, 5, 8)
+    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason=word, ending=ending, ended_on=day))
+    assert describe_payment_cancellation(app.dues.payments()[0]) == f"{word} le 08/05/2027"
 
 
 def test_a_payment_comes_back_unpaid_after_a_part_was_refunded(app: Application, brume: int) -> None:

@@ -82,7 +82,12 @@ def test_no_receipt_is_issued_before_the_confirmation(app: Application) -> None:
 
 @pytest.mark.parametrize(
     ("values", "message"),
-    [({"territory": Territory.CALEDONIE}, "Nouvelle-Calédonie"), ({"rna": ""}, "RNA"), ({"city": ""}, "adresse")],
+    [
+        ({"territory": Territory.CALEDONIE}, "Nouvelle-Calédonie"),
+        ({"rna": ""}, "RNA"),
+        ({"city": ""}, "adresse"),
+        ({"purpose": ""}, "objet"),
+    ],
 )
 def test_no_receipt_is_issued_without_its_legal_basis(
     app: Application, gifts: GiftsService, values: dict[str, Any], message: str
@@ -129,7 +134,7 @@ def test_the_receipt_of_a_person_has_every_mention_as_issued(app: Application, g
         "don manuel, en numéraire",
         "Chèque",
         "article 200",
-        "Présidente Claire Aubert",
+        "Présidente Claire Aubert Signature",
     ):
         assert flat(mention) in text
 

@@ -19,7 +19,7 @@ def upgrade() -> None:
         "tax_entitlement",
         sa.Column("is_confirmed", sa.Boolean(), nullable=False),
         sa.Column("quality", sa.String(32), nullable=False),
-        *_build_texts("decree", "purpose", "signatory_name", "signatory_title"),
+        *_build_texts("decree", "signatory_name", "signatory_title"),
         sa.Column("declared_until", sa.Date()),
     )
     _create_table(

@@ -40,6 +40,7 @@ from secretariat.features.finance.models import (
     Payment,
     Receivable,
     Refund,
+    Reversal,
     Split,
     Transaction,
 )
@@ -182,7 +183,9 @@ def load_payment_rows(
     if since is not None:
         query = query.where(Payment.paid_on >= since)
         parts = parts.where(payment.paid_on >= since)
+    reversals = select(Reversal.payment_id, Reversal.paid_on)
     if ids is not None:
+        reversals = reversals.where(Reversal.payment_id.in_(ids))
         query, parts = query.where(Payment.id.in_(ids)), parts.where(is_of_payments(ids))
         numbers = numbers.where(Membership.party_id.in_(select(Payment.party_id).where(Payment.id.in_(ids))))
         refunded = refunded.where(Refund.payment_id.in_(ids))
@@ -199,7 +202,7 @@ def load_payment_rows(
         else:
             amounts = amounts_by_payment.setdefault(payment_id, {})
             amounts[names] = amounts.get(names, ZERO) + amount
-    number_of = dict(session.execute(numbers).all())
+    number_of, reversed_on = dict(session.execute(numbers).all()), dict(session.execute(reversals).all())
     rows = []
     for (
         id_,
@@ -253,6 +256,7 @@ def load_payment_rows(
                 cancelled_on=cancelled_on,
                 cancel_reason=cancel_reason,
                 ending=ending,
+                reversed_on=reversed_on.get(id_),
                 is_waiting=id_ in waiting,
                 refunds=refunds.get(id_, ()),
                 search_key=search_key(

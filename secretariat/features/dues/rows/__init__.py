@@ -282,6 +282,7 @@ class PaymentRow:
     slip_id: int | None = None
     deposit_slip: str = ""  # number of the deposit slip
     ending: PaymentReversal | None = None
+    reversed_on: date | None = None  # when the money went back; ``cancelled_on`` is when that was entered
     refunds: tuple[RefundRow, ...] = ()
     is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
     parts: tuple[PaymentPart, ...] = ()

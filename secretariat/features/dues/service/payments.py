@@ -84,11 +84,18 @@ from secretariat.features.finance.rules import (
     AccountKind,
     CategoryKey,
     PaymentMethod,
+    PaymentReversal,
     TransactionKind,
 )
 from secretariat.features.members.models import Party
 
 _TRANSFER_WINDOW = timedelta(days=10)  # delay in entering a transfer; instalments are further apart
+
+_CANCELLATION_LABELS = {
+    None: N_("Payment {number} cancelled"),
+    PaymentReversal.BOUNCED: N_("Payment {number} unpaid"),
+    PaymentReversal.REFUNDED: N_("Payment {number} refunded"),
+}
 
 
 class DuplicateChequeError(UserError):
@@ -389,14 +396,14 @@ class PaymentActions(BaseService):
 
         A bank's fee is recorded as an expense of that date.
 
-        Raises ``PaymentCancelledError``, ``PartlyRefundedError``, or ``ValidationError`` for a date before the payment
-        or in the future.
+        Raises ``PaymentCancelledError``, ``PartlyRefundedError``, ``CreditedChequeError``, or ``ValidationError`` for a
+        date before the payment or in the future.
         """
         with self._store.write(N_("Payment cancelled")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             if payment.cancelled_on is not None:
                 raise PaymentCancelledError(N_("The payment {number} was cancelled already."), number=payment.number)
-            unit.label(N_("Payment {number} cancelled"), number=payment.number)
+            unit.label(_CANCELLATION_LABELS[command.ending], number=payment.number)
             today = self._today(unit)
             first = min(max(payment.paid_on, load_first_unlocked_date(unit.session)), today)
             ended_on = command.ended_on or (today if command.ending else first)

@@ -11,12 +11,13 @@ from secretariat.core.locale_formatting import (
     format_date,
     format_list,
     format_money,
+    format_short_date,
     format_short_day_month,
     format_short_money,
 )
 from secretariat.features.dues.rows import DueRow, PaymentPart, PaymentRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import HeldCheque, PaymentBatchLine
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.finance.rules import PaymentMethod, PaymentReversal
 from secretariat.features.members.rows import MemberAddressee
 
 PAYMENT_METHOD_LABELS = {
@@ -146,3 +147,23 @@ def format_payments_total(payments: Sequence[PaymentRow], currency: str) -> str:
     """Format a phrase with the total of one or more payments, such as « votre règlement de 300,00 € »."""
     total = format_money(sum((payment.amount for payment in payments[1:]), payments[0].amount), currency)
     return ngettext("your payment of {total}", "your payments, {total} in all", len(payments), total=total)
+
+
+def format_payment_reversal(ending: PaymentReversal | None) -> str:
+    """Return the label of a cancelled payment: « Impayé », « Remboursé », or « Annulé » for a mistake."""
+    labels = {PaymentReversal.BOUNCED: pgettext("payment", "Bounced"), PaymentReversal.REFUNDED: _("Refunded")}
+    return labels[ending] if ending else pgettext("payment", "Cancelled")
+
+
+def describe_payment_cancellation(payment: PaymentRow) -> str:
+    """Say when a payment bounced, was refunded or was cancelled as a mistake, and why; empty if it stands."""
+    if payment.cancelled_on is None:
+        return ""
+    reason = payment.cancel_reason
+    if payment.ending is None:
+        return _("Cancelled on {day}: {reason}", day=format_short_date(payment.cancelled_on), reason=reason)
+    day = format_short_date(payment.reversed_on or payment.cancelled_on)
+    is_bounced = payment.ending is PaymentReversal.BOUNCED
+    text = _("Unpaid on {day}", day=day) if is_bounced else _("Refunded on {day}", day=day)
+    is_obvious = reason in ("", format_payment_reversal(payment.ending), _("Returned unpaid by the bank"))
+    return text if is_obvious else f"{text} ({reason})"

@@ -92,7 +92,7 @@ class CampaignCard(CardPanel):
         self.bar = StackBar(thickness=12)
         self.add(self.bar)
         self._called = CardFigure(pgettext("dues", "Called"), "neutral_fill")
-        self._collected = CardFigure(pgettext("dues", "Collected"), "ok_fill")
+        self._collected = CardFigure(pgettext("dues", "Received"), "ok_fill")
         self._to_come = CardFigure(pgettext("dues", "To come"), "info_fill")
         self._late = CardFigure(pgettext("dues", "Late"), "bad_fill")
         self.add(row((self._called, 1), (self._collected, 1), (self._to_come, 1), (self._late, 1), spacing=16))
@@ -148,7 +148,7 @@ class CampaignCard(CardPanel):
         late = ngettext("{count} member", "{count} members", figures.late.count)
         self._late.show_amount(format_amount(figures.late.amount), late, tone="bad" if figures.late.count else "")
         parts = [
-            BarPart(value=float(collected.amount), token="ok_fill", text=pgettext("dues", "Collected")),
+            BarPart(value=float(collected.amount), token="ok_fill", text=pgettext("dues", "Received")),
             BarPart(value=float(figures.to_come.amount), token="info_fill", text=pgettext("dues", "To come")),
             BarPart(value=float(figures.late.amount), token="bad_fill", text=pgettext("dues", "Late")),
         ]

@@ -788,9 +788,6 @@ class DebtsView(QWidget):
         if not self._split.is_panel_shown:
             keys = QKeySequence(_DETAIL_SHORTCUT).toString(QKeySequence.SequenceFormat.NativeText)
             menu.addAction(_("See the detail") + f"\t{keys}", self._show_debtor)
-        if row.is_for_dues:
-            mark_paid = menu.addAction(_("Has paid…"), lambda: ask_and_mark_paid(self, self._context, [row.id]))
-            mark_paid.setEnabled(self.inspector.pay.isEnabled())
         menu.addAction(_("Record a payment"), self.enter_payment).setEnabled(self.inspector.pay.isEnabled())
         menu.addAction(_("Note an exchange"), self._open_note_form).setEnabled(self.inspector.pay.isEnabled())
         if row.late:

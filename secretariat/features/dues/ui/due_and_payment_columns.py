@@ -16,7 +16,13 @@ from secretariat.core.locale_formatting import (
 from secretariat.features.dues.rows import DueRow, PaymentRow, format_due_status
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.scale_brackets import format_bracket
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_parts, format_debt_names
+from secretariat.features.dues.text import (
+    PAYMENT_METHOD_LABELS,
+    describe_payment_cancellation,
+    describe_payment_parts,
+    format_debt_names,
+    format_payment_reversal,
+)
 from secretariat.features.finance.rules import ZERO, PaymentReversal
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -288,12 +294,6 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
     )
 
 
-def format_payment_reversal(ending: PaymentReversal | None) -> str:
-    """Return the label of a cancelled payment: « Impayé », « Remboursé », or « Annulé » for a mistake."""
-    labels = {PaymentReversal.BOUNCED: pgettext("payment", "Bounced"), PaymentReversal.REFUNDED: _("Refunded")}
-    return labels[ending] if ending else pgettext("payment", "Cancelled")
-
-
 def _get_status_pill(row: PaymentRow) -> tuple[str, str, str]:
     if row.cancelled_on:
         return (
@@ -334,7 +334,5 @@ def describe_payment_reversals(row: PaymentRow, currency_code: str) -> list[str]
         for refund in row.refunds
     ]
     if row.cancelled_on:
-        sentences.append(
-            _("Cancelled on {day}: {reason}", day=format_short_date(row.cancelled_on), reason=row.cancel_reason)
-        )
+        sentences.append(describe_payment_cancellation(row))
     return sentences

@@ -28,7 +28,7 @@ from secretariat.features.dues.commands import (
 from secretariat.features.dues.rows import DueRow, PaymentRow
 from secretariat.features.dues.rows.debts import DebtRow
 from secretariat.features.dues.rules.expected_payments import build_monthly_instalments
-from secretariat.features.dues.ui.due_and_payment_columns import format_payment_reversal
+from secretariat.features.dues.text import format_payment_reversal
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
 from secretariat.features.dues.ui.shared.hookspecs import DueMenuAction
 from secretariat.features.finance.rules import ZERO, PaymentReversal
@@ -248,7 +248,7 @@ def build_gift_form(payment: PaymentRow, currency_code: str, today: date, drafts
 def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
     """Build the form that records a payment returned unpaid, with the bank's fee."""
     form = FormWidget()
-    form.add("ended_on", _("Returned on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
+    form.add("ended_on", _("Unpaid on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
     form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
     sentence = _(
         "{number}, {amount} from {name}: what it paid is owed again.",

@@ -269,8 +269,10 @@ class BatchPayerEdit(QLineEdit):
         self.update_suggestions()
 
     def focusNextPrevChild(self, is_next: bool) -> bool:
-        """Accept the highlighted suggestion on Tab."""
-        return (is_next and self.accept_suggestion()) or super().focusNextPrevChild(is_next)
+        """Accept the highlighted suggestion on Tab, and go to the next field: only Enter skips a prefilled amount."""
+        if is_next and self.accept_suggestion():
+            self.setFocus()
+        return super().focusNextPrevChild(is_next)
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
         """Close the suggestions."""

@@ -119,7 +119,7 @@ def _build_status_pill(line: PaymentBatchLine, today: date, code: str) -> PillSp
     if left := sum((share.left for share in line.shares), ZERO):
         return PillSpec(text=_("Left: {amount}", amount=format_short_money(left, code)), tone="warn", sign="part")
     count = sum(part.is_due for part in line.parts)
-    text = pgettext("dues", "Paid") if count else pgettext("payment", "Received")
+    text = pgettext("dues", "Paid") if count else pgettext("dues", "Received")
     several = ngettext("{count} settled", "{count} settled", count)
     return PillSpec(text=several if count > 1 else text, tone="ok", sign="done")
 

@@ -86,25 +86,41 @@ def build_gift_form(
 
 
 def build_entitlement_form(context: UiContext, entitlement: EntitlementRow) -> SideForm:
-    """Build the form in which the association states that it may issue tax receipts."""
+    """Build the form in which the association states that it may issue tax receipts, and completes its identity."""
     form, quality = FormWidget(), ComboField([(None, ""), *((kind, _(kind.label)) for kind in BeneficiaryQuality)])
-    form.add("quality", _("Tax status"), quality, required=True)
+    form.add("quality", _("Type of organisation"), quality, required=True)
     form.add("decree", _("Decree"), QLineEdit(), help=_("Its date, and that of its publication."))
-    form.add("purpose", _("Purpose"), QPlainTextEdit(), required=True, help=_("As in your statutes."))
+    form.add("purpose", _("Purpose, as in the statutes"), purpose := QPlainTextEdit(), required=True)
+    purpose.setFixedHeight(64)
+    if "city" in entitlement.missing:
+        form.add("street", _("Address of the association"), QLineEdit(), required=True)
+        form.add("postcode", _("Postcode"), QLineEdit(), 4, required=True)
+        form.add("city", _("City"), QLineEdit(), 8, required=True)
+    if "rna" in entitlement.missing:
+        form.add("rna", _("RNA number"), QLineEdit(), required=True, help=_("W and nine digits"))
     form.add("signatory_name", _("Signed by"), QLineEdit(), 6, required=True)
     form.add("signatory_title", _("Function"), QLineEdit(), 6, required=True)
     form.add("is_confirmed", _("Confirmation"), QCheckBox(_("We may issue tax receipts")))
-    form.set_values({key: value for key, value in asdict(entitlement).items() if key in form.fields})
+    form.set_values(
+        {key: value for key, value in asdict(entitlement).items() if key in form.fields} | entitlement.missing
+    )
     _show_fields_for(form, quality, BeneficiaryQuality.PUBLIC_UTILITY, "decree")
     warning = _(
         "Only an association of general interest may issue tax receipts: it must be non-profit and not serve a small "
         "circle of people. An undue receipt is fined. If in doubt, ask the tax office for a ruling (“rescrit”)."
     )
+
+    def build_command(values: Mapping[str, Any]) -> SaveEntitlement:
+        fields = dict(values)
+        if fields["purpose"] == entitlement.purpose != "":
+            del fields["purpose"]  # it may have been changed in the settings meanwhile
+        return SaveEntitlement(version=entitlement.version, **fields)
+
     return SideForm(
         _("Tax receipts"),
         warning,
         form,
-        lambda values: SaveEntitlement(version=entitlement.version, **values),
+        build_command,
         verb=_("Save"),
         drafts=context.drafts,
         draft_name="tax-entitlement",

@@ -28,7 +28,7 @@ from secretariat.features.committees.models import Committee, Mandate
 from secretariat.features.committees.rules import JOINABLE_KINDS, format_mandate_title
 from secretariat.features.dues.queries.debts_by_member import load_member_payments
 from secretariat.features.dues.routes import MemberDuesRoute, PaymentRoute
-from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
+from secretariat.features.dues.text import PAYMENT_METHOD_LABELS, describe_payment_cancellation
 from secretariat.features.finance.queries.receivables import load_receivable_rows
 from secretariat.features.finance.queries.transactions import load_transaction_rows
 from secretariat.features.finance.routes import TransactionsRoute
@@ -200,9 +200,7 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
         amount, route = format_money(payment.amount, currency), PaymentRoute(payment.id)
         title = _("Cheque of {amount} kept") if payment.kept_until else _("Payment of {amount} received")
         payer = payment.party_id != party_id and _("paid by {name}", name=payment.name)
-        cancellation = payment.cancelled_on and _(
-            "Cancelled on {day}: {reason}", day=format_short_date(payment.cancelled_on), reason=payment.cancel_reason
-        )
+        cancellation = describe_payment_cancellation(payment)
         for rank, refund in enumerate(payment.refunds):
             refund_title = _("{amount} refunded", amount=format_money(refund.amount, currency))
             yield MemberTimelineEntry(

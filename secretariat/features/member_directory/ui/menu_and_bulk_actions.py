@@ -137,7 +137,9 @@ class MemberActions(QObject):
         if not self.page.context.opened.store.is_read_only:
             if row.is_unpaid or row.status is MemberStatus.NOT_CALLED:
                 add_action(_("Has paid"), "checkcircle", lambda: self.mark_paid((row,)))
-            add_action(_("Record a payment"), "euro", self.record_payment)
+                add_action(_("Record another amount…"), "euro", self.record_payment)
+            else:
+                add_action(_("Record a payment"), "euro", self.record_payment)
             if not self._filtering.is_archived:
                 add_action(
                     _("Add a file…"),

@@ -158,6 +158,14 @@ def test_the_cheque_that_another_seat_has_just_typed_comes_back_refused(
     assert (batch.row.number.text(), batch.row.bank.text(), batch.row.amount.value()) == ("", "", 300)
 
 
+def test_tab_from_the_name_visits_the_amount(window: MainWindow, batch: PaymentBatchView, hands: SimulatedUser) -> None:
+    for text in ("nac", "200"):
+        hands.type(text)
+        hands.press("Tab")
+    enter(hands, "77")
+    assert paid(window) == [("Nacelle", 200, "77")]
+
+
 def test_the_beginning_of_a_bank_that_was_met_is_enough(batch: PaymentBatchView, hands: SimulatedUser) -> None:
     for name, number, bank in (("nac", "11", "Banque du Val"), ("cai", "12", "Ban")):
         enter(hands, name)

@@ -6,6 +6,7 @@ from decimal import Decimal
 
 import pytest
 
+from secretariat.features.association.models import Association
 from secretariat.features.gifts.routes import NewGiftRoute, TaxReceiptsRoute
 from secretariat.features.gifts.rules import BeneficiaryQuality
 from secretariat.features.gifts.ui.page import GiftsPage
@@ -13,6 +14,7 @@ from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.services.gifts import ADDRESS, DONOR
 from tests.helpers.ui.forms import find_open_form
+from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("no_stray_windows"), pytest.mark.leaves_home]
@@ -49,3 +51,20 @@ def test_a_gift_gets_its_receipt_once_the_association_has_confirmed(opened: Main
     submit(opened, **ADDRESS)
     letters = opened.current_page().correspondence  # type: ignore[attr-defined]
     assert [(addressee.name, addressee.document_number[:3]) for addressee in letters.addressees] == [(DONOR, "RF-")]
+
+
+def test_switching_receipts_on_completes_the_association(opened: MainWindow) -> None:
+    store = get_app(opened).store
+    with store.write("Emptied") as unit:
+        association = unit.get(Association, 1)
+        association.rna = association.siret = association.street = association.locality = association.purpose = ""
+    opened.go_to(TaxReceiptsRoute())
+    settle(opened)
+    opened.current_page().enable_button.click()  # type: ignore[attr-defined]
+    signer = {"signatory_name": "Claire Aubert", "signatory_title": "Présidente"}
+    submit(opened, quality=BeneficiaryQuality.GENERAL_INTEREST, is_confirmed=True, **signer)
+    assert set(find_open_form(opened).invalid_keys()) == {"purpose", "street", "rna"}
+    submit(opened, purpose="Le chant", rna="w632001234", **ADDRESS)
+    with store.read() as reading:
+        saved = reading.session.get_one(Association, 1)
+        assert (saved.purpose, saved.rna, saved.street) == ("Le chant", "W632001234", ADDRESS["street"])
