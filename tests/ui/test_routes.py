@@ -71,7 +71,6 @@ def _build_route(kind: type[Route], opened: MainWindow) -> Route:
         "pledge_id": app.service(ChartersService).charters()[0].id,
         "release_id": app.service(PressService).releases()[0].id,
         "project_id": 1,
-        "receivable_ids": (app.dues.campaign_detail().rows[0].id,),
     }
     if kind is SendTaxReceiptsRoute:
         confirm_entitlement(app)

@@ -116,7 +116,7 @@ def test_the_demonstration_of_before_keeps_every_figure(
     application.close()
 
 
-def test_what_moved_money_before_can_no_longer_be_replayed_but_other_actions_can(
+def test_what_moved_money_before_can_no_longer_be_replayed_but_a_change_to_a_due_can(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "old.secretariat"
@@ -128,7 +128,6 @@ def test_what_moved_money_before_can_no_longer_be_replayed_but_other_actions_can
         ("Payment recorded", ["payment insert", "allocation insert"], 4),
         ("Members imported", ["payment block", "allocation block"], None),
         ("Due cancelled", ["due update"], None),
-        ("Member changed", ["party update"], None),
     )
     with raw_connection(file, mode="rw") as connection:
         for id_, (message, changes, undone_by) in enumerate(done, start=1):
@@ -147,7 +146,7 @@ def test_what_moved_money_before_can_no_longer_be_replayed_but_other_actions_can
     application = Application(Store.open(file, workstation="here"))
     with raw_connection(file) as connection:
         kept = [row[0] for row in connection.execute("SELECT is_undoable FROM journal_entry ORDER BY id")]
-    assert kept == [0, 0, 0, 0, 0, 0, 1]
+    assert kept == [0, 0, 0, 0, 0, 1]
     with pytest.raises(NothingToUndoError):
         application.undo(1)
     application.close()

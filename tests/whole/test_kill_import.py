@@ -101,26 +101,29 @@ def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
     statement.write_text("\n".join(("Date;Libellé;Débit;Crédit", *lines)), encoding="utf-8")
     content = _killed(SCRIPT.replace("app.imports", "app.service(BankService)"), file, statement, step)
     assert len(content["bank_line"]) == (5_000 if step == 10_000 else 0)
-    assert len(content["bank_account"]) == len(content["bank_statement"]) == (step == 10_000)
+    assert len(content["bank_statement"]) == (step == 10_000)
+    assert len(content["bank_account"]) == 3, "a first statement is of the bank account that every file has"
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGKILL"), reason="there is no SIGKILL here")
-@pytest.mark.parametrize("step", [0, 1, 2, 10_000])
+@pytest.mark.parametrize("step", [0, 1, 3, 4, 10_000])
 def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(tmp_path: Path, step: int) -> None:
-    """It dies after the payments, their allocations, the matches, and the commit."""
+    """It dies after a payment, its split, the last split, the matches, and the commit."""
     file = tmp_path / "a.secretariat"
     app = Application(Store.create(file, actor="A", workstation="s"))
     prepare_with_dues(app)
     import_bank_lines(app, *(line.replace("/2027", "/2026").replace("COT", "") for line in (BRUME, CAILLOU)))
     app.store.close()
     accept = (
+        "add = unit_of_work.WriteUnit.add;"
+        "unit_of_work.WriteUnit.add = lambda unit, row: (add(unit, row), tick())[0];"
         "from tests.helpers.services.bank_sample import accept_first_proposals;"
         "accept_first_proposals(app, *app.service(BankService).unmatched_lines())"
     )
     content = _killed(
         SCRIPT.replace("app.imports.import_file(Path(source), progress=Dies())", accept), file, file, step
     )
-    assert {len(content[name]) for name in ("payment", "allocation", "bank_match")} == {2 if step == 10_000 else 0}
+    assert {len(content[name]) for name in ("payment", "split", "bank_match")} == {2 if step == 10_000 else 0}
 
 
 def _killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[tuple[Any, ...]]]:

@@ -157,7 +157,7 @@ def add_category(context: CommandContext, arguments: Any) -> None:
     same = (row for row in finance.categories() if (row.kind, name_key(row.name)) == (kind, name_key(arguments.name)))
     existing = next(same, None)
     command = SaveFinanceCategory(
-        id=existing and existing.id, name=arguments.name, kind=kind, ledger_number=arguments.number
+        id=existing.id if existing else None, name=arguments.name, kind=kind, ledger_number=arguments.number
     )
     _echo_saved(arguments, finance.save_category(command), _("Category saved: {name}", name=command.name))
 

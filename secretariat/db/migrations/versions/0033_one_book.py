@@ -250,8 +250,8 @@ def _forbid_undo() -> None:
     """Refuse to undo or redo the actions on money: their rows no longer have the shape that the journal recorded."""
     op.execute(
         "UPDATE journal_entry SET is_undoable = FALSE WHERE id IN (SELECT entry_id FROM journal_change WHERE table_name"
-        " IN ('due', 'due_line', 'invoice', 'payment', 'allocation', 'refund', 'slip', 'bank_match', 'bank_account',"
-        " 'books_account'))"
+        " IN ('due_line', 'invoice', 'payment', 'allocation', 'refund', 'slip', 'bank_match', 'bank_account',"
+        " 'books_account') OR (table_name = 'due' AND operation <> 'update'))"
     )
 
 

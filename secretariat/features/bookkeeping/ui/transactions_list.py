@@ -49,8 +49,8 @@ from secretariat.ui.widgets.table_column import checkbox_column
 _PLAIN_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.MEMO)
 _CLEARED_BY_CHIP: dict[str, dict[str, None]] = {
     "year": {"first_on": None, "last_on": None},
-    "account": {"account_id": None},
-    "category": {"category_id": None, "category_kind": None},
+    "by_account": {"account_id": None},
+    "by_category": {"category_id": None, "category_kind": None},
 }
 
 
@@ -64,7 +64,7 @@ class TransactionsList(BookList[BookLine]):
         self._filter_title, self._is_started = "", False
         self._listing = BookListing(lines=(), cleared_balance=None)
         self.last_date: date | None = None
-        names = {"year": _("All years"), "account": _("Account"), "category": _("Category"), "other": _("Filter")}
+        names = {"year": _("All years"), "by_account": _("Account"), "by_category": _("Category"), "other": _("Filter")}
         for key, name in names.items():
             chip = self.list.chips.add_field(key, name)
             chip.clicked.connect(partial(self._open_filter_menu, key))
@@ -127,9 +127,9 @@ class TransactionsList(BookList[BookLine]):
             today = self.context.today()
             years = list_years_since(book.first_on or today, self.get_year(today))
             groups = [[build_item(self._format_year(year), **year._asdict()) for year in years]]
-        elif key == "account":
+        elif key == "by_account":
             groups = [[build_item(account.name, account_id=account.id) for account in book.accounts]]
-        elif key == "category":
+        elif key == "by_category":
             for kind in CategoryKind:
                 rows = (row for row in book.categories if row.kind is kind and not row.is_hidden)
                 groups.append([build_item(row.name, category_id=row.id, category_kind=None) for row in rows])

@@ -16,7 +16,7 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency
 from secretariat.core.text_normalization import search_key
-from secretariat.db.statement_cache import alias
+from secretariat.db.statement_cache import Query, alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import Account, FinanceCategory, Receivable, Split, Transaction
 from secretariat.features.finance.queries.accounts import load_account_balances
@@ -321,7 +321,7 @@ def _select_split_rows(split_conditions: list[ColumnElement[bool]]) -> Select[An
     )
 
 
-def _select_transactions() -> Select[Any]:
+def _select_transactions() -> Query:
     original, slip = alias(Transaction, "original"), alias(Transaction, "slip")
     columns: tuple[Any, ...] = (
         Transaction.id,
