@@ -81,11 +81,13 @@ def _find_receivables_with_kept_amounts(unit: WriteUnit) -> list[int]:
     """Return the places with an overpayment kept by the association, if an action moved any money."""
     if not any(change.table in (Transaction.__tablename__, Split.__tablename__) for change in unit.row_changes):
         return []
+    if not (ids := unit.touched.get(TicketReceivable.__tablename__)):
+        return []
     query = select(TicketReceivable.id).join(
         ReceivableAdjustment, ReceivableAdjustment.receivable_id == TicketReceivable.id
     )
-    query = query.where(~ReceivableAdjustment.is_automatic).group_by(TicketReceivable.id)
-    kept = query.having(func.sum(ReceivableAdjustment.amount) > 0).subquery()
+    query = query.where(TicketReceivable.id.between(min(ids), max(ids)), ~ReceivableAdjustment.is_automatic)
+    kept = query.group_by(TicketReceivable.id).having(func.sum(ReceivableAdjustment.amount) > 0).subquery()
     balances = BalanceSql(TicketReceivable, LATEST, TicketReceivable.id.in_(select(kept.c.id)))
     return list(unit.session.scalars(balances.select(TicketReceivable.id).where(balances.balance > 0)))
 

@@ -44,7 +44,12 @@ DUES_CREDIT_NOTE = TemplateType(
         _INVOICE_FIELDS
         | {
             "cancelled_invoice": MergeField(label=N_("Invoice that is cancelled"), is_personal=True),
-            "still_owed": MergeField(label=N_("Amount that is still owed"), is_personal=True),
+            "still_owed": MergeField(
+                label=N_("Amount that is still owed"),
+                is_personal=True,
+                if_so=N_("the amount is still owed"),
+                if_not=N_("the amount is no longer owed"),
+            ),
             "credit_reason": MergeField(label=N_("Reason of the credit note"), is_personal=True),
         },
         MergeFieldOrigin.DUES,

@@ -19,12 +19,12 @@ from secretariat.features.finance.rules import PaymentMethod
 
 def _growing() -> set[str]:
     """Return the names of the tables that grow with the number of members."""
-    table_names = {"party"}
+    table_names = {"party", "due", "payment", "message"}  # these are of nobody known at times
     for table in Base.metadata.sorted_tables:
         if any(key.column.table.name in table_names and not key.parent.nullable for key in table.foreign_keys):
             table_names.add(table.name)
     table_names.remove("instalment")  # its first row is looked at, to learn whether there is any
-    return table_names | {"payment", "allocation", "message"}  # of nobody known at times
+    return table_names
 
 
 def test_a_record_and_a_payment_go_through_no_whole_table(demonstration: Path, tmp_path: Path) -> None:

@@ -20,7 +20,12 @@ from secretariat.db.statement_cache import Query, alias
 from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import Account, FinanceCategory, Receivable, Split, Transaction
 from secretariat.features.finance.queries.accounts import load_account_balances
-from secretariat.features.finance.queries.allocations import is_booked, original_payment_id, select_splits
+from secretariat.features.finance.queries.allocations import (
+    is_booked,
+    is_of_payments,
+    original_payment_id,
+    select_splits,
+)
 from secretariat.features.finance.queries.entries import load_entries
 from secretariat.features.finance.queries.receivables import load_receivable_rows
 from secretariat.features.finance.rows import (
@@ -293,7 +298,7 @@ def _build_conditions(
         conditions.append((Transaction.account_id == chosen.account_id) | Transaction.id.in_(transfers))
     if chosen.party_id is not None:
         of_party = alias(Transaction, "of_party")
-        conditions.append(original_payment_id().in_(select(of_party.id).where(of_party.party_id == chosen.party_id)))
+        conditions.append(is_of_payments(select(of_party.id).where(of_party.party_id == chosen.party_id)))
     return conditions
 
 
