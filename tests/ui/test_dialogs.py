@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -12,8 +12,11 @@ from shiboken6 import isValid
 
 from secretariat.core.routes import MembersImportRoute, StatutesRoute
 from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
+from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentBatchLine
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
+from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.rates_view import NewRateDialog, NewSeasonDialog, open_new_season_dialog
 from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
@@ -25,6 +28,7 @@ from secretariat.features.events.ui.participant_import.dialog import Participant
 from secretariat.features.events.ui.shared.event_picker import WhichEventDialog
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.evoting.ui.export_import_dialog import EvotingDialog
+from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.grants.ui.dossier_dialog import GrantDossierDialog, GrantFilesDialog
 from secretariat.features.mail.ui.account_dialog import MailAccountDialog, open_account_dialog
 from secretariat.features.mail.ui.outbox_actions import (
@@ -202,6 +206,19 @@ def conflict(window: MainWindow) -> None:
     MemberConflictDialog(page, editor, fresh).open()
 
 
+def _list_cheques(window: MainWindow) -> Sequence[PaymentBatchLine]:
+    dues = window.context.opened.dues
+    due = dues.debts()[0]
+    cheque = RecordPayment(
+        party_id=due.party_id,
+        paid_on=window.context.today(),
+        amount=due.balance,
+        method=PaymentMethod.CHEQUE,
+        is_another=True,
+    )
+    return dues.payment_batch([dues.record_payment(cheque)]).lines
+
+
 OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ConfirmationDialog: opened_by(
         lambda window: ConfirmationDialog(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")
@@ -213,6 +230,11 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         window, window.context, window.context.opened.privacy.people()[:1]
     ),
     StatutesDialog: lambda window: window.go_to(StatutesRoute()),
+    DepositSlipDialog: opened_by(
+        lambda window: DepositSlipDialog(
+            window, window.context, _list_cheques(window), [(1, "Banque"), (2, "CIC")], "EUR"
+        )
+    ),
     HelpDialog: lambda window: window.show_help(),
     AboutDialog: lambda window: window.show_about(),
     NewAssociationDialog: opened_by(lambda window: NewAssociationDialog(window, window.context)),

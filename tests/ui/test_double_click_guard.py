@@ -19,6 +19,7 @@ from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import DoubleClickGuard
+from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -218,17 +219,19 @@ def test_a_key_held_down_does_not_act_on_row_after_row(opened: MainWindow) -> No
     assert not [name for name, action in opened.menus.actions.items() if name[:4] != "tab:" and action.autoRepeat()]
 
 
-def test_a_button_beside_a_list_acts_on_one_row_and_shows_which(opened: MainWindow) -> None:
-    """DUES-02: every list whose actions take one row at a time."""
+def test_an_action_for_one_row_is_refused_on_several(opened: MainWindow) -> None:
+    """DUES-02, OLD-05: an action applies to the whole selection, or not at all."""
     opened.go_to(DuesRoute())
     settle(opened)
     page = opened.current_page()
     assert isinstance(page, DuesPage)
     table = page.campaign.list.table
     table.selectAll()
+    selected = table.selected_rows()
     page.edit_record()
     settle(opened)
-    assert table.selected_rows() == (table.current_row(),)
+    assert table.selected_rows() == selected
+    assert not [form for form in page.findChildren(SideForm) if form.isVisible()]
 
 
 def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> None:

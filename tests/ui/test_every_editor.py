@@ -117,7 +117,7 @@ from secretariat.features.gifts.models import TaxEntitlement
 from secretariat.features.grants.commands import ShareExpenses
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.grants.ui.forms import open_grant_answers_form
-from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
+from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices, SaveDebtor
 from secretariat.features.meetings.commands import CompleteSender, RecordPresence, SaveDocument
 from secretariat.features.meetings.decisions.commands import SaveDecision
 from secretariat.features.meetings.decisions.models import MeetingDecision
@@ -1075,6 +1075,8 @@ BLIND = {
     (secretariat.features.meetings.ui.office_election_dialog, SaveOfficeElection),
     (secretariat.features.meetings.ui.minutes.vote_dialogs, RecordRound),
     (secretariat.features.meetings.ui.live_meeting.election_view, RecordRound),
+    # The address that an invoice is about to print, read as its panel opens.
+    SaveDebtor,
     # Records nothing.
     ParticipantFile,
     SimulateScale,

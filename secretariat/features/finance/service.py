@@ -21,6 +21,7 @@ from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import (
     load_association,
@@ -129,7 +130,7 @@ class FinanceService(BaseService):
                 command.name, unit.session.scalars(others.where(FinanceCategory.id != (command.id or 0)))
             )
             category = (
-                FinanceCategory() if command.id is None else unit.load(FinanceCategory, command.id, command.version)
+                FinanceCategory() if command.id is None else unit.edit(FinanceCategory, command.id, command.version)
             )
             if category.key is not None and category.kind is not command.kind:
                 raise ValidationError({"kind": UserError(N_("This category cannot change sides: add another one."))})
@@ -350,6 +351,8 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
     for column, value in Transaction.column_values(command).items():
         setattr(transaction, column, value)
     transaction.account_id, transaction.booked_on = account_id, None if is_held else booked_on
+    if command.id is not None:  # an amount that this window changed meanwhile is kept, and would not match the splits
+        check_value_unchanged(command.amount, unit.add(transaction).amount)
     if isinstance(transaction, Payment) and not is_same_cheque:
         transaction.deposit_from = None
         save_payment(unit, transaction, command.splits)
@@ -372,7 +375,7 @@ def withdraw_transaction(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 def _save_account(unit: WriteUnit, command: SaveAccount) -> int:
     accounts = unit.session.scalars(select(Account).order_by(Account.id)).all()
     if command.id is not None:
-        account = unit.load(Account, command.id, command.version)
+        account = unit.edit(Account, command.id, command.version)
     else:
         unnamed = (other for other in accounts if other.kind is command.kind and not other.name)
         account = next(unnamed, None) or add_account(unit, command.kind)
@@ -399,7 +402,7 @@ def _needs_number(command: SaveTransaction) -> bool:
 
 def _load_editable_transaction(unit: WriteUnit, transaction_id: int, version: int | None = None) -> Transaction:
     unit.session.execute(select(Transaction.id).where(Transaction.id == transaction_id).with_for_update())
-    transaction = unit.load(Transaction, transaction_id, version)
+    transaction = unit.edit(Transaction, transaction_id, version)
     if transaction.slip_id is not None:
         raise NotEditableError(
             N_("This cheque is on the deposit slip {number}: first undo that slip."),
@@ -413,7 +416,7 @@ def _load_editable_transaction(unit: WriteUnit, transaction_id: int, version: in
 
 
 def _load_own_receivable(unit: WriteUnit, receivable_id: int, version: int | None = None) -> Receivable:
-    receivable = unit.load(Receivable, receivable_id, version)
+    receivable = unit.edit(Receivable, receivable_id, version)
     if receivable.kind is not ReceivableKind.OTHER:
         raise NotEditableError(N_("Change this amount where it comes from: the dues, the event or the subsidy."))
     for invoice in load_invoice_rows(unit.session, receivable_ids=(receivable_id,)):

@@ -119,6 +119,7 @@ class SaveGrantInstalment:
     subsidy_id: int
     id: int | None = None
     version: int | None = None  # of the instalment
+    grant_version: int | None = None  # a received payment may have no step, and so no version of its own
     kind: GrantStepKind = GrantStepKind.ADVANCE
     amount: Decimal | None = None
     due_on: date | None = None

@@ -700,7 +700,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         ``UserError`` if it looks like a duplicate or nothing is granted yet.
         """
         with self._store.write("") as unit:
-            unit.touch(unit.get(Grant, command.subsidy_id))  # locks the grant against concurrent payments
+            # Touching locks the grant against concurrent payments.
+            unit.touch(unit.load(Grant, command.subsidy_id, command.grant_version))
             row, amount, on = self._load_row(unit, command.subsidy_id), command.amount or ZERO, command.done_on
             _check_granted(row)
             check_amounts(unit, command, "amount")

@@ -38,6 +38,7 @@ _NEEDED: dict[str, Any] = {
     "medium": "L’Écho",
     "pledge_id": 1,
     "signed_on": _DAY,
+    "gift_keys": (),
 }
 # Checked by what takes them; taken over as it stands.
 _ELSEWHERE = {NewContact, NewMemberData, BulkRegistration}

@@ -240,7 +240,7 @@ RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (build_bounce_form, _make_credit_opener("bounce")),
         (build_assign_payment_form, _make_credit_opener("assign")),
         (build_cancel_payment_form, _make_credit_opener("cancel")),
-        (open_account_numbers_dialog, _with_values(open_account_numbers, **{"512000": "512100"})),
+        (open_account_numbers_dialog, _with_values(open_account_numbers, **{"411000": "411100"})),
         (open_grant_step_form, make_grant_step_opener("decision")),
         (open_grant_step_form, make_grant_step_opener("convention")),
         (open_grant_instalment_form, make_grant_step_opener("balance")),

@@ -265,7 +265,12 @@ def open_grant_instalment_form(
         subtitle=f"{row.title} · {row.funder}",
         verb=_("Save"),
         make=lambda typed: SaveGrantInstalment(
-            subsidy_id=row.id, id=step.id, version=step.version, transaction_id=step.transaction_id, **typed
+            subsidy_id=row.id,
+            id=step.id,
+            version=step.version,
+            grant_version=row.version if step.transaction_id else None,
+            transaction_id=step.transaction_id,
+            **typed,
         ),
         send=service.save_instalment,
         size=QSize(640, 410),

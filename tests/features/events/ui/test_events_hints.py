@@ -102,7 +102,7 @@ def test_what_people_pay_stands_beside_them_and_in_the_panel(screen: Screen, app
     screen.page.show_record(event_id)
     screen.settle()
     panel = screen.page.panel
-    assert plain(panel._price.text()) == "450,00 € par adhérent, 600,00 € par invité · 1 inscription payante, 600,00 €"
+    assert plain(panel._price.text()) == "450,00 € par adhérent, 600,00 € par invité\n600,00 € à recevoir"
     (second,) = (column.second for column in panel.check_in.model.columns if column.key == "name")
     assert "600,00 €" in plain(second(panel.check_in.model.rows[0]))
     assert_no_cut_text(screen.page)

@@ -142,6 +142,7 @@ def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindo
         "headcount_request",
         "dues_correction",
         "project_news",
+        "tax_receipt",
     }
 
 
