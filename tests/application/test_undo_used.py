@@ -41,13 +41,14 @@ def created_and_used(app: Application, kind: type[Record], column: str, table: s
 def test_no_creation_is_undone_while_something_refers_to_it(app: Application) -> None:
     """Every link between two tables, whichever actions write them."""
     assert len(LINKS) > 80
+    before = dump_tables(app.store)
     for link in (link for link in LINKS if link[0] is not Invoice):
         created = created_and_used(app, *link)
         with pytest.raises(UndoDependencyError, match="sert maintenant ailleurs" if app.store.is_server else "Used"):
             app.undo(created)
         app.undo()
         app.undo(created)
-    assert not any(dump_tables(app.store).values())
+    assert dump_tables(app.store) == before
 
 
 def test_no_undo_erases_an_invoice_nor_what_it_refers_to(app: Application) -> None:

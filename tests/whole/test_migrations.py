@@ -66,6 +66,11 @@ FROZEN = {
     "0029_actions_become_tasks.py": "00722b8e19aaf195",
     "0030_charter_dates_to_signatures.py": "9d0a53c8f60ade54",
     "0031_associations_of_persons.py": "6af95886f5b5e6a8",
+    "0032_minutes_typed_afterwards.py": "496a3a27371f9a40",
+    "0033_one_book.py": "0f194efcba19dd45",
+    "0034_tickets_in_the_book.py": "2a23c57f1098fb36",
+    "0035_grants_in_the_book.py": "ef8555d6d47642d7",
+    "0036_bank_lines_confirm_transactions.py": "694eb68291649d2a",
 }
 
 

@@ -22,6 +22,11 @@ _PLAIN = {
     bytes: b"x",
     bool: False,
 }
+# A bank match is refused unless its transaction counts, in the account of its line.
+_AGREEING: dict[str, dict[str, Any]] = {
+    "payment": {"account_id": 1, "booked_on": _PLAIN[date]},
+    "bank_line": {"account_id": 1},
+}
 _numbers = count(1)  # many a name or year is there once
 KINDS: dict[str, type[Record]] = {kind.__tablename__: kind for kind in Record.__subclasses__()}
 
@@ -38,8 +43,15 @@ def value(column: Column[Any]) -> Any:
 def make(unit: WriteUnit, kind: type[Record], **given: int) -> int:
     """Insert a row, filling required columns and creating required parents; return its id."""
     values: dict[str, Any] = {}
-    for column in kind.__table__.columns:
-        key = inspect(kind).get_property_by_column(column).key
+    given = _AGREEING.get(kind.__tablename__, {}) | given
+    # In a table that several classes share, a column may belong to a subclass only.
+    mapper = next(
+        mapper for mapper in inspect(kind).self_and_descendants if {*given} <= {c.name for c in mapper.columns}
+    )
+    for column in mapper.columns:
+        if column is mapper.polymorphic_on:
+            continue
+        key = mapper.get_property_by_column(column).key
         if column.name in given:
             values[key] = given[column.name]
         elif column.nullable or column.primary_key or column.default is not None or column.name == "version":
@@ -48,4 +60,4 @@ def make(unit: WriteUnit, kind: type[Record], **given: int) -> int:
             values[key] = make(unit, KINDS[next(iter(column.foreign_keys)).column.table.name])
         else:
             values[key] = value(column)
-    return unit.add(kind(**values)).id
+    return unit.add(mapper.class_(**values)).id

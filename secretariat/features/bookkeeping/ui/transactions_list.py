@@ -59,7 +59,7 @@ class TransactionsList(BookList[BookLine]):
     has_ticks = True
 
     def __init__(self, host: BookHost) -> None:
-        self._ticks: dict[int, tuple[int, bool]] = {}  # by id, the version and tick of rows whose tick is being saved
+        self._ticks: dict[int, tuple[TransactionRow, bool]] = {}  # by id, each row whose tick is being saved
         super().__init__(host)
         self._filter_title, self._is_started = "", False
         self._listing = BookListing(lines=(), cleared_balance=None)
@@ -165,7 +165,7 @@ class TransactionsList(BookList[BookLine]):
         self._listing = listing
         for line in listing.lines:
             tick, row = self._ticks.get(line.id), line.transaction
-            if tick and (tick[0] != row.version or tick[1] == row.is_cleared):
+            if tick and (tick[0] != row or tick[1] == row.is_cleared):
                 del self._ticks[line.id]
         for key, text in zip((*_CLEARED_BY_CHIP, "other"), self._describe_filter(), strict=True):
             self.list.chips.chip(key).set_value(text if len(text) <= 48 else f"{text[:47]}…")
@@ -393,7 +393,7 @@ class TransactionsList(BookList[BookLine]):
             question = _("Tick {count} lines?") if is_ticked else _("Untick {count} lines?")
             if not self.context.ask(self, question.format(count=len(rows)), verb=_("Continue"), is_final=False):
                 return
-        self._ticks |= {row.id: (row.version, is_ticked) for row in rows}
+        self._ticks |= {row.id: (row, is_ticked) for row in rows}
         ids, account_id, finance = [row.id for row in rows], self.filter.account_id, self.context.opened.finance
         act(
             self.context,
