@@ -18,8 +18,10 @@ from secretariat.features.accounting.commands import UnlockAccounts
 from secretariat.features.accounting.models import AccountantExport
 from secretariat.features.accounting.rows import AccountingDocumentKind
 from secretariat.features.bank.service import BankService
-from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.finance.rules import PaymentMethod
+from secretariat.features.dues.commands import CancelPayment, RecordPayment
+from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.rules import AccountKind, PaymentMethod, PaymentReversal
 from tests.helpers.random_kills import kill_during, open_with_fixed_clock
 from tests.helpers.services.accounting_sample import YEAR
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines, statement
@@ -85,6 +87,23 @@ def _unslip(app: Application) -> None:
     app.dues.undo_deposit_slip(app.dues.deposit_slips()[0].id)
 
 
+def _spend_and_transfer(app: Application) -> None:
+    """Record one transaction with a split to a category and a split to another account."""
+    cash_id = next(row.id for row in app.finance.accounts() if row.kind is AccountKind.CASH)
+    splits = (
+        SplitDraft(Decimal(-600), category_id=app.finance.categories()[-1].id),
+        SplitDraft(Decimal(-50), account_id=cash_id),
+    )
+    app.finance.save_transaction(SaveTransaction(paid_on=app.today, splits=splits))
+
+
+def _bounce(app: Application) -> None:
+    cheque = next(row for row in app.dues.payments() if row.slip_id)
+    app.dues.cancel_payment(
+        CancelPayment(id=cheque.id, version=cheque.version, reason="Impayé", ending=PaymentReversal.BOUNCED)
+    )
+
+
 def _lock(app: Application) -> None:
     app.accounting.lock(YEAR.last_on)
 
@@ -123,6 +142,10 @@ def test_a_batch_is_accepted_with_all_its_payments_and_matches_or_not_at_all(mod
 
 def test_each_deposit_slip_is_whole_and_no_number_is_missing(model: Path) -> None:
     print("slips:", kill_during([_type, _deposit_slip, _unslip, _deposit_slip], model, KILLED))
+
+
+def test_an_expense_and_a_bounce_are_there_with_all_their_splits_or_not_at_all(model: Path) -> None:
+    print("book:", kill_during([_spend_and_transfer, _deposit_slip, _bounce], model, KILLED))
 
 
 def test_accounts_are_locked_and_unlocked_wholly_or_not_at_all(model: Path) -> None:
