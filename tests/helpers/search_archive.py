@@ -26,6 +26,8 @@ from secretariat.features.committees.models import Committee
 from secretariat.features.committees.rules import CommitteeKind
 from secretariat.features.events.models import Event
 from secretariat.features.finance.models import Payment
+from secretariat.features.finance.queries.accounts import load_default_account_id
+from secretariat.features.finance.rules import TransactionKind
 from secretariat.features.meetings.decisions.models import MeetingDecision
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
 from secretariat.features.members.models import Category, Contact, Membership, Party, PartyName
@@ -302,13 +304,17 @@ class _Archive:
         )
         paid = [(id_, Decimal(150 * rng.randint(1, 9)), "") for id_ in ids * min(3, years)]
         paid.append((ids[46], Decimal("1237.50"), "4417203"))
+        account_id = load_default_account_id(unit.session)
         unit.insert_rows(
             Payment,
             [
                 {
                     "party_id": id_,
                     "number": f"P-{rank:06d}",
-                    "paid_on": random_instant(min(3, years)).date(),
+                    "kind": TransactionKind.PAYMENT,
+                    "account_id": account_id,
+                    "paid_on": (paid_on := random_instant(min(3, years)).date()),
+                    "booked_on": paid_on,
                     "amount": amount,
                     "method": "cheque" if cheque else "transfer",
                     "cheque_number": cheque,

@@ -51,16 +51,8 @@ def test_with_all_features_on_each_tab_has_its_sub_tabs_in_order(opened: MainWin
     assert read_tabs(opened) == {
         "Accueil": [],
         "Adhérents": [],
-        "Cotisations": [
-            "À encaisser",
-            "Cotisations",
-            "Paiements",
-            "Tarifs",
-            "Comptable",
-            "Banque",
-            "Factures",
-            "Subventions",
-        ],
+        "Cotisations": ["À encaisser", "Cotisations", "Paiements", "Tarifs"],
+        "Comptes": ["Opérations", "Rapport financier", "Banque", "Factures", "Dons", "Subventions", "Comptable"],
         "Événements": ["Calendrier", "Liste"],
         "Réunions": ["Réunions", "Bureau et conseil", "Décisions", "Registre", "Rapport d’activité"],
         "Courrier": ["Envois", "Modèles", "Lettre d’information", "Presse"],
@@ -74,7 +66,8 @@ def test_features_that_are_off_have_no_tab_and_their_routes_say_so(opened: MainW
     tabs = read_tabs(opened)
     assert "Réseau" not in tabs
     assert "tab:network" not in opened.menus.actions
-    assert tabs["Cotisations"] == ["À encaisser", "Cotisations", "Paiements", "Tarifs", "Comptable"]
+    assert tabs["Cotisations"] == ["À encaisser", "Cotisations", "Paiements", "Tarifs"]
+    assert "Comptes" not in tabs
     assert tabs["Courrier"] == ["Envois", "Modèles"]
     notices: list[Any] = []
     opened.context.notices.posted.connect(notices.append)

@@ -160,7 +160,7 @@ def _list_report_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
             title=N_("Financial report"),
-            keywords=N_("treasurer result surplus deficit budget forecast yearly accounts"),
+            keywords=N_("treasurer result surplus deficit budget forecast yearly accounts attach to the assembly"),
             icon="table",
             route=FinancialReportRoute(),
         )
