@@ -143,9 +143,9 @@ def test_the_question_mark_opens_the_help_without_the_features_that_are_off(open
     opened.header.help.click()
     dialog = opened.findChild(HelpDialog)
     assert dialog is not None
-    assert "Le dossier du comptable" in dialog.reader.toPlainText()
+    assert "Les tarifs" in dialog.reader.toPlainText()
     assert "Subventions" not in dialog.reader.toPlainText()
-    assert not {"projects", "pledges"} & dialog._buttons.keys()
+    assert not {"projects", "pledges", "accounts", "grants"} & dialog._buttons.keys()
     dialog.reject()
 
 

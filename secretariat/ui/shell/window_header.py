@@ -154,7 +154,8 @@ class WindowHeader(QFrame):
         self._fit()
 
     def _name_tabs(self, tabs: Collection[Tab], member_kind: MemberKind) -> None:
-        for index, tab in enumerate(tabs, start=1):
+        hidden = [tab for tab in Tab if tab not in tabs]
+        for index, tab in enumerate((*tabs, *hidden), start=1):
             title = get_tab_label(tab, member_kind)
             self._tabs[tab].setText(title.replace("&", "&&"))
             self._tabs[tab].setAccessibleName(title)

@@ -527,7 +527,7 @@ def test_a_firm_is_accompanied_once_whatever_its_appointments(app: Application, 
     assert [(figure.value, figure.before) for figure in detail.report.figures if figure.key == "helped"] == [(1, 1)]
 
 
-@pytest.mark.usefixtures("firms")
+@pytest.mark.parametrize("joined_on", [None, LONG_AGO])
 def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on: date | None, tmp_path: Path) -> None:
     create_with_members(app, {"joined_on": joined_on, "headcount": 12, "headcount_on": TODAY}, entered_on=TODAY)
     report = app.reports.report(2026)
