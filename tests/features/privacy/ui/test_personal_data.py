@@ -116,8 +116,8 @@ def test_each_section_takes_the_keys_when_it_is_clicked(opened: MainWindow, hand
     assert QApplication.activeModalWidget() is None
 
 
-def test_no_retention_period_is_asked_for_outside_contacts_without_press_and_charters(opened: MainWindow) -> None:
-    for feature in ("press", "charters"):
+def test_no_retention_period_is_asked_for_outside_contacts_without_a_feature_that_has_some(opened: MainWindow) -> None:
+    for feature in ("press", "charters", "gifts"):
         dialog = opened.show_settings("years")
         assert RetentionCategory.OUTSIDER in front(opened).section("years").form.fields
         dialog.reject()
