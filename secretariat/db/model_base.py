@@ -72,7 +72,8 @@ class Record(Base):
     def __mapper_args__(cls) -> dict[str, Any]:
         identity = {"polymorphic_identity": cls.__identity__} if cls.__identity__ else {}
         if "__tablename__" not in cls.__dict__:
-            return identity
+            # A subclass's columns must load with its row, or the journal would not know their value before a change.
+            return identity and {**identity, "polymorphic_load": "inline"}
         return {"version_id_col": cls.__table__.c.version, **(identity and {"polymorphic_on": "kind", **identity})}
 
     @declared_attr.directive
