@@ -8,8 +8,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
-from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.finance.rows import ReceivableFilter
 from secretariat.features.finance.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from tests.helpers.backdating import on_day

@@ -20,8 +20,7 @@ import sqlalchemy as sa
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
-from secretariat.features.finance.commands import SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.queries.entries import load_entries
 from secretariat.features.finance.rules import AccountingBasis
 from secretariat.features.finance.rules.entries import PostingTarget, TargetKind

@@ -19,8 +19,7 @@ from secretariat.features.accounting.models import AccountantExport
 from secretariat.features.accounting.rows import AccountingDocumentKind
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
-from secretariat.features.finance.commands import SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.rules import AccountKind, PaymentMethod, PaymentReversal
 from tests.helpers.random_kills import kill_during, open_with_fixed_clock
 from tests.helpers.services.accounting_sample import YEAR

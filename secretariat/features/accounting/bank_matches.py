@@ -23,9 +23,9 @@ from secretariat.features.association.queries import (
     load_first_unlocked_date,
     load_today,
 )
+from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import Account, Payment, Refund, Reversal, Split, Transaction
 from secretariat.features.finance.mutations import (
-    SplitDraft,
     add_transaction,
     delete_transaction,
     move_amounts,

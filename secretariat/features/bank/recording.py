@@ -31,9 +31,9 @@ from secretariat.features.bank.rules.matching_types import BankLineShare, BankMo
 from secretariat.features.dues.queries import load_open_charges
 from secretariat.features.dues.rules import split_payment
 from secretariat.features.dues.service.due_creation import insert_planned_dues
+from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import Account, Payment, Receivable, Reversal, Transaction
 from secretariat.features.finance.mutations import (
-    SplitDraft,
     add_account,
     add_transaction,
     refund_credit,

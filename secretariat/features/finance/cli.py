@@ -21,8 +21,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import name_key
-from secretariat.features.finance.commands import SaveAccount, SaveFinanceCategory, SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveAccount, SaveFinanceCategory, SaveTransaction, SplitDraft
 from secretariat.features.finance.report_tables import (
     build_printed_tables,
     describe_basis,

@@ -6,11 +6,29 @@ import re
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.features.finance.mutations import SplitDraft
 from secretariat.features.finance.rules import ZERO, AccountKind, CategoryKind, PaymentMethod
+
+if TYPE_CHECKING:
+    from secretariat.features.finance.queries.allocations import Allocation
+
+
+class SplitDraft(NamedTuple):
+    """Hold a split that is yet to be saved. One that names no receivable, category or account is kept as credit."""
+
+    amount: Decimal
+    receivable_id: int | None = None
+    category_id: int | None = None
+    account_id: int | None = None
+    event_id: int | None = None
+
+    @classmethod
+    def from_allocation(cls, allocation: Allocation, amount: Decimal) -> SplitDraft:
+        """Build a split of an amount with the same destination as an allocation."""
+        return cls(amount, allocation.receivable_id, allocation.category_id, event_id=allocation.event_id)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

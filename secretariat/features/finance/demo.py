@@ -10,9 +10,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_
-from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction
+from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.finance.models import Budget
-from secretariat.features.finance.mutations import SplitDraft
 from secretariat.features.finance.rows import TransactionFilter, TransactionRow
 from secretariat.features.finance.rules import ZERO, AccountKind, CategoryKey, PaymentMethod
 from secretariat.features.finance.rules.periods import AccountingPeriod, list_years_since

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import date, timedelta
 from decimal import Decimal
 from itertools import count
-from typing import NamedTuple, TypeVar
+from typing import TypeVar
 
 from sqlalchemy import func, select
 
@@ -16,6 +16,7 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import check_amount
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
+from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import (
     Account,
     Credit,
@@ -46,21 +47,6 @@ _FIRST_LEDGER_NUMBERS = {
     AccountKind.ONLINE: 511500,
     AccountKind.CHEQUES: 511200,
 }
-
-
-class SplitDraft(NamedTuple):
-    """Hold a split that is yet to be saved. One that names no receivable, category or account is kept as credit."""
-
-    amount: Decimal
-    receivable_id: int | None = None
-    category_id: int | None = None
-    account_id: int | None = None
-    event_id: int | None = None
-
-    @classmethod
-    def from_allocation(cls, allocation: Allocation, amount: Decimal) -> SplitDraft:
-        """Build a split of an amount with the same destination as an allocation."""
-        return cls(amount, allocation.receivable_id, allocation.category_id, event_id=allocation.event_id)
 
 
 def add_account(unit: WriteUnit, kind: AccountKind, name: str = "") -> Account:

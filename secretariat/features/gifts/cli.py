@@ -10,7 +10,6 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.gifts.rows import GiftBook
 from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, TaxReceiptError
-from secretariat.features.gifts.service import GiftsService
 from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline, format_receipt_state
 
 
@@ -26,6 +25,8 @@ def add_commands(commands: Any) -> None:
 
 
 def _load_book(context: CommandContext, year: int | None) -> GiftBook:
+    from secretariat.features.gifts.service import GiftsService  # « --help » must not load the database
+
     return context.app.service(GiftsService).book(year)
 
 

@@ -16,8 +16,6 @@ from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.gifts.rows import DonorDetails
 from secretariat.features.gifts.rules import BeneficiaryQuality
 
-ASSOCIATION_FIELDS = ("purpose", "street", "postcode", "city", "rna")
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordGift:
@@ -47,7 +45,7 @@ class RecordGift:
 class SaveEntitlement:
     """State whether the association may issue tax receipts, and what they say about it.
 
-    ``ASSOCIATION_FIELDS`` are saved to the association, which keeps its value for those that are None.
+    The purpose, address and RNA number are saved to the association, which keeps its value for those that are None.
     """
 
     version: int | None = None
@@ -66,8 +64,15 @@ class SaveEntitlement:
         check = FieldValidator(self)
         check.collapse_all_spaces("purpose")
         check.parse_choice("quality", BeneficiaryQuality)
-        for field in ASSOCIATION_FIELDS:
-            if self.is_confirmed and getattr(self, field) is not None:
+        asked = {
+            "purpose": self.purpose,
+            "street": self.street,
+            "postcode": self.postcode,
+            "city": self.city,
+            "rna": self.rna,
+        }
+        for field, value in asked.items():
+            if self.is_confirmed and value is not None:
                 check.require(field)
         check.parse("postcode", check_postcode)
         check.parse("rna", lambda text: check_rna(text)[0])

@@ -25,16 +25,14 @@ from secretariat.features.association.queries import (
     load_today,
     load_year_starting_in,
 )
-from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.models import Transaction
-from secretariat.features.finance.mutations import SplitDraft
 from secretariat.features.finance.queries.accounts import load_category_id
 from secretariat.features.finance.queries.allocations import is_of_payments
 from secretariat.features.finance.rules import ZERO, CategoryKey, PaymentMethod
 from secretariat.features.finance.service import UNDO_PAYMENT, record_transaction
 from secretariat.features.gifts import queries
 from secretariat.features.gifts.commands import (
-    ASSOCIATION_FIELDS,
     CancelTaxReceipt,
     IssueTaxReceipt,
     RecordGift,
@@ -105,9 +103,11 @@ class GiftsService(LetterServiceBase):
                 raise StaleRecordError
             unit.save(TaxEntitlement, stored_id, command)
             association = load_association(unit.session)
-            for field in ASSOCIATION_FIELDS:
-                if (value := getattr(command, field)) is not None:
-                    setattr(association, field, value)
+            association.purpose = command.purpose or association.purpose
+            association.street = command.street or association.street
+            association.postcode = command.postcode or association.postcode
+            association.city = command.city or association.city
+            association.rna = command.rna or association.rna
 
     def issue_receipt(self, command: IssueTaxReceipt) -> int:
         """Issue a receipt dated today and return its id. Raises ``TaxReceiptError`` or ``ValidationError``."""

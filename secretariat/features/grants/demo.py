@@ -10,8 +10,7 @@ from secretariat.application import Application
 from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.placeholder_pdf import build_placeholder_pdf
 from secretariat.features.association.rules import Territory
-from secretariat.features.finance.commands import SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants.commands import (
     RecordGrantAgreement,

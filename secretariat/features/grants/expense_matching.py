@@ -15,9 +15,9 @@ from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date, load_year_starting_in
-from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.models import FinanceCategory, MemoTransaction, Transaction
-from secretariat.features.finance.mutations import SplitDraft, replace_splits
+from secretariat.features.finance.mutations import replace_splits
 from secretariat.features.finance.queries.accounts import load_category_id
 from secretariat.features.finance.rules import CategoryKey, CategoryKind
 from secretariat.features.finance.service import record_transaction

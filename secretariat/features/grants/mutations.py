@@ -16,9 +16,9 @@ from secretariat.core.money import check_amount, round_half_up
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_first_unlocked_date
-from secretariat.features.finance.commands import SaveTransaction
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.models import GrantReceivable, ReceivableAdjustment, Split, Transaction
-from secretariat.features.finance.mutations import SplitDraft, add_receivable, replace_splits
+from secretariat.features.finance.mutations import add_receivable, replace_splits
 from secretariat.features.finance.queries.accounts import load_category_id
 from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
 from secretariat.features.finance.rules import AdjustmentKind, CategoryKey

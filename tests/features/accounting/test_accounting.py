@@ -29,8 +29,8 @@ from secretariat.features.finance.commands import (
     SaveFinanceCategory,
     SaveReceivable,
     SaveTransaction,
+    SplitDraft,
 )
-from secretariat.features.finance.mutations import SplitDraft
 from secretariat.features.finance.rules import (
     AccountingBasis,
     AccountKind,

@@ -25,8 +25,7 @@ from secretariat.features.accounting.rules import PeriodLockedError
 from secretariat.features.dues import commands
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import RecordTicketPayment
-from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, TransactionFilter
 from secretariat.features.finance.rows.financial_report import FinancialReport
 from secretariat.features.finance.rules import (

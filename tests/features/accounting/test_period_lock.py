@@ -34,9 +34,9 @@ from secretariat.features.finance.commands import (
     SaveFinanceCategory,
     SaveReceivable,
     SaveTransaction,
+    SplitDraft,
 )
 from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
-from secretariat.features.finance.mutations import SplitDraft
 from secretariat.features.finance.rows import TransactionFilter
 from secretariat.features.finance.rules import (
     AccountingBasis,

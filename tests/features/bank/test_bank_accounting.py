@@ -23,8 +23,8 @@ from secretariat.features.dues.commands import CancelPayment, RefundCredit
 from secretariat.features.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.features.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.features.dues.text import describe_payment_cancellation
-from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction
-from secretariat.features.finance.mutations import CreditedChequeError, SplitDraft
+from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
+from secretariat.features.finance.mutations import CreditedChequeError
 from secretariat.features.finance.queries.accounts import load_account_balances
 from secretariat.features.finance.rows import TransactionFilter
 from secretariat.features.finance.rules import (

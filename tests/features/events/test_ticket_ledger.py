@@ -14,8 +14,9 @@ from secretariat.features.events.commands.tickets import EditRegistration
 from secretariat.features.events.rows import EventMoney
 from secretariat.features.events.rules import EventKind
 from secretariat.features.events.ui.shared.event_text import format_prices
+from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import Transaction
-from secretariat.features.finance.mutations import SplitDraft, add_transaction
+from secretariat.features.finance.mutations import add_transaction
 from secretariat.features.finance.queries.accounts import load_default_account_id
 from secretariat.features.finance.queries.entries import load_entries
 from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, TransactionFilter

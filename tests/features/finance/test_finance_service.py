@@ -15,8 +15,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveAccount, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
 from secretariat.features.finance.rules import AccountKind, CategoryKey
 from tests.helpers.tables import dump_tables

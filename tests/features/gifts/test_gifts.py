@@ -16,8 +16,8 @@ from secretariat.core.errors import ValidationError
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import Territory
 from secretariat.features.dues.commands import CancelPayment
-from secretariat.features.finance.commands import SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft, move_amounts
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
+from secretariat.features.finance.mutations import move_amounts
 from secretariat.features.finance.rules import AccountKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.gifts.commands import CancelTaxReceipt
 from secretariat.features.gifts.rules import ReceiptNeed, TaxReceiptError

@@ -12,8 +12,7 @@ from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
 from secretariat.core.registry import list_optional_features
 from secretariat.features.association.models import Association, PeriodLock
-from secretariat.features.finance.commands import ReceiptFile, SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import ReceiptFile, SaveTransaction, SplitDraft
 from secretariat.features.finance.rows import ReceivableFilter, TransactionFilter
 from secretariat.features.finance.rules import AccountKind, CategoryKey
 from secretariat.features.grants.commands import RecordGrantAgreement, RecordGrantDecision, ShareExpenses

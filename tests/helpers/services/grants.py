@@ -7,8 +7,7 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.features.finance.commands import SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.rules import CategoryKey
 from secretariat.features.grants.commands import RecordGrantDecision, SaveGrant, SaveGrantInstalment
 from secretariat.features.grants.rows import GrantRow

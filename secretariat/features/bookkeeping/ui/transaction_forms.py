@@ -19,8 +19,7 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, join_details
 from secretariat.core.text_normalization import name_key
 from secretariat.features.bookkeeping.transaction_rows import BookChoices, BookOverview
-from secretariat.features.finance.commands import SaveFinanceCategory, SaveReceivable, SaveTransaction
-from secretariat.features.finance.mutations import SplitDraft
+from secretariat.features.finance.commands import SaveFinanceCategory, SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.finance.rows import ReceivableRow, TransactionFilter, TransactionRow
 from secretariat.features.finance.rules import ZERO, AccountKind, CategoryKind, PaymentMethod, ReceivableKind
 from secretariat.features.finance.ui.shared.pickers import AccountComboBox, CategoryComboBox

@@ -20,7 +20,6 @@ from secretariat.features.dues.commands import (
     RecordChequeDeposit,
     RefundCredit,
 )
-from secretariat.features.dues.queries.other_debts import build_charge
 from secretariat.features.dues.rows import PaymentRow
 from secretariat.features.dues.rules import split_payment
 from secretariat.features.dues.text import describe_payment_parts
@@ -93,6 +92,8 @@ def list_payments(context: CommandContext, arguments: Any) -> None:
 
 def allocate_payment(context: CommandContext, arguments: Any) -> None:
     """Allocate a payment's remaining credit to the given dues, oldest first."""
+    from secretariat.features.dues.queries.other_debts import build_charge  # « --help » must not load the database
+
     app, row = context.app, find_payment_by_number(context.app, arguments.number)
     others = {debt.reference: debt for debt in app.dues.other_debts() if debt.reference in arguments.references}
     debtor_ids = {find_due_by_reference(app, text).party_id for text in arguments.references if text not in others}

@@ -38,6 +38,7 @@ from secretariat.features.dues.service.payments import (
     check_payment_editable,
     get_payer_name,
 )
+from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import (
     Account,
     DepositSlip,
@@ -47,7 +48,6 @@ from secretariat.features.finance.models import (
     Transaction,
 )
 from secretariat.features.finance.mutations import (
-    SplitDraft,
     add_transaction,
     allocate_anew,
     delete_reallocations,

@@ -45,6 +45,7 @@ from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
 from secretariat.features.dues.rules import Charge, OverAllocationError, PaymentSplit, apply_allocations, split_payment
 from secretariat.features.dues.service.automatic_dues import create_dues_to_pay
+from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import (
     Account,
     Credit,
@@ -57,7 +58,6 @@ from secretariat.features.finance.models import (
     Transaction,
 )
 from secretariat.features.finance.mutations import (
-    SplitDraft,
     add_transaction,
     allocate_anew,
     build_credit_values,

@@ -45,9 +45,9 @@ from secretariat.features.events.service.registration_and_check_in import (
     lock_event,
 )
 from secretariat.features.events.ticket_ledger import TicketLedger
+from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import Payment, TicketReceivable, Transaction
 from secretariat.features.finance.mutations import (
-    SplitDraft,
     add_transaction,
     delete_transaction,
     reverse_payment,

@@ -20,9 +20,8 @@ from secretariat.features.bookkeeping.transaction_routes import (
 )
 from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
 from secretariat.features.events.commands import CreateEvent
-from secretariat.features.finance.commands import SaveReceivable, SaveTransaction
+from secretariat.features.finance.commands import SaveReceivable, SaveTransaction, SplitDraft
 from secretariat.features.finance.models import ConversionNote, ReceivableAdjustment
-from secretariat.features.finance.mutations import SplitDraft
 from secretariat.features.finance.routes import NewTransactionRoute, TransactionsRoute
 from secretariat.features.finance.rows import TransactionFilter
 from secretariat.features.finance.rules import AccountingBasis, AdjustmentKind, BookFigure, CategoryKey, CategoryKind
