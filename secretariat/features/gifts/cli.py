@@ -10,7 +10,6 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.features.gifts.rows import GiftBook
 from secretariat.features.gifts.rules import NOT_IN_NEW_CALEDONIA, TaxReceiptError
-from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline, format_receipt_state
 
 
 def add_commands(commands: Any) -> None:
@@ -49,6 +48,8 @@ def list_gifts(context: CommandContext, arguments: Any) -> None:
 
 
 def list_receipts(context: CommandContext, arguments: Any) -> None:
+    from secretariat.features.gifts.summaries import format_receipt_state
+
     book = _load_book(context, arguments.year)
     if arguments.json:
         echo_json_rows(book.receipts[::-1], "number issued_on donor=donor.name amount cancelled_on must_be_cancelled")
@@ -70,6 +71,8 @@ def list_receipts(context: CommandContext, arguments: Any) -> None:
 
 def show_declaration(context: CommandContext, arguments: Any) -> None:
     """Print the number and total of a year's receipts, and the deadline. Raises ``TaxReceiptError`` outside France."""
+    from secretariat.features.gifts.summaries import format_declaration, format_declaration_deadline
+
     book = _load_book(context, arguments.year or context.app.association.period().year - 1)
     if book.entitlement is None:
         raise TaxReceiptError(NOT_IN_NEW_CALEDONIA)
