@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import Any
 
 import pytest
-from PySide6.QtWidgets import QMenu
+from PySide6.QtWidgets import QLabel, QMenu
 from pytestqt.qtbot import QtBot
 
 from secretariat.core.routes import MemberRoute, MembersRoute, PreviousPageRoute
@@ -116,6 +117,13 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
     assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
 
 
+def find_charter_sections(window: MainWindow) -> list[Any]:
+    sections = get_members_page(window).inspector.feature_sections
+    return [
+        section for section in sections if "chartes" in {label.text().lower() for label in section.findChildren(QLabel)}
+    ]
+
+
 def test_a_members_record_leads_to_its_charters(opened: MainWindow, qtbot: QtBot) -> None:
     app = opened.context.opened
     line = next(
@@ -125,7 +133,7 @@ def test_a_members_record_leads_to_its_charters(opened: MainWindow, qtbot: QtBot
     )
     opened.go_to(MemberRoute(line.id))
     settle(opened)
-    (part,) = get_members_page(opened).inspector.feature_sections
+    (part,) = find_charter_sections(opened)
     until(opened, lambda: part.party_id == line.id and bool(part.entries.lines()), qtbot)  # read after a pause
     part.entries.lines()[1].click()
     settle(opened)
@@ -175,7 +183,7 @@ def test_switched_off_charters_leave_the_records_and_filters_of_members(opened: 
         opened.go_to(MembersRoute())
         settle(opened)
         page = get_members_page(opened)
-        return len(page.inspector.feature_sections), bool(page.setting.date_fields)
+        return len(find_charter_sections(opened)), bool(page.setting.date_fields)
 
     assert read_members_page() == (1, True)
     opened.context.opened.association.set_feature_enabled("charters", False)
