@@ -26,6 +26,7 @@ from secretariat.features.finance.models import (
     TicketReceivable,
     Transaction,
 )
+from secretariat.features.finance.mutations import add_account
 from secretariat.features.finance.queries.accounts import (
     load_account_id_for,
     load_category_id,
@@ -44,7 +45,6 @@ from secretariat.features.finance.rules import (
 )
 
 _SERIES = "BIL"
-_ONLINE_LEDGER_NUMBER = "511500"
 
 
 class TicketMoney(NamedTuple):
@@ -142,10 +142,7 @@ class TicketLedger:
         """Return the account that a place's money uses, cheques in hand apart; the online one is created if missing."""
         if is_online:
             query = select(Account.id).filter_by(kind=AccountKind.ONLINE).order_by(Account.is_closed, Account.id)
-            return (
-                self._session.scalar(query.limit(1))
-                or self._unit.add(Account(kind=AccountKind.ONLINE, ledger_number=_ONLINE_LEDGER_NUMBER)).id
-            )
+            return self._session.scalar(query.limit(1)) or add_account(self._unit, AccountKind.ONLINE).id
         if method is PaymentMethod.CARD:  # a card terminal pays into the bank
             return load_default_account_id(self._session)
         return load_account_id_for(self._session, method)

@@ -69,6 +69,7 @@ from secretariat.features.finance.queries.receivables import load_receivable_row
 from secretariat.features.finance.queries.transactions import count_unbalanced_transactions, load_transaction_rows
 from secretariat.features.finance.rows.financial_report import FinancialReport
 from secretariat.features.finance.rules import (
+    EDITABLE_KINDS,
     STATEMENT_ACCOUNT_KINDS,
     ZERO,
     AccountingBasis,
@@ -77,7 +78,6 @@ from secretariat.features.finance.rules import (
     CategoryKind,
     PaymentMethod,
     ReceivableKind,
-    TransactionKind,
 )
 
 if TYPE_CHECKING:
@@ -409,8 +409,7 @@ def _load_editable_transaction(unit: WriteUnit, transaction_id: int, version: in
             number=unit.get(Transaction, transaction.slip_id).number,
         )
     is_followed = unit.session.scalar(select(Transaction.id).where(Transaction.payment_id == transaction_id).limit(1))
-    is_plain = transaction.kind in (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.MEMO)
-    if is_followed or transaction.cancelled_on or not is_plain:
+    if is_followed or transaction.cancelled_on or transaction.kind not in EDITABLE_KINDS:
         raise NotEditableError(N_("This transaction follows from a payment: change it in “Dues”, “Payments”."))
     return transaction
 

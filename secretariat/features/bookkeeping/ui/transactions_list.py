@@ -28,6 +28,7 @@ from secretariat.features.finance.commands import ReceiptFile, SaveTransaction
 from secretariat.features.finance.routes import TransactionsRoute
 from secretariat.features.finance.rows import ReceivableFilter, ReceivableRow, TransactionFilter, TransactionRow
 from secretariat.features.finance.rules import (
+    EDITABLE_KINDS,
     ZERO,
     AccountingBasis,
     AccountKind,
@@ -46,7 +47,6 @@ from secretariat.ui.open_external import open_file
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import checkbox_column
 
-_PLAIN_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.MEMO)
 _CLEARED_BY_CHIP: dict[str, dict[str, None]] = {
     "year": {"first_on": None, "last_on": None},
     "by_account": {"account_id": None},
@@ -303,7 +303,7 @@ class TransactionsList(BookList[BookLine]):
             if split.receivable_kind is ReceivableKind.OTHER and split.receivable_id is not None:
                 see = partial(self._show_receivable, split.receivable_id, split.reference)
                 actions.append((_("See {reference}", reference=split.reference), see, True))
-        if transaction.kind in _PLAIN_KINDS and not transaction.is_cancelled:
+        if transaction.kind in EDITABLE_KINDS and not transaction.is_cancelled:
             actions.append(self.get_delete_action(row))
         return actions
 
@@ -436,7 +436,7 @@ def _get_amount(key: str, line: BookLine) -> Decimal | None:
 def _is_edited_here(row: TransactionRow) -> bool:
     """Return whether the form of this page can correct a transaction; dues and credits have their own."""
     of_dues = any(split.receivable_kind in (ReceivableKind.DUE, ReceivableKind.CREDIT) for split in row.splits)
-    return row.kind in _PLAIN_KINDS and not row.is_cancelled and not (of_dues and row.number)
+    return row.kind in EDITABLE_KINDS and not row.is_cancelled and not (of_dues and row.number)
 
 
 def _format_accounts(line: BookLine) -> str:

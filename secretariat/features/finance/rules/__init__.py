@@ -104,6 +104,10 @@ class TransactionKind(enum.StrEnum):
     MEMO = "memo"
 
 
+EDITABLE_KINDS = (TransactionKind.OTHER, TransactionKind.PAYMENT, TransactionKind.MEMO)
+"""Kinds of transaction that a user may correct or delete directly; the others follow from payments."""
+
+
 class PaymentMethod(enum.StrEnum):
     TRANSFER = "transfer"
     CHEQUE = "cheque"
