@@ -26,6 +26,13 @@ class DamagedFileError(WrongFileError):
     """Raised when a database file is corrupt and needs to be repaired."""
 
 
+class ReadOnlyError(UserError):
+    """Raised when a change is attempted by someone who may only read; the message says why."""
+
+    def __init__(self, message: str = "", **values: object) -> None:
+        super().__init__(message or N_("You can only read: nothing can be changed here."), **values)
+
+
 class UndoConflictError(UserError):
     """Raised when the rows of an action to undo were changed afterwards."""
 

@@ -32,6 +32,7 @@ from secretariat.db.engines_and_file_checks import (
 from secretariat.db.errors import (
     DAMAGED_FILE_MESSAGE,
     DamagedFileError,
+    ReadOnlyError,
     UndoDependencyError,
     translate_access_error,
     translate_database_error,
@@ -70,7 +71,7 @@ class Store:
         self.actor = actor
         self.person = actor  # name printed on documents; empty if only the OS account is known
         self.workstation = workstation
-        self.is_read_only = read_only
+        self.read_only_error = ReadOnlyError() if read_only else None  # raised by every write; it gives the reason
         self.changes = ChangeFeed()
         # Each inspects an action about to be committed and returns notices about its side effects.
         self.notice_hooks: tuple[Callable[[WriteUnit], Iterable[str]], ...] = ()
@@ -159,6 +160,10 @@ class Store:
         return None if is_server(self.target) else Path(self.target)
 
     @property
+    def is_read_only(self) -> bool:
+        return self.read_only_error is not None
+
+    @property
     def is_server(self) -> bool:
         return is_server(self.target)
 
@@ -178,6 +183,8 @@ class Store:
 
         On exit, runs the hooks, commits and publishes the changes. Rolls back on any error.
         """
+        if self.read_only_error is not None:
+            raise self.read_only_error
         live = self._live_file
         if live is not None:
             live.check_same_file()

@@ -1,0 +1,125 @@
+"""Define the random key of a protected association, and hold the keys that this process was given.
+
+Whatever is encrypted starts with the 16-byte identifier of its key, so that a backup, a shared copy or a draft finds its
+key without being told. See decision 073.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import os
+import re
+from dataclasses import dataclass, field
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+
+KEY_VARIABLE = "SECRETARIAT_KEY"
+IDENTIFIER_SIZE = 16
+IDENTIFIER_PREFIX = b"SCRTKEY1"
+_SECRET_SIZE, _NONCE_SIZE, _CHECK_BITS, _KEY_LENGTH = 16, 12, 12, 28
+_ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"  # Crockford's base 32, without the letters that look like digits
+_LOOKALIKES = str.maketrans("OIL", "011")
+
+
+class KeyRequiredError(UserError):
+    """Raised when something is encrypted with a key that this process was not given."""
+
+    def __init__(self, identifier: bytes) -> None:
+        super().__init__(
+            N_(
+                "This association is protected, and the key given is not its own. Open it in the window with your"
+                " password, or put the key of its recovery sheet in SECRETARIAT_KEY."
+            )
+            if os.environ.get(KEY_VARIABLE)
+            else N_(
+                "This association is protected. Open it in the window with your password, or put the key of its"
+                " recovery sheet in SECRETARIAT_KEY."
+            )
+        )
+        self.identifier = identifier
+
+
+@dataclass(frozen=True, slots=True)
+class EncryptionKey:
+    """Hold 128 random bits, from which the identifier and the key of each use are derived."""
+
+    secret: bytes = field(repr=False)
+
+    @classmethod
+    def generate(cls) -> EncryptionKey:
+        return cls(os.urandom(_SECRET_SIZE))
+
+    @classmethod
+    def parse(cls, text: str) -> EncryptionKey:
+        """Read a key as printed, whatever its case and separators. Raises ``UserError`` for a typing mistake."""
+        symbols = re.sub(r"[\W_]", "", text).upper().translate(_LOOKALIKES)
+        if len(symbols) == _KEY_LENGTH and set(symbols) <= set(_ALPHABET):
+            number = sum(_ALPHABET.index(symbol) << 5 * place for place, symbol in enumerate(reversed(symbols)))
+            key = cls((number >> _CHECK_BITS).to_bytes(_SECRET_SIZE))
+            if key.text.replace("-", "") == symbols:
+                return key
+        raise UserError(N_("This key has a typing mistake. Copy the 7 groups of 4 characters from the recovery sheet."))
+
+    @property
+    def text(self) -> str:
+        """Return the key as printed: 7 groups of 4 characters, whose last 12 bits detect typing mistakes."""
+        check = int.from_bytes(self._derive(b"check")) % (1 << _CHECK_BITS)
+        number = int.from_bytes(self.secret) << _CHECK_BITS | check
+        symbols = "".join(_ALPHABET[number >> 5 * place & 31] for place in reversed(range(_KEY_LENGTH)))
+        return "-".join(re.findall("....", symbols))
+
+    @property
+    def identifier(self) -> bytes:
+        """Return the public 16 bytes that name this key; SQLCipher stores them as its salt, at the start of a file."""
+        return (IDENTIFIER_PREFIX + self._derive(b"identifier"))[:IDENTIFIER_SIZE]
+
+    @property
+    def sqlcipher_key(self) -> str:
+        """Return the raw key and salt in SQLCipher's notation, which skips its slow key derivation."""
+        return f"x'{self._derive(b'database').hex()}{self.identifier.hex()}'"
+
+    def _derive(self, purpose: bytes) -> bytes:
+        return hmac.digest(self.secret, purpose, hashlib.sha256)
+
+
+_keys: dict[bytes, EncryptionKey] = {}
+
+
+def register_key(key: EncryptionKey) -> None:
+    """Let this process read what is encrypted with ``key``, until it exits."""
+    _keys[key.identifier] = key
+
+
+def find_key(identifier: bytes) -> EncryptionKey:
+    """Return a registered key or that of ``SECRETARIAT_KEY``. Raises ``KeyRequiredError`` if neither matches."""
+    if identifier not in _keys and (text := os.environ.get(KEY_VARIABLE)):
+        register_key(EncryptionKey.parse(text))
+    if identifier not in _keys:
+        raise KeyRequiredError(identifier)
+    return _keys[identifier]
+
+
+def encrypt_bytes(content: bytes, key: EncryptionKey | None) -> bytes:
+    """Encrypt the content of a small file with AES-GCM; without a key, return it unchanged."""
+    if key is None:
+        return content
+    from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+    nonce = os.urandom(_NONCE_SIZE)
+    return key.identifier + nonce + AESGCM(key._derive(b"file")).encrypt(nonce, content, None)
+
+
+def decrypt_bytes(content: bytes) -> bytes:
+    """Reverse :func:`encrypt_bytes`. Raises ``KeyRequiredError``, or ``ValueError`` if the content is damaged."""
+    if not content.startswith(IDENTIFIER_PREFIX):
+        return content
+    from cryptography.exceptions import InvalidTag
+    from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+    key, body = find_key(content[:IDENTIFIER_SIZE]), content[IDENTIFIER_SIZE:]
+    try:
+        return AESGCM(key._derive(b"file")).decrypt(body[:_NONCE_SIZE], body[_NONCE_SIZE:], None)
+    except InvalidTag as error:
+        raise ValueError("the encrypted content is damaged") from error
