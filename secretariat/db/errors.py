@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import sqlite3
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -11,7 +11,8 @@ from sqlalchemy.exc import DBAPIError, OperationalError, ProgrammingError
 from sqlalchemy.orm.exc import StaleDataError
 
 from secretariat.core.errors import InfrastructureError, ReopenRequiredError, StaleRecordError, UserError
-from secretariat.core.i18n import N_
+from secretariat.core.i18n import N_, _
+from secretariat.core.roles import Role
 
 
 class WrongFileError(UserError):
@@ -31,6 +32,17 @@ class ReadOnlyError(UserError):
 
     def __init__(self, message: str = "", **values: object) -> None:
         super().__init__(message or N_("You can only read: nothing can be changed here."), **values)
+
+
+class RoleError(ReadOnlyError):
+    """Raised when the user's role does not allow a change; the message names whom to ask."""
+
+    def __init__(self, role: Role, administrators: Sequence[str]) -> None:
+        super().__init__(
+            N_("Your role, “{role}”, does not allow this change: ask {name}."),
+            role=_(role.label),
+            name=administrators[0] if administrators else _("the person in charge of the file"),
+        )
 
 
 class UndoConflictError(UserError):

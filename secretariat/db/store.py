@@ -16,6 +16,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.clock import Clock, SystemClock
 from secretariat.core.credentials import extract_passwords
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, SecretariatError
+from secretariat.core.roles import Permission, Role
 from secretariat.db.change_feed import ChangeFeed, Changes
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.checksum import ChecksumStatus, mark_altered, verify_checksum, write_checksum
@@ -33,6 +34,7 @@ from secretariat.db.errors import (
     DAMAGED_FILE_MESSAGE,
     DamagedFileError,
     ReadOnlyError,
+    RoleError,
     UndoDependencyError,
     translate_access_error,
     translate_database_error,
@@ -72,6 +74,8 @@ class Store:
         self.person = actor  # name printed on documents; empty if only the OS account is known
         self.workstation = workstation
         self.read_only_error = ReadOnlyError() if read_only else None  # raised by every write; it gives the reason
+        self.role = Role.FULL
+        self.administrators: tuple[str, ...] = ()  # the users with the full role, whom a refusal names
         self.changes = ChangeFeed()
         # Each inspects an action about to be committed and returns notices about its side effects.
         self.notice_hooks: tuple[Callable[[WriteUnit], Iterable[str]], ...] = ()
@@ -161,7 +165,23 @@ class Store:
 
     @property
     def is_read_only(self) -> bool:
-        return self.read_only_error is not None
+        """Return whether nothing can be changed, because of the database or of the user's role."""
+        return not self.can_write(Permission.COMMON)
+
+    def can_write(self, permission: Permission) -> bool:
+        return self.read_only_error is None and self.role.allows(permission)
+
+    def find_refusal(self, permission: Permission) -> str:
+        """Return the translated reason why a change that needs ``permission`` is refused, or "" if it is allowed."""
+        return "" if self.can_write(permission) else str(self._build_refusal())
+
+    def check_permission(self, permission: Permission) -> None:
+        """Raise ``ReadOnlyError`` or ``RoleError`` unless allowed. Needed only for work outside :meth:`write`."""
+        if not self.can_write(permission):
+            raise self._build_refusal()
+
+    def _build_refusal(self) -> ReadOnlyError:
+        return self.read_only_error or RoleError(self.role, self.administrators)
 
     @property
     def is_server(self) -> bool:
@@ -183,8 +203,7 @@ class Store:
 
         On exit, runs the hooks, commits and publishes the changes. Rolls back on any error.
         """
-        if self.read_only_error is not None:
-            raise self.read_only_error
+        self.check_permission(Permission.COMMON)
         live = self._live_file
         if live is not None:
             live.check_same_file()
