@@ -92,6 +92,16 @@ def register_key(key: EncryptionKey) -> None:
     _keys[key.identifier] = key
 
 
+def forget_keys() -> None:
+    """Drop the registered keys, so that the next opening asks for a password again."""
+    _keys.clear()
+
+
+def has_keys() -> bool:
+    """Return whether this process may hold data of a protected association, which must not reach the disk in clear."""
+    return bool(_keys)
+
+
 def find_key(identifier: bytes) -> EncryptionKey:
     """Return a registered key or that of ``SECRETARIAT_KEY``. Raises ``KeyRequiredError`` if neither matches."""
     if identifier not in _keys and (text := os.environ.get(KEY_VARIABLE)):
@@ -111,14 +121,14 @@ def encrypt_bytes(content: bytes, key: EncryptionKey | None) -> bytes:
     return key.identifier + nonce + AESGCM(key._derive(b"file")).encrypt(nonce, content, None)
 
 
-def decrypt_bytes(content: bytes) -> bytes:
+def decrypt_bytes(content: bytes, key: EncryptionKey | None = None) -> bytes:
     """Reverse :func:`encrypt_bytes`. Raises ``KeyRequiredError``, or ``ValueError`` if the content is damaged."""
     if not content.startswith(IDENTIFIER_PREFIX):
         return content
     from cryptography.exceptions import InvalidTag
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-    key, body = find_key(content[:IDENTIFIER_SIZE]), content[IDENTIFIER_SIZE:]
+    key, body = key or find_key(content[:IDENTIFIER_SIZE]), content[IDENTIFIER_SIZE:]
     try:
         return AESGCM(key._derive(b"file")).decrypt(body[:_NONCE_SIZE], body[_NONCE_SIZE:], None)
     except InvalidTag as error:

@@ -44,6 +44,11 @@ def drafts_folder() -> Path:
     return (home or Path(_dirs().user_data_dir)) / "drafts"
 
 
+def keys_folder() -> Path:
+    """Return the folder of the keys of protected associations, each wrapped by a password."""
+    return (_home() or Path(_dirs().user_data_dir)) / "keys"
+
+
 def instance_lock_file() -> Path:
     """Return the lock file held by the first running window; it is never in a roaming profile."""
     home = _home()

@@ -1,0 +1,224 @@
+"""Ask for the password of a protected association, or for the key of its recovery sheet."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
+
+from secretariat.core import key_storage
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key
+from secretariat.core.errors import SecretariatError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layout
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_WIDTH = 600
+
+
+class KeyStepsDialog(ModalDialog):
+    """Show one small form after another. What is typed here is never kept as a draft."""
+
+    def __init__(self, window: Any, title: str) -> None:
+        super().__init__(window, title)
+        self.context = window.context
+        self.form = FormWidget(self)
+        self.problem = label("", tone="bad", wrap=True)
+        self.problem.hide()
+        self.body.addWidget(self.form)
+        self.body.addWidget(self.problem)
+        self.body.addStretch(1)
+        self.cancel_button = self.add_button(_("Cancel"), on=self.reject)
+        self.next_button = self.add_button(_("Continue"), "primary", on=self.submit, is_default=True)
+        self._on_submit: Callable[[], object] = self.accept
+        self._is_busy = False
+
+    def run(self) -> bool:
+        """Show the dialog until it is closed, and return whether its last step was completed."""
+        is_accepted = self.exec() == ModalDialog.DialogCode.Accepted
+        self.deleteLater()
+        return is_accepted
+
+    def begin_step(self, *paragraphs: str) -> None:
+        """Replace the form with one that starts with some text. Add its fields, then call ``show_step``."""
+        self.body.removeWidget(self.form)
+        self.form.hide()
+        self.form.deleteLater()
+        self.form = FormWidget()
+        self.form.submitted.connect(self.submit)
+        self.problem.hide()
+        for text in paragraphs:
+            self.form.add_widget(label(text, wrap=True))
+
+    def show_step(self, verb: str, on_submit: Callable[[], object]) -> None:
+        """Show the new form, whose main button calls ``on_submit`` once the fields are valid."""
+        self._on_submit = on_submit
+        self.next_button.setText(verb)
+        self.body.insertWidget(0, self.form)
+        self.form.show()
+        self.form.changed.connect(self.problem.hide)
+        self._fit_to_content()
+        self.form.focus_first_empty()
+
+    def _fit_to_content(self) -> None:
+        layout, width = self.layout(), theme.current().px(_WIDTH)
+        assert layout is not None
+        layout.activate()
+        self.set_preferred_size(QSize(width, layout.totalHeightForWidth(width)))
+
+    def add_buttons(self, *buttons: QPushButton) -> None:
+        """Add a line of secondary buttons to the form."""
+        self.form.add_widget(wrap_layout(row(*buttons, None)))
+
+    def add_password(self, key: str, text: str, **options: Any) -> None:
+        """Add a required field that hides what is typed."""
+        edit = QLineEdit()
+        edit.setEchoMode(QLineEdit.EchoMode.Password)
+        self.form.add(key, text, edit, missing=_("Type the password."), **options)
+
+    def add_new_password(self, text: str) -> None:
+        """Add the field ``password``, and a second one that must repeat it."""
+        length = key_storage.MIN_PASSWORD_LENGTH
+        advice = _("At least {count} characters. A short sentence is easy to remember.", count=length)
+        different = _("The two passwords are different.")
+        self.add_password(
+            "password", text, help=advice, check=lambda typed: ("error", advice) if len(typed) < length else None
+        )
+        self.add_password(
+            "again",
+            _("Type it again"),
+            check=lambda typed: ("error", different) if typed != self.form.value("password") else None,
+        )
+
+    def add_remember_box(self, is_checked: bool = False) -> None:
+        """Add ``remember_box``, by which the user asks for the key to be kept in the system keyring."""
+        self.remember_box = QCheckBox(_("Do not ask for the password on this computer"))
+        self.remember_box.setToolTip(_("Anyone who can use your account on this computer will see the data."))
+        self.remember_box.setChecked(is_checked)
+        self.form.add_widget(self.remember_box)
+
+    def submit(self) -> None:
+        """Check the fields, then go on with the step."""
+        if self._is_busy:
+            return
+        if self.form.validate_all():
+            self._on_submit()
+        else:
+            self._fit_to_content()
+            self.form.focus(self.form.invalid_keys()[0])
+
+    def show_problem(self, text: str) -> None:
+        """Show why the step failed, and select the first field to type it again."""
+        self.problem.setText(text)
+        self.problem.show()
+        self._fit_to_content()
+        if self.form.fields:
+            self.form.focus(next(iter(self.form.fields)))
+
+    def run_job(self, work: Callable[[], object], then: Callable[[], object]) -> None:
+        """Run slow work outside the GUI thread with the dialog disabled, then call ``then`` or show the error."""
+
+        def run(_progress: Progress) -> SecretariatError | None:
+            try:
+                work()
+            except SecretariatError as error:
+                return error
+            return None
+
+        def on_done(error: SecretariatError | None) -> None:
+            self._set_busy(False)
+            if error is None:
+                then()
+            else:
+                self.show_problem(str(error))
+
+        self._set_busy(True)
+        job = act(self.context, run, on_done=on_done, lane="files", owner=self)
+        job.failed.connect(self._end_job)
+        job.cancelled.connect(self._end_job)
+
+    def _end_job(self) -> None:
+        self._set_busy(False)
+
+    def _set_busy(self, is_busy: bool) -> None:
+        self._is_busy = is_busy
+        widgets: tuple[QWidget, ...] = (self.form, self.cancel_button, self.next_button)
+        for widget in widgets:
+            widget.setEnabled(not is_busy)
+
+    def reject(self) -> None:
+        """Close the dialog, unless a job is changing what it would claim to cancel."""
+        if not self._is_busy:
+            super().reject()
+
+
+class UnlockDialog(KeyStepsDialog):
+    """Obtain one key: by the password if this computer has the key, else by the sheet and a new password."""
+
+    def __init__(self, window: Any, identifier: bytes, name: str = "") -> None:
+        super().__init__(window, _("This association is protected"))
+        self._identifier = identifier
+        if name:
+            self.set_subtitle(name)
+        if key_storage.has_password(identifier):
+            self._ask_password()
+        else:
+            self._ask_sheet(_("This computer does not have its key yet, or the key was changed."))
+
+    def _ask_password(self) -> None:
+        self.begin_step()
+        self.add_password("password", _("Your password"))
+        self.add_remember_box()
+        self.forgotten_button = button(_("Forgotten password"), "ghost", compact=True, on=self._on_forgotten)
+        self.add_buttons(self.forgotten_button)
+        self.show_step(_("Open"), self._check_password)
+
+    def _on_forgotten(self) -> None:
+        self._ask_sheet(_("The recovery sheet lets you choose a new password."))
+
+    def _check_password(self) -> None:
+        password = self.form.value("password")
+        self.run_job(lambda: key_storage.unlock_with_password(self._identifier, password), self._finish)
+
+    def _ask_sheet(self, reason: str) -> None:
+        advice = _("Type the key printed on the sheet. The person who protected the association has it.")
+        self.begin_step(f"{reason} {advice}")
+        edit = QLineEdit()
+        edit.setPlaceholderText("XXXX-XXXX-XXXX-XXXX-XXXX-XXXX-XXXX")
+        self.form.add("key", _("Key of the recovery sheet"), edit, missing=_("Type the key."))
+        self.show_step(_("Continue"), self._check_sheet)
+
+    def _check_sheet(self) -> None:
+        try:
+            key = EncryptionKey.parse(self.form.value("key"))
+            if not key_storage.opens_key(key, self._identifier):
+                raise UserError(N_("This key does not open this file. Look for a newer or an older recovery sheet."))
+        except UserError as error:
+            self.show_problem(str(error))
+            return
+        self.begin_step(_("The key is right. Choose your own password for this computer; it may be your usual one."))
+        self.add_new_password(_("Your password"))
+        self.add_remember_box()
+        self.show_step(_("Open"), lambda: self._save_password(key))
+
+    def _save_password(self, key: EncryptionKey) -> None:
+        password = self.form.value("password")
+        self.run_job(lambda: key_storage.save_key(key, password), self._finish)
+
+    def _finish(self) -> None:
+        key, is_remembered = find_key(self._identifier), self.remember_box.isChecked()
+        self.run_job(lambda: key_storage.set_key_remembered(key, is_remembered), self.accept)
+
+
+def ask_key(window: Any, error: KeyRequiredError, name: str = "") -> bool:
+    """Obtain and register the key that ``error`` lacks, and return True if the caller can now try again.
+
+    Shows no dialog if the system keyring has the key. ``name`` is that of the file, if known.
+    """
+    return key_storage.unlock_with_keyring(error.identifier) or UnlockDialog(window, error.identifier, name).run()
