@@ -83,6 +83,11 @@ def backups_root() -> Path:
     return (home or Path(_dirs().user_data_dir)) / "backups"
 
 
+def versions_root() -> Path:
+    """Return the folder that holds, per association, its other versions and the last actions seen here."""
+    return (_home() or Path(_dirs().user_data_dir)) / "versions"
+
+
 def documents_folder() -> Path:
     """Return the user's documents folder, the default for « Save as »."""
     return Path(_dirs().user_documents_dir)

@@ -1,0 +1,147 @@
+"""Read journal entries with the payments and numbered documents that they created, so that they can be typed again.
+
+Files of any schema are read without the models, and a missing table is skipped.
+"""
+
+from __future__ import annotations
+
+import json
+import sqlite3
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import astuple, dataclass
+from datetime import UTC, date, datetime
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date, join_details
+from secretariat.db.change_journal import HistoryRow, unpack_row_values
+from secretariat.db.file_lineage_check import JournalEntryKey
+
+_ENTRIES = "SELECT id, at, seat, actor, kind, message, message_values FROM journal_entry ORDER BY id DESC"
+_CHANGES = "SELECT table_name, first_id, last_id, operation, after FROM journal_change WHERE entry_id = ?"
+# By table, the SQL for the fields of ``RecordDetail`` from ``kind`` to ``cheque_number``.
+_COLUMNS = {
+    "payment": "t.kind, t.number, coalesce(party.name, t.payer), t.amount, t.paid_on, t.description, t.method,"
+    " t.cheque_number",
+    "invoice": "'invoice', t.number, party.name, t.net + t.tax, t.issued_on",
+    "tax_receipt": "'tax_receipt', t.number, t.name, t.amount, t.issued_on",
+    "membership": "'member', t.number, party.name",
+}
+_NUMBER_LABELS = {
+    "payment": N_("Receipt {number}"),
+    "deposit": N_("Deposit slip {number}"),
+    "invoice": N_("Invoice {number}"),
+    "tax_receipt": N_("Tax receipt {number}"),
+    "member": N_("Member number {number}"),
+}
+_METHOD_LABELS = {
+    "transfer": N_("Transfer"),
+    "cheque": N_("Cheque"),
+    "card": N_("Card payment"),
+    "debit": N_("Direct debit"),
+    "cash": N_("Cash"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class RecordDetail:
+    """Describe a transaction, invoice, tax receipt or membership with plain values; ``day`` is in ISO format."""
+
+    table: str
+    currency: str
+    kind: str
+    number: str | None
+    name: str | None
+    cents: int | None = None
+    day: str = ""
+    text: str = ""
+    method: str = ""
+    cheque_number: str = ""
+
+    @property
+    def title(self) -> str:
+        """Return the kind and the number, such as « Facture F-2026-0012 »; empty without a number."""
+        return _(_NUMBER_LABELS.get(self.kind, _NUMBER_LABELS["payment"]), number=self.number) if self.number else ""
+
+    @property
+    def description(self) -> str:
+        method = _(_METHOD_LABELS.get(self.method, ""))
+        return join_details(
+            self.name,
+            self.text,
+            None if self.cents is None else format_money(Decimal(self.cents).scaleb(-2), self.currency),
+            f"{method} {self.cheque_number}".strip(),
+            self.day and format_short_date(date.fromisoformat(self.day)),
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class JournalAction(HistoryRow):
+    """Hold a journal entry, its key, and the details of the records that it created or numbered."""
+
+    key: JournalEntryKey
+    records: tuple[RecordDetail, ...]
+
+    @classmethod
+    def from_values(cls, values: list[Any]) -> JournalAction:
+        """Build an action from an item of :func:`read_action_values`."""
+        entry_id, at, seat, actor, kind, message, message_values, records = values
+        return cls(
+            id=entry_id,
+            at=datetime.fromisoformat(at).replace(tzinfo=UTC),
+            actor=actor,
+            workstation=seat,
+            kind=kind,
+            message=message,
+            values=json.loads(message_values),
+            is_undone=False,
+            is_undoable=False,
+            key=(entry_id, at, seat),
+            records=tuple(RecordDetail(*record) for record in records),
+        )
+
+
+def read_action_values(
+    connection: sqlite3.Connection, *, until: Callable[[JournalEntryKey], bool], max_records: int = -1
+) -> list[list[Any]]:
+    """Return the entries after the latest one that ``until`` accepts, oldest first, as values that JSON can hold."""
+    entries = []
+    cursor = connection.execute(_ENTRIES)
+    for entry in cursor:
+        if until(tuple(entry[:3])):
+            break
+        entries.append(entry)
+    cursor.close()
+    return [
+        [*entry, [astuple(record) for record in _read_entry_records(connection, entry[0], max_records)]]
+        for entry in reversed(entries)
+    ]
+
+
+def _read_entry_records(connection: sqlite3.Connection, entry_id: int, limit: int) -> list[RecordDetail]:
+    records: list[RecordDetail] = []
+    for table, first_id, last_id, operation, after in connection.execute(_CHANGES, (entry_id,)).fetchall():
+        if 0 <= limit <= len(records):
+            break
+        if table in _COLUMNS and (operation != "update" or "number" in unpack_row_values(after)):
+            records += _read_records(connection, table, "t.id BETWEEN ? AND ? LIMIT ?", (first_id, last_id, limit))
+    return [record for record in dict.fromkeys(records) if record.number or record.cents]
+
+
+def find_same_number(connection: sqlite3.Connection, record: RecordDetail) -> list[RecordDetail]:
+    """Return the records of a database that have the number of a record from another version."""
+    return _read_records(connection, record.table, "t.number = ?", (record.number,))
+
+
+def _read_records(
+    connection: sqlite3.Connection, table: str, condition: str, parameters: tuple[object, ...]
+) -> list[RecordDetail]:
+    query = (
+        f"SELECT coalesce((SELECT currency FROM association), 'EUR'), {_COLUMNS[table]} FROM {table} t"
+        f" LEFT JOIN party ON party.id = t.party_id WHERE {condition}"
+    )
+    with suppress(sqlite3.Error):  # an older schema lacks the table or a column
+        return [RecordDetail(table, *row) for row in connection.execute(query, parameters).fetchall()]
+    return []

@@ -1,0 +1,182 @@
+"""Keep the other versions of an association on this computer, and report the actions that the current file lacks.
+
+A report is computed from the kept versions and the acknowledged actions, so it survives a crash and disappears if the
+actions come back. See decision 075.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import logging
+import os
+import sqlite3
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+
+from secretariat.core.atomic_write import build_write_error
+from secretariat.core.encryption import KeyRequiredError
+from secretariat.core.file_names import ensure_folder
+from secretariat.core.user_dirs import versions_root
+from secretariat.db.engines_and_file_checks import SUFFIX
+from secretariat.db.file_lineage_check import (
+    JournalEntryKey,
+    has_journal_entry,
+    read_association_identity,
+    read_last_entry_key,
+)
+from secretariat.db.journal_actions import JournalAction, RecordDetail, find_same_number, read_action_values
+from secretariat.db.raw_sqlite import raw_connection
+
+logger = logging.getLogger("secretariat")
+
+_ACKNOWLEDGED_FILE = "acknowledged.txt"
+_MAX_ORIGIN_LENGTH = 80
+
+
+@dataclass(frozen=True, slots=True)
+class DuplicateNumber:
+    """Hold the two different records that have one number, in the kept version and in the current file."""
+
+    lost: RecordDetail
+    current: RecordDetail
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MissingActionsReport:
+    """List the labelled actions of one kept version that the current file lacks, oldest first.
+
+    Attributes:
+        version_file: None if no copy holds the actions, and only this computer's list of them is left.
+        origin: Name, without its extension, of the backup or conflicted copy in which the version was found.
+        reusable_numbers: Records whose number the current file has not given yet.
+    """
+
+    actions: tuple[JournalAction, ...]
+    duplicate_numbers: tuple[DuplicateNumber, ...]
+    reusable_numbers: tuple[RecordDetail, ...]
+    version_file: Path | None
+    origin: str = ""
+
+
+def find_versions_folder(file: Path) -> Path:
+    """Return the folder, which may not exist, for a file's association. Raises ``sqlite3.Error`` if unreadable."""
+    return versions_root() / read_association_identity(file)
+
+
+def hash_name(value: object) -> str:
+    """Return 16 characters that stand for a journal key or a path in a file name."""
+    return hashlib.sha256(ascii(value).encode()).hexdigest()[:16]
+
+
+def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
+    """Store a verified copy of ``version``, once per last journal entry, as another version of ``current``.
+
+    Call it before replacing a file; a version whose actions are all in the current file is never reported. ``origin``
+    is the name under which the user knows the version. Raises ``InfrastructureError`` if it was not stored.
+    """
+    from secretariat.db.verified_copy import copy_database, translate_copy_error
+
+    try:
+        with raw_connection(version) as connection:
+            name = hash_name(read_last_entry_key(connection))
+        folder = ensure_folder(find_versions_folder(current))
+    except sqlite3.Error as error:
+        raise translate_copy_error(error, version, version) from error
+    if not any(folder.glob(f"{name}*{SUFFIX}")):
+        target = folder / f"{name}{origin and '-'}{origin[:_MAX_ORIGIN_LENGTH]}{SUFFIX}"
+        copy_database(version, target)
+
+
+def list_version_files(current: Path) -> list[Path]:
+    """Return the kept versions of a file's association, whether or not they differ from it."""
+    return sorted(find_versions_folder(current).glob(f"*{SUFFIX}"))
+
+
+def list_missing_actions(current: Path) -> list[MissingActionsReport]:
+    """Report the actions that a file lacks and that the user has not acknowledged; each is in one report only."""
+    folder = find_versions_folder(current)
+    reported = read_acknowledged(folder)
+    reports = []
+    for version_file, actions in sorted(_iter_versions(folder, current), key=lambda version: -len(version[1])):
+        new_actions = [action for action in actions if hash_name(action.key) not in reported]
+        if any(action.message for action in new_actions):
+            reports.append(_build_report(current, version_file, new_actions))
+            reported |= {hash_name(action.key) for action in new_actions}
+    return reports
+
+
+def list_other_versions(current: Path) -> list[MissingActionsReport]:
+    """Report on every kept version that has actions which the file lacks, acknowledged or not, latest first."""
+    reports = [
+        _build_report(current, version_file, actions)
+        for version_file, actions in _iter_versions(find_versions_folder(current), current)
+        if any(action.message for action in actions)
+    ]
+    return sorted(reports, key=lambda report: report.actions[-1].at, reverse=True)
+
+
+def acknowledge_reports(current: Path, reports: Iterable[MissingActionsReport]) -> None:
+    """Stop reporting the actions of these reports, through any version. Raises ``InfrastructureError``."""
+    acknowledge_entries(find_versions_folder(current), [action.key for report in reports for action in report.actions])
+
+
+def acknowledge_entries(folder: Path, keys: Iterable[JournalEntryKey]) -> None:
+    if text := "".join(f"\n{hash_name(key)}" for key in keys):
+        file = ensure_folder(folder) / _ACKNOWLEDGED_FILE
+        try:
+            with file.open("a", encoding="ascii") as stream:
+                stream.write(text)
+                stream.flush()
+                os.fsync(stream.fileno())
+        except OSError as error:
+            raise build_write_error(error, file) from error
+
+
+def read_acknowledged(folder: Path) -> set[str]:
+    """Return the hashed keys of the entries whose absence the user knows about."""
+    with suppress(OSError):
+        return set((folder / _ACKNOWLEDGED_FILE).read_text(encoding="ascii", errors="replace").split())
+    return set()
+
+
+def read_lacking_actions(version: Path, current: sqlite3.Connection, *, mode: str = "ro") -> list[JournalAction]:
+    """Return the entries of a version, automatic ones included, that follow the last one that ``current`` has."""
+    with raw_connection(version, mode=mode) as connection:
+        values = read_action_values(connection, until=partial(has_journal_entry, current))
+    return [JournalAction.from_values(action) for action in values]
+
+
+def _iter_versions(folder: Path, current: Path) -> Iterator[tuple[Path | None, list[JournalAction]]]:
+    """Yield each kept version with the entries that the current file lacks."""
+    if not (files := sorted(folder.glob(f"*{SUFFIX}"))):
+        return
+    with raw_connection(current) as connection:
+        for file in files:
+            try:
+                yield file, read_lacking_actions(file, connection)
+            except (sqlite3.Error, KeyRequiredError) as error:
+                logger.warning("a kept version cannot be read: %s", type(error).__name__)
+
+
+def _build_report(current: Path, version_file: Path | None, actions: list[JournalAction]) -> MissingActionsReport:
+    numbered = {(record.table, record.number): record for action in actions for record in action.records}
+    duplicates, reusable = [], []
+    with raw_connection(current) as connection:
+        for record in (record for record in numbered.values() if record.number):
+            others = find_same_number(connection, record)
+            if not others:
+                reusable.append(record)
+            elif all(
+                (other.name, other.cents, other.day) != (record.name, record.cents, record.day) for other in others
+            ):
+                duplicates.append(DuplicateNumber(record, others[0]))
+    return MissingActionsReport(
+        actions=tuple(action for action in actions if action.message),
+        duplicate_numbers=tuple(duplicates),
+        reusable_numbers=tuple(reusable),
+        version_file=version_file,
+        origin=version_file.stem.partition("-")[2] if version_file else "",
+    )
