@@ -5,13 +5,14 @@ from __future__ import annotations
 import re
 from binascii import b2a_base64, b2a_qp
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from email.errors import MessageError
+from email.header import Header
 from email.headerregistry import Address
-from email.message import EmailMessage
-from email.policy import SMTP
-from email.utils import encode_rfc2231, format_datetime, formataddr
+from email.utils import encode_rfc2231, format_datetime
+from email.utils import quote as escape_quotes
 from functools import lru_cache
 from pathlib import Path
 from struct import Struct
@@ -28,7 +29,8 @@ SIMPLE_ADDRESS = re.compile(r"[\w+-]+(?:\.[\w+-]+)*@[a-z\d-]+(?:\.[a-z\d-]+)+", 
 """An address that needs no quoting in a header or an SMTP command."""
 _BOUNDARY = f"=_{uuid4().hex}"  # « =_ » never occurs in quoted-printable or base64
 _LINE_LENGTH = 76
-_MAX_NAME_LENGTH = 72  # characters of a name that fit on one header line
+_PLAIN_NAME = re.compile(r"[\w '&+-]*")  # needs no quotation marks
+_MEDIA_TYPE = re.compile(r"(?!multipart/)[\w.+-]+/[\w.+-]+(?:; ?[\w-]+=[\w.+-]+)*", re.ASCII | re.IGNORECASE)
 _INVALID_ADDRESS_MESSAGE = N_("No message can be sent to “{address}”: correct it on the member’s record.")
 
 
@@ -82,7 +84,7 @@ def build_eml_bytes(mail: ComposedMail) -> bytes:
     if mail.at is None:
         lines.append("X-Unsent: 1")  # Outlook and Thunderbird open it for writing
     else:
-        lines += [f"Date: {format_datetime(mail.at)}", f"Message-ID: {mail.number}"]
+        lines += [f"Date: {format_datetime(mail.at)}", f"Message-ID: {''.join(mail.number.split())}"]
     alternatives = [_build_text_part(mail.text, "text/plain; charset=utf-8; format=flowed")]
     inline_images = [attachment for attachment in mail.attachments if build_content_id(attachment.name) in mail.page]
     if mail.page:
@@ -97,15 +99,19 @@ def build_eml_bytes(mail: ComposedMail) -> bytes:
 def _encode_header(field: str, text: str, email: str | None = None) -> bytes:
     """Encode a header with user text; cached because the messages of a mailing share most headers.
 
-    Fixed headers and simple addresses bypass the ``email`` library, which is ten times slower.
+    ``EmailMessage`` is not used: it decodes any « =?…?= » in the text, and some versions write the result as it is.
     """
-    if text and email is not None and SIMPLE_ADDRESS.fullmatch(email) and text.isprintable() and "=?" not in text:
-        name, _space, address = formataddr((collapse_spaces(text), email)).rpartition(" ")
-        if len(name) <= _MAX_NAME_LENGTH:
-            return f"{field}: {name}\r\n {address}\r\n".encode()
-    head = EmailMessage(policy=SMTP)
-    head[field] = collapse_spaces(text) if email is None else _build_address(text, email)
-    return head.as_bytes().removesuffix(b"\r\n")
+    text = collapse_spaces(text)
+    is_plain = text.isascii() and text.isprintable() and "=?" not in text and len(text) <= _LINE_LENGTH - len(field)
+    if not is_plain:
+        value = Header(text, "utf-8", header_name=field).encode(maxlinelen=_LINE_LENGTH, linesep="\r\n")
+    elif email is None or _PLAIN_NAME.fullmatch(text):
+        value = text
+    else:
+        value = f'"{escape_quotes(text)}"'
+    if email is not None:
+        value = f"{value}\r\n <{_format_address(email)}>" if text else _format_address(email)
+    return f"{field}: {value}\r\n".encode("ascii")
 
 
 def _build_multipart(kind: str, parts: Sequence[bytes]) -> bytes:
@@ -129,9 +135,11 @@ def _build_inline_image_part(attached: Attachment) -> bytes:
 
 
 def _build_file_part(attached: Attachment, disposition: str = "attachment") -> bytes:
-    is_plain = re.fullmatch(r"[\w .,()'+-]+", attached.name, re.ASCII)
-    name = f'filename="{attached.name}"' if is_plain else f"filename*={encode_rfc2231(attached.name, 'utf-8')}"
-    headers = (f"Content-Type: {attached.kind}", f"Content-Disposition: {disposition}; {name}")
+    file_name = collapse_spaces(attached.name)
+    is_plain = re.fullmatch(r"[\w .,()'+-]+", file_name, re.ASCII)
+    name = f'filename="{file_name}"' if is_plain else f"filename*={encode_rfc2231(file_name, 'utf-8')}"
+    kind = attached.kind if _MEDIA_TYPE.fullmatch(attached.kind) else "application/octet-stream"
+    headers = (f"Content-Type: {kind}", f"Content-Disposition: {disposition}; {name}")
     head = _encode_lines(*headers, "Content-Transfer-Encoding: base64", "")
     coded = b2a_base64(attached.content, newline=False)
     full_lines = max(len(coded) - 1, 0) // _LINE_LENGTH
@@ -150,11 +158,15 @@ def _encode_lines(*lines: str) -> bytes:
     return "".join(f"{line}\r\n" for line in lines).encode("ascii")
 
 
-def _build_address(name: str, email: str) -> Address:
-    try:
-        return Address(collapse_spaces(name), addr_spec=to_ascii_address(email))
-    except (ValueError, MessageError):
-        raise InvalidMailAddressError(_INVALID_ADDRESS_MESSAGE, address=email) from None
+def _format_address(email: str) -> str:
+    """Return an address as a header writes it. Raises ``InvalidMailAddressError``."""
+    address = to_ascii_address(email)
+    if SIMPLE_ADDRESS.fullmatch(address):
+        return address
+    if "@" in address and address.isprintable() and "=?" not in address:
+        with suppress(ValueError, IndexError, MessageError):
+            return Address(addr_spec=address).addr_spec
+    raise InvalidMailAddressError(_INVALID_ADDRESS_MESSAGE, address=email)
 
 
 def generate_message_id(sender: str) -> str:

@@ -1,0 +1,64 @@
+"""Test that no text can add a header to an e-mail, and that headers decode to what was written."""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, datetime
+from email import message_from_bytes
+from email.header import decode_header, make_header
+from email.utils import parseaddr
+
+import pytest
+
+from secretariat.formats.eml_writer import Attachment, ComposedMail, InvalidMailAddressError, build_eml_bytes
+
+ENCODED_BREAK = "=?utf-8?q?a=0D=0ABcc:_x@evil.example=0D=0AX:?="
+TEXTS = [
+    ENCODED_BREAK,
+    f"Été {ENCODED_BREAK}",
+    "=?utf-8?b?YQ0KQmNjOiB4QGV2aWwuZXhhbXBsZQ==?=",
+    "a\r\nBcc: x@evil.example",
+    "a\u2028Bcc: x\x85\x00",
+    'Roy, "Awa" <x@evil.example> \\',
+    "Société d’études, x@evil.example; " * 6,
+    "word " * 40,
+    "w" * 1200,
+]
+
+
+def decode(value: str) -> str:
+    return str(make_header(decode_header(value)))
+
+
+@pytest.mark.parametrize("at", [None, datetime(2027, 6, 1, tzinfo=UTC)])
+@pytest.mark.parametrize("text", TEXTS, ids=range(len(TEXTS)))
+def test_names_and_subject_decode_to_what_was_written(text: str, at: datetime | None) -> None:
+    mail = ComposedMail(
+        name=text, email="a@example.org", subject=text, text="", sender="b@example.org", sender_name=text, at=at
+    )
+    content = build_eml_bytes(mail)
+    message, written = message_from_bytes(re.sub(rb"\r\n(?= )", b"", content)), " ".join(text.split())
+    assert sorted(message.keys()) == sorted(
+        ["From", "To", "Subject", "MIME-Version", "Content-Type", "Content-Transfer-Encoding"]
+        + (["Date", "Message-ID"] if at else ["X-Unsent"])
+    )
+    assert decode(message["Subject"]) == written
+    for field, expected in (("To", "a@example.org"), ("From", "b@example.org")):
+        name, address = parseaddr(message[field])
+        assert (decode(name), address) == (written, expected)
+    assert max(map(len, content.split(b"\r\n"))) <= 78
+
+
+def test_attachment_and_message_id_add_no_header() -> None:
+    file = Attachment(name="a\r\nBcc: x.pdf", content=b"1", kind="application/pdf\r\nBcc: x@evil.example")
+    at, number = datetime(2027, 6, 1, tzinfo=UTC), "<1@example.org>\r\nBcc: x@evil.example"
+    mail = ComposedMail(name="", email="a@example.org", subject="", text="", attachments=(file,), number=number, at=at)
+    parts = list(message_from_bytes(build_eml_bytes(mail)).walk())
+    assert not any("Bcc" in part for part in parts)
+    assert (parts[-1].get_filename(), parts[-1].get_content_type()) == ("a Bcc: x.pdf", "application/octet-stream")
+
+
+@pytest.mark.parametrize("email", ["=?utf-8?q?a=0D=0ABcc=3A_x?=@example.org", "a@example.org\r\nBcc: x@evil.example"])
+def test_address_with_a_line_break_is_rejected(email: str) -> None:
+    with pytest.raises(InvalidMailAddressError):
+        build_eml_bytes(ComposedMail(name="Awa", email=email, subject="", text=""))
