@@ -13,7 +13,10 @@ from typing import Any
 from PySide6.QtCore import QDir, QProcess, QUrl
 from PySide6.QtGui import QDesktopServices, QGuiApplication
 
+from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.ui.context import UiContext
 
 # An allow list, because systems run programs by extension and those extensions are too many to list.
@@ -49,6 +52,13 @@ def open_file(context: UiContext, path: Path) -> None:
         context.notify(_("No program opens “{name}” here.", name=path.name), kind="warning", written=path)
 
     open_external_url(QUrl.fromLocalFile(str(path)), on_failure)
+
+
+def write_temporary_copy(name: str, content: bytes) -> Path:
+    """Write a stored document to a private folder, for ``open_file``. The next start deletes it."""
+    copy = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(name))
+    write_untrusted_file(copy, content)
+    return copy
 
 
 def show_in_folder(file: Path, on_failure: Callable[[], Any]) -> None:

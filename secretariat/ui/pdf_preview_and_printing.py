@@ -18,6 +18,7 @@ from secretariat.core.errors import InfrastructureError, OperationCancelledError
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
@@ -36,9 +37,18 @@ PdfWriteFunction = Callable[[Path, Progress], object]
 class PrintPreview(ModalDialog):
     """Preview a PDF page by page, with buttons to print and save it."""
 
-    def __init__(self, window: QWidget, context: UiContext, title: str, file_name: str, content: bytes) -> None:
+    def __init__(
+        self,
+        window: QWidget,
+        context: UiContext,
+        title: str,
+        file_name: str,
+        content: bytes,
+        *,
+        is_stored: bool = False,
+    ) -> None:
         super().__init__(window, title, size=_SIZE)
-        self._context, self._file_name, self._content = context, file_name, content
+        self._context, self._file_name, self._content, self._is_stored = context, file_name, content, is_stored
         self.preview = PdfPreview(context.runner)
         self.body.addWidget(self.preview, 1)
         self.progress = JobProgressBar()
@@ -55,7 +65,7 @@ class PrintPreview(ModalDialog):
 
     def save_as(self) -> None:
         """Ask for a file name and save the PDF."""
-        save_pdf(self._context, self, self._file_name, self._content)
+        save_pdf(self._context, self, self._file_name, self._content, is_stored=self._is_stored)
 
     def print_pages(self) -> None:
         """Ask for a printer and print the PDF. The preview closes once the pages are sent."""
@@ -64,13 +74,13 @@ class PrintPreview(ModalDialog):
             self.progress.follow(job)
 
 
-def save_pdf(context: UiContext, parent: QWidget, file_name: str, content: bytes) -> None:
-    """Ask for a file name and write a PDF to it."""
+def save_pdf(context: UiContext, parent: QWidget, file_name: str, content: bytes, *, is_stored: bool = False) -> None:
+    """Ask for a file name and write a PDF to it. One that ``is_stored`` in the database is marked as downloaded."""
     target = context.ask_save(parent, _("Save as"), file_name, [(_("PDF document"), "*.pdf")])
     if target is not None:
         act(
             context,
-            lambda _progress: _write(content, target),
+            lambda _progress: write_untrusted_file(target, content) if is_stored else _write(content, target),
             lane="files",
             owner=parent,
             on_done=lambda _done: context.notify(_("“{name}” saved", name=target.name), written=target),
@@ -111,10 +121,17 @@ def open_pdf(context: UiContext, window: QWidget, path: Path) -> None:
 
 
 def show_pdf(
-    context: UiContext, window: QWidget, title: str, file_name: str, content: bytes, page: int = 1
+    context: UiContext,
+    window: QWidget,
+    title: str,
+    file_name: str,
+    content: bytes,
+    page: int = 1,
+    *,
+    is_stored: bool = False,
 ) -> PrintPreview:
     """Open the print preview of a PDF's bytes over a window, and return the dialog."""
-    dialog = PrintPreview(window, context, title, safe_file_name(file_name), content)
+    dialog = PrintPreview(window, context, title, safe_file_name(file_name), content, is_stored=is_stored)
     dialog.preview.show_pdf(content, page)
     dialog.open()
     return dialog

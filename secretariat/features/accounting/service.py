@@ -17,6 +17,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import register_temp_path
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.db.version_conflicts import check_value_unchanged
@@ -197,8 +198,7 @@ class AccountingService(PeriodLockActions):
         """Write an exact copy of an earlier export. Raises ``NotFoundError`` if it was too large to store."""
         with self._store.read() as unit:
             content = load_attachment_content(unit.session, digest)
-        with write_atomically(target) as partial:
-            partial.write_bytes(content)
+        write_untrusted_file(target, content)
 
 
 def _find_reusable_archive(session: Session, accounts: PeriodAccounts, contents: str, fingerprint: str) -> bytes | None:

@@ -13,13 +13,13 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import (
     MAX_ATTACHMENT_SIZE,
     load_attachment_content,
@@ -537,8 +537,7 @@ class GrantDossierActions(GrantServiceBase):
             content, pending = build_dossier_pdf(dossier, files, writer.render_checklist)
         else:
             content, pending = build_dossier_zip(dossier, files)
-        with write_atomically(target) as file:
-            file.write_bytes(content)
+        write_untrusted_file(target, content)
         row = dossier.detail.row
         if not self._store.is_read_only and not row.step(dossier.step).done_on and len(content) <= MAX_ATTACHMENT_SIZE:
             with self._store.write(N_("“{title}”: dossier saved"), title=row.title) as unit:

@@ -13,7 +13,6 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
@@ -21,6 +20,7 @@ from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.money import get_currency
 from secretariat.core.postal_addresses import PostalAddress, get_address_country
 from secretariat.core.progress import Progress
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.column_types import Cents
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import query_method
@@ -295,8 +295,7 @@ class InvoicesService(LetterServiceBase):
                 )
                 sent = load_personal_document(unit.session, message.id) if message else None
             if sent is not None:
-                with write_atomically(target) as file:
-                    file.write_bytes(sent.content)
+                write_untrusted_file(target, sent.content)
                 return
             if invoice.received is not None:
                 debt_at_issue = replace(

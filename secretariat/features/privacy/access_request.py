@@ -18,6 +18,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.i18n import TextChoices, _
 from secretariat.core.postal_addresses import get_address_country
+from secretariat.core.untrusted_files import mark_as_downloaded
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import from_journal_value, to_journal_value
 from secretariat.db.journal_reading import Values, iter_former_values
@@ -303,6 +304,7 @@ def export_dossier(session: Session, person_id: int, target: Path, today: date, 
     export = build_file(load_dossier(session, person, today), load_stationery(session, today, actor))
     with write_atomically(target, kind=PdfWriteError) as file:
         file.write_bytes(export.content)
+    mark_as_downloaded(target)  # it holds the person's attachments
 
 
 def build_subject_recipient(session: Session, person: DataSubjectRow) -> MemberAddressee:

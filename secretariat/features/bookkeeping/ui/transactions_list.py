@@ -10,14 +10,11 @@ from functools import partial
 from pathlib import Path
 
 from secretariat.application import Application
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
-from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, format_year_containing, join_details
 from secretariat.core.progress import Progress
 from secretariat.core.routes import PaymentsRoute
-from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.bookkeeping.transaction_list import read_receipt_file
 from secretariat.features.bookkeeping.transaction_routes import AccountListRoute, ReceivablesRoute
 from secretariat.features.bookkeeping.transaction_rows import BookLine, BookListing
@@ -43,7 +40,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
 from secretariat.ui.kit.record_inspector import RecordSummary
-from secretariat.ui.open_external import open_file
+from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import checkbox_column
 
@@ -421,10 +418,7 @@ class TransactionsList(BookList[BookLine]):
 
         def copy(_progress: Progress) -> Path:
             receipt = finance.receipt(transaction_id)
-            target = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(receipt.name))
-            with write_atomically(target) as file:
-                file.write_bytes(receipt.content)
-            return target
+            return write_temporary_copy(receipt.name, receipt.content)
 
         act(self.context, copy, on_done=partial(open_file, self.context), owner=self)
 

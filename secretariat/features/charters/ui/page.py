@@ -11,13 +11,11 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_number
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MemberRoute, Route
-from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.charters.commands import RecordSignatures, SaveSignature
 from secretariat.features.charters.routes import (
     ChartersRoute,
@@ -51,7 +49,7 @@ from secretariat.ui.kit.list_pane import ListPane
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SideForm
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.open_external import open_file
+from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
@@ -604,11 +602,7 @@ class ChartersPage(Page):
         """Open a temporary copy of a proof or document in the system's default application."""
 
         def copy(_progress: Progress) -> Path:
-            name, content = self._charters.load_attachment(digest)
-            target = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(name))
-            with write_atomically(target) as file:
-                file.write_bytes(content)
-            return target
+            return write_temporary_copy(*self._charters.load_attachment(digest))
 
         act(self.context, copy, on_done=partial(open_file, self.context), owner=self)
 

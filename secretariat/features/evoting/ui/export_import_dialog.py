@@ -11,10 +11,10 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
 from secretariat.features.evoting.rules.import_context import VOTE_OVER_REASON, VoteImportContext
@@ -307,8 +307,7 @@ class EvotingDialog(ModalDialog):
     def _save_imported_file(self, summary: VoteImportSummary) -> None:
         def work(_progress: Progress) -> None:
             assert target is not None
-            with write_atomically(target) as partial_file:
-                partial_file.write_bytes(self._app.service(EvotingService).load_imported_file(summary.id))
+            write_untrusted_file(target, self._app.service(EvotingService).load_imported_file(summary.id))
 
         if target := self._context.ask_save(self, _("Save the file"), summary.file_name):
             write_file(

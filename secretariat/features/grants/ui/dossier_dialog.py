@@ -11,13 +11,10 @@ from PySide6.QtCore import QPoint, QSize, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
-from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_file_size, format_long_date, format_short_date
 from secretariat.core.progress import Progress
-from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.documents import build_dossier_file_name
 from secretariat.features.grants.rows import DossierDocumentRow, DossierFile, GrantDetail, GrantDossier, GrantFileRow
@@ -42,7 +39,7 @@ from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.open_external import open_file
+from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -197,10 +194,7 @@ class GrantFilesDialog(ModalDialog):
         service = self._context.opened.service(GrantsService)
 
         def write_temp_copy(_progress: Progress) -> Path:
-            target = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(file.name))
-            with write_atomically(target) as temp_file:
-                temp_file.write_bytes(service.file_content(file.id))
-            return target
+            return write_temporary_copy(file.name, service.file_content(file.id))
 
         act(self._context, write_temp_copy, on_done=partial(open_file, self._context), owner=self)
 

@@ -12,11 +12,9 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import YearReportRoute
-from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
 from secretariat.features.association.rules import ASSEMBLIES
@@ -36,9 +34,8 @@ from secretariat.features.meetings.ui.shared.hookspecs import (
 )
 from secretariat.features.meetings.voting.commands import SaveResolution
 from secretariat.features.meetings.voting.rows import ResolutionRow
-from secretariat.pdf.atomic_file_output import build_pdf_write_error
 from secretariat.ui.actions import act
-from secretariat.ui.open_external import open_file
+from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, save_word_document, write_file
@@ -106,14 +103,8 @@ class MeetingAttachmentActions:
         """Open a temporary copy of an attached file in its default application."""
 
         def work(_progress: Progress) -> Path:
-            folder = ensure_private_temp_folder("documents")
-            copy = register_temp_path(folder / safe_file_name(document.file_name or document.title))
             content = self._app.meetings.document_content(document.digest or "")
-            try:
-                copy.write_bytes(content)
-            except OSError as error:
-                raise build_pdf_write_error(error, copy.name, folder=str(folder)) from error
-            return copy
+            return write_temporary_copy(document.file_name or document.title, content)
 
         act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
 

@@ -103,7 +103,9 @@ def open_archived_pdf(context: UiContext, owner: QWidget, seal: SealRow) -> None
         context,
         lambda _p: app.minute_book.archived_pdf(seal.id),
         owner=owner,
-        on_done=lambda content: show_pdf(context, window, name, f"{seal.reference}-{seal.number:04d}.pdf", content),
+        on_done=lambda content: show_pdf(
+            context, window, name, f"{seal.reference}-{seal.number:04d}.pdf", content, is_stored=True
+        ),
     )
 
 

@@ -12,12 +12,10 @@ from PySide6.QtCore import QObject, QPoint, Qt
 from PySide6.QtWidgets import QApplication
 
 from secretariat.application import Application
-from secretariat.core.atomic_write import write_atomically
-from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import LogCallRoute, MemberJournalRoute, MemberRoute, OfficerDetailsRoute
-from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.member_directory.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.member_directory.ui.side_panel import MembersPageLayout
@@ -34,7 +32,7 @@ from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_note
 from secretariat.features.tasks.ui.shared.task_list import edit_focused_task
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
-from secretariat.ui.open_external import open_file
+from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.file_drop import FileDropOverlay
@@ -287,9 +285,7 @@ class MemberNotesController(QObject):
         notes = self._page.app.notes
 
         def copy(_progress: Progress) -> Path:
-            target = register_temp_path(ensure_private_temp_folder("records") / safe_file_name(file.name))
-            _write_atomically(target, notes.file_content(file.id))
-            return target
+            return write_temporary_copy(file.name, notes.file_content(file.id))
 
         act(self._context, copy, on_done=partial(open_file, self._context), owner=self)
 
@@ -299,7 +295,7 @@ class MemberNotesController(QObject):
             write_file(
                 self._context,
                 target,
-                lambda _progress: _write_atomically(target, notes.file_content(file.id)),
+                lambda _progress: write_untrusted_file(target, notes.file_content(file.id)),
                 title=title,
                 format_message=lambda _done: _("“{name}” saved", name=target.name),
                 owner=self._page,
@@ -321,8 +317,3 @@ def _matches_route(line: MemberTimelineEntry, route: MemberJournalRoute) -> bool
     if route.file_id is not None:
         return any(file.id == route.file_id for file in line.files[:1])
     return line.note is not None and line.note.id == route.note_id
-
-
-def _write_atomically(target: Path, content: bytes) -> None:
-    with write_atomically(target) as partial_file:
-        partial_file.write_bytes(content)

@@ -6,16 +6,13 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.atomic_write import write_atomically
-from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.hookspecs.search import StoredFilePage
 from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.open_external import open_file
+from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.pdf_preview_and_printing import show_pdf
 
 
@@ -27,14 +24,11 @@ def open_search_document(context: UiContext, window: QWidget, file: StoredFilePa
         content = app.search.document_content(file.digest)
         if is_pdf(content) and sanitize_pdf(content):
             return content
-        copy = register_temp_path(ensure_private_temp_folder("documents") / safe_file_name(file.name or title))
-        with write_atomically(copy) as partial:
-            partial.write_bytes(content)
-        return copy
+        return write_temporary_copy(file.name or title, content)
 
     def show(result: bytes | Path) -> None:
         if isinstance(result, bytes):
-            show_pdf(context, window, title, file.name, result, max(1, file.page))
+            show_pdf(context, window, title, file.name, result, max(1, file.page), is_stored=True)
             return
         if file.page > 1:
             context.notify(_("“{name}”: see page {number}.", name=title, number=file.page))

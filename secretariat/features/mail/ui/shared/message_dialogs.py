@@ -13,7 +13,6 @@ from secretariat.application import Application
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
@@ -30,7 +29,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.open_external import open_file
+from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.pdf_preview_and_printing import save_pdf, send_to_printer
 from secretariat.ui.widgets.basic_controls import add_page, divider_line, make_stack, row, with_accessible_name
 from secretariat.ui.widgets.filter_chips import ChipBar
@@ -158,7 +157,7 @@ class SentMessageDialog(ModalDialog):
 
     def _save(self) -> None:
         if self._document is not None:
-            save_pdf(self._context, self, safe_file_name(self._document.name), self._document.content)
+            save_pdf(self._context, self, safe_file_name(self._document.name), self._document.content, is_stored=True)
 
     def _print(self) -> None:
         if self._document is not None:
@@ -171,9 +170,7 @@ class SentMessageDialog(ModalDialog):
             return
 
         def write(_progress: Progress) -> Path:
-            copy = register_temp_path(ensure_private_temp_folder("messages") / safe_file_name(file.name))
-            copy.write_bytes(file.content)
-            return copy
+            return write_temporary_copy(file.name, file.content)
 
         act(self._context, write, lane="files", on_done=lambda copy: open_file(self._context, copy), owner=self)
 

@@ -9,13 +9,13 @@ from datetime import timedelta
 from mimetypes import guess_type
 from pathlib import Path
 
-from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.file_names import ensure_folder, find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.features.association import queries as association_queries
@@ -191,8 +191,7 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
         """Write a filing pack to a new subfolder of ``parent`` and return it. Raises ``InfrastructureError``."""
         folder = ensure_folder(find_unused_path(parent / pack.name))
         for name, content in pack.files:
-            with write_atomically(folder / name) as file:
-                file.write_bytes(content)
+            write_untrusted_file(folder / name, content)
         return folder
 
     def build_minutes_letters(self, meeting_id: int) -> MinutesLetters:

@@ -275,7 +275,7 @@ def open_statutes_page(context: UiContext, owner: QWidget, file_name: str, page:
 
     def show(content: bytes) -> None:
         if content:
-            show_pdf(context, owner, _("Your statutes"), file_name, content, page)
+            show_pdf(context, owner, _("Your statutes"), file_name, content, page, is_stored=True)
 
     act(context, lambda _progress: app.statutes.load_sanitized_pdf(), on_done=show, owner=owner)
 
