@@ -41,20 +41,25 @@ def open_association(
         target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat, read_only=read_only
     )
     application = _build_application(store, settings)
-    if not read_only:
+
+    def catch_up() -> None:
         other_files = find_other_database_files(store.file) if store.file is not None else None
         # a moved or new file keeps sending this workstation's mail
         if store.was_copy or other_files is not None:
             application.outbox.mark_queued_uncertain(except_own=not (store.was_copy or other_files))
         apply_scheduled_states(store)
         record_latest_fingerprint(store)
+
+    application.users.recognise(settings, catch_up)
     return application
 
 
 def new_association(target: str | Path, settings: Settings, *, clock: Clock | None = None) -> Application:
     """Create an empty association database; the caller then names the association."""
     store = Store.create(target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat)
-    return _build_application(store, settings)
+    application = _build_application(store, settings)
+    application.users.recognise(settings)
+    return application
 
 
 def _build_application(store: Store, settings: Settings) -> Application:

@@ -20,6 +20,7 @@ from secretariat.db.idempotency import make_idempotent
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
 from secretariat.features.association.queries import load_enabled_features, load_member_kind
+from secretariat.features.association.user_accounts import UserAccountsService
 from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
 
 if TYPE_CHECKING:
@@ -87,6 +88,7 @@ class Application:
         self.accounts: Callable[[], Sequence[MailAccount]] = tuple  # the mail accounts of this workstation
         self._services: dict[object, Any] = {}
         self._is_closed = False
+        self.users = self.service(UserAccountsService)  # created now, to follow role changes before any screen
 
     def service(self, service_class: Callable[[Store], S]) -> S:
         """Return this association's instance of a service class, creating it on first use.

@@ -13,6 +13,8 @@ from importlib import import_module
 from pkgutil import iter_modules
 from typing import Generic, TypeVar
 
+from secretariat.core.roles import Permission
+
 _PACKAGE = "secretariat.features"
 
 T = TypeVar("T")
@@ -25,6 +27,7 @@ class Feature:
     Attributes:
         package: The ``__name__`` of its package.
         depends_on: Names of the features that it may import; never an optional one.
+        permission: What a change of its tables needs, unless a model says otherwise; required if it has tables.
         is_optional: Whether an association can switch it off.
         is_on_by_default: Whether an optional feature starts on even for an association of persons.
         is_off_by_default: Whether it starts off even for an association of organisations.
@@ -34,6 +37,7 @@ class Feature:
 
     package: str
     depends_on: tuple[str, ...] = ()
+    permission: Permission | None = None
     is_optional: bool = False
     is_on_by_default: bool = False
     is_off_by_default: bool = False

@@ -29,6 +29,7 @@ class Settings:
     recent_files: list[str] = field(default_factory=list)
     last_printer: str = ""
     accounts: list[dict[str, Any]] = field(default_factory=list)  # addresses to send from, without their passwords
+    users: dict[str, str] = field(default_factory=dict)  # who works here, for each association that has users
     ui: dict[str, Any] = field(default_factory=dict)
 
     def remember_file(self, target: str) -> None:

@@ -31,9 +31,12 @@ journal_entry = Table(
     Column("undoes", Identifier, nullable=True),
     Column("undone_by", Identifier, nullable=True),
     Column("operation", String(48), nullable=True),
+    Column("permission", String(16), nullable=True),  # what the action needed, and so does its undo
     Index("ix_journal_entry_operation", "operation", unique=True),
     sqlite_autoincrement=True,
 )
+# An older backup is read without being upgraded, so readers of the history leave out the newest column.
+HISTORY_COLUMNS = tuple(column for column in journal_entry.c if column.name != "permission")
 journal_change = Table(
     "journal_change",
     Base.metadata,
@@ -220,7 +223,7 @@ def load_journal_history(
     With ``table`` and ``row_id``, load only that row's entries, with the changed fields.
     """
     entry, change = journal_entry, journal_change
-    query = select(entry).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
+    query = select(*HISTORY_COLUMNS).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
     if before_id:
         query = query.where(entry.c.id < before_id)
     if table:

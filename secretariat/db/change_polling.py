@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_feed import Changes
-from secretariat.db.change_journal import collect_changed_ids, journal_entry, load_row_changes
+from secretariat.db.change_journal import HISTORY_COLUMNS, collect_changed_ids, journal_entry, load_row_changes
 
 # PostgreSQL does not assign ids in commit order, so the last entries are read again.
 POLL_OVERLAP = 100
@@ -20,7 +20,12 @@ def load_changes_since(session: Session, last_seen: int, seen_ids: set[int]) -> 
     Returns (changes, id of the last entry read); the next poll starts from that id.
     """
     entry = journal_entry
-    query = select(entry).where(entry.c.id > last_seen - POLL_OVERLAP).order_by(entry.c.id).limit(1_000 + POLL_OVERLAP)
+    query = (
+        select(*HISTORY_COLUMNS)
+        .where(entry.c.id > last_seen - POLL_OVERLAP)
+        .order_by(entry.c.id)
+        .limit(1_000 + POLL_OVERLAP)
+    )
     rows = session.execute(query).all()
     changes = [
         Changes(

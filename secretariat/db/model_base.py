@@ -1,11 +1,13 @@
 """Define the base class of ORM models, with ids that are never reused and a version column."""
 
+from collections.abc import Mapping
 from typing import Any, ClassVar
 
 from sqlalchemy import MetaData
 from sqlalchemy.orm import DeclarativeBase, Mapped, declared_attr, mapped_column
 from sqlalchemy.types import TypeEngine
 
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces, to_single_line
 from secretariat.db.column_types import Identifier, is_single_line_type
 
@@ -34,12 +36,19 @@ class Record(Base):
     Use a singular ``__tablename__`` and put indexes and constraints in the tuple ``__extra__``.
     An untranslated ``__label__`` names the rows that users should check on paper after a repair lost some.
     Subclasses may share a table that has a ``kind`` column: each class gives its value as ``__identity__``.
+
+    A change needs the permission of the model's feature, unless ``__permission__`` or, for an update,
+    ``__column_permissions__`` gives another. An action that changes a row may also change rows of the models in its
+    ``__side_effects__``, whatever they need (decision 074).
     """
 
     __abstract__ = True
     __label__: ClassVar[str] = ""
     __extra__: ClassVar[tuple[Any, ...]] = ()
     __identity__: ClassVar[str | None] = None
+    __permission__: ClassVar[Permission | None] = None
+    __column_permissions__: ClassVar[Mapping[str, Permission]] = {}
+    __side_effects__: ClassVar[tuple[type, ...]] = ()
 
     id: Mapped[int] = mapped_column(Identifier, primary_key=True, sort_order=-2)
     version: Mapped[int] = mapped_column(default=1, sort_order=-1)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -45,7 +45,7 @@ from secretariat.db.idle_wal_checkpoint import IdleTaskRunner
 from secretariat.db.query_table_dependencies import TableReadTracker
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.replaced_file_detection import OpenFileGuard
-from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.db.unit_of_work import ReadUnit, WriteSession, WriteUnit
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine
@@ -197,13 +197,24 @@ class Store:
             yield ReadUnit(session)
             session.rollback()
 
-    @contextmanager
-    def write(self, message: str, **values: object) -> Iterator[WriteUnit]:
+    def write(self, message: str, **values: object) -> AbstractContextManager[WriteUnit]:
         """Open a write unit of work, labelled with ``message`` in the journal.
 
-        On exit, runs the hooks, commits and publishes the changes. Rolls back on any error.
+        On exit, checks the role, runs the hooks, commits and publishes the changes. Rolls back on any error.
         """
-        self.check_permission(Permission.COMMON)
+        return self._write(message, values, is_upkeep=False)
+
+    def write_upkeep(self, message: str, **values: object) -> AbstractContextManager[WriteUnit]:
+        """Open a write unit for what the program does by itself, which no role may hinder.
+
+        Start no such work while ``is_read_only``.
+        """
+        return self._write(message, values, is_upkeep=True)
+
+    @contextmanager
+    def _write(self, message: str, values: dict[str, object], *, is_upkeep: bool) -> Iterator[WriteUnit]:
+        if self.read_only_error is not None or not is_upkeep:
+            self.check_permission(Permission.COMMON)
         live = self._live_file
         if live is not None:
             live.check_same_file()
@@ -216,7 +227,10 @@ class Store:
             if device
             else (self.actor, self.workstation, self._own_entry_ids)
         )
-        with self._translate_errors(), Session(self._write_engine, autoflush=True, expire_on_commit=False) as session:
+        with (
+            self._translate_errors(),
+            WriteSession(self._write_engine, autoflush=True, expire_on_commit=False) as session,
+        ):
             unit = WriteUnit(
                 session, now=self.clock.now(), actor=actor, workstation=workstation, own_entry_ids=own_entry_ids
             )
@@ -224,6 +238,9 @@ class Store:
             unit.label(message, **values)
             yield unit
             session.flush()
+            permission = unit.find_permission()
+            if not is_upkeep:
+                self.check_permission(permission)
             if not unit.row_changes and unit.kind == "do" and unit.counter is None:
                 session.commit()
                 return

@@ -9,12 +9,13 @@ from importlib import import_module
 from typing import Any, TypeVar
 from zlib import crc32
 
-from sqlalchemy import Table, event, insert, inspect, text, update
+from sqlalchemy import Table, UpdateBase, event, insert, inspect, select, text, update
 from sqlalchemy.exc import IntegrityError
-from sqlalchemy.orm import Mapper, Session, object_session
+from sqlalchemy.orm import Mapper, ORMExecuteState, Session, object_session
 
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_
+from secretariat.core.roles import Permission
 from secretariat.db.bulk_insert import Columns, fill_missing_columns, insert_columns, iter_id_ranges, rows_to_columns
 from secretariat.db.change_journal import (
     RowChange,
@@ -27,6 +28,7 @@ from secretariat.db.change_journal import (
 )
 from secretariat.db.errors import UndoDependencyError
 from secretariat.db.model_base import Record
+from secretariat.db.permissions import find_needed_permission
 from secretariat.db.undo_coalescing import coalesce_with_last_entry
 from secretariat.db.version_conflicts import load_own_changes_since
 
@@ -79,12 +81,29 @@ class WriteUnit(ReadUnit):
         self.row_changes: list[RowChange] = []
         self.journal_entry_id: int | None = None
         self.operation: str | None = None
+        self.written_tables: set[str] = set()  # by statements, which the journal does not see by itself
+        self._permission: Permission | None = None
         session.info["unit"] = self
 
     def label(self, message: str, **values: object) -> None:
         """Set the action's label for the notice and the journal (an ``N_`` message and plain values)."""
         self.message = message
         self.values = {name: to_journal_value(value) for name, value in values.items()}
+
+    def find_permission(self) -> Permission:
+        """Return the permission that the action needs, and fix it, so that the commit hooks' changes do not count.
+
+        An undo or a redo needs what its action needed, if the journal knows.
+        """
+        if self._permission is None:
+            self.session.flush()
+            recorded = self.undoes and self.session.scalar(
+                select(journal_entry.c.permission).where(journal_entry.c.id == self.undoes)
+            )
+            self._permission = (
+                Permission(recorded) if recorded else find_needed_permission(self.row_changes, self.written_tables)
+            )
+        return self._permission
 
     def mark_table_changed(self, kind: type[Record]) -> None:
         """Make screens and other workstations reload a table that was written without journaling."""
@@ -280,6 +299,7 @@ class WriteUnit(ReadUnit):
                 "counter": json.dumps(self.counter, ensure_ascii=False) if self.counter else None,
                 "undoes": self.undoes,
                 "operation": self.operation,
+                "permission": self.find_permission().value,
             },
         )
         entry_id = int(result.inserted_primary_key[0])  # type: ignore[attr-defined]
@@ -323,6 +343,16 @@ def _serialize_columns(target: Record) -> dict[str, Any]:
         column.name: to_journal_value(getattr(target, mapper.get_property_by_column(column).key))
         for column in mapper.columns
     }
+
+
+class WriteSession(Session):
+    """Tell its write unit which tables its statements write."""
+
+
+@event.listens_for(WriteSession, "do_orm_execute")
+def _on_execute(state: ORMExecuteState) -> None:
+    if isinstance(state.statement, UpdateBase):
+        state.session.info["unit"].written_tables.add(state.statement.entity_description["table"].name)
 
 
 @event.listens_for(Record, "after_insert", propagate=True)

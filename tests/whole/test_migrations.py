@@ -71,6 +71,7 @@ FROZEN = {
     "0034_tickets_in_the_book.py": "2a23c57f1098fb36",
     "0035_grants_in_the_book.py": "ef8555d6d47642d7",
     "0036_bank_lines_confirm_transactions.py": "694eb68291649d2a",
+    "0037_tax_receipts.py": "6553560b03d2b4bf",
 }
 
 

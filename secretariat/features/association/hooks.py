@@ -11,7 +11,7 @@ from secretariat.core.routes import FeatureSettingsRoute
 from secretariat.features.association import FEATURE
 from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
-from secretariat.hookspecs.database import MODELS
+from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.people import PERSONAL_DATA
 from secretariat.hookspecs.window import MENU_ENTRIES, SETTINGS_SECTIONS, Menu, MenuEntry, SectionSpec
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from secretariat.db.personal_data import PersonalDataSpec
+    from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.ui.context import UiContext
     from secretariat.ui.kit.settings_section import SettingsSection
@@ -38,6 +39,13 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
     from secretariat.features.association.models import PERSONAL_DATA_SPECS
 
     return PERSONAL_DATA_SPECS
+
+
+@COMMIT_VALIDATORS.implement(FEATURE)
+def _validate_commit(unit: WriteUnit) -> None:
+    from secretariat.features.association.user_accounts import check_full_user_remains
+
+    check_full_user_remains(unit)
 
 
 def _add_commands(commands: Any) -> None:

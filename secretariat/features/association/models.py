@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.roles import Permission, Role
 from secretariat.db.column_types import EnumType, Json, JsonOrNone
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
@@ -24,6 +25,7 @@ class Association(Record):
     """Store the single association of a file (id 1)."""
 
     __tablename__ = "association"
+    __column_permissions__ = {"enabled_features": Permission.ADMINISTRATION, "accounting_basis": Permission.MONEY}  # noqa: RUF012
 
     name: Mapped[str]
     short_name: Mapped[str] = mapped_column(default="")
@@ -69,6 +71,17 @@ class Association(Record):
     accounting_basis: Mapped[str | None] = mapped_column(String(32), default=None)
 
 
+class UserAccount(Record):
+    """Store a person who works in the association's data; ``login`` is hers on a server (decision 074)."""
+
+    __tablename__ = "user_account"
+    __permission__ = Permission.ADMINISTRATION
+
+    name: Mapped[str]
+    role: Mapped[Role] = mapped_column(EnumType(Role))
+    login: Mapped[str] = mapped_column(default="")
+
+
 class AssociationSignatory(Record):
     """Store a person who signs the association's letters, with the title as printed."""
 
@@ -89,6 +102,7 @@ class StatuteParameter(Record):
     """
 
     __tablename__ = "statute_parameter"
+    __permission__ = Permission.SECRETARIAT
     __extra__ = (UniqueConstraint("meeting_kind", "name", "effective_on"),)
 
     meeting_kind: Mapped[MeetingKind] = mapped_column(EnumType(MeetingKind))
@@ -103,6 +117,7 @@ class StatuteText(Record):
     """Store the statutes PDF in force from a date; ``pages`` holds each page's text (empty for a scan)."""
 
     __tablename__ = "statute_text"
+    __permission__ = Permission.SECRETARIAT
     __extra__ = (UniqueConstraint("effective_on"),)
 
     effective_on: Mapped[date]
@@ -129,6 +144,7 @@ class PeriodLock(Record):
     """
 
     __tablename__ = "books_lock"
+    __permission__ = Permission.MONEY
 
     until: Mapped[date]
     locked_on: Mapped[date]
@@ -150,6 +166,16 @@ PERSONAL_DATA_SPECS = (
         known_by=(AssociationSignatory.name,),
         delete_on_erasure=True,
         file=AssociationSignatory.signature_digest,
+    ),
+    PersonalDataSpec(
+        UserAccount,
+        N_("Users"),
+        (
+            pseudonym_column(UserAccount.name, N_("Name")),
+            kept_column(UserAccount.role, N_("Role")),
+            kept_column(UserAccount.login),
+        ),
+        known_by=(UserAccount.name,),
     ),
     *ownerless_tables(N_("Statutes"), Association, StatuteText, StatuteParameter, law=LegalRetention.STATUTES),
     PersonalDataSpec(PeriodLock, N_("Dues")),

@@ -2,10 +2,12 @@
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
     depends_on=("accounting", "association", "dues", "events", "finance", "meetings", "members", "reports"),
+    permission=Permission.MONEY,
     is_optional=True,
     is_on_by_default=True,
     title=N_("Accounts"),

@@ -1,5 +1,8 @@
 """Manage membership dues: scales, campaigns and payments."""
 
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
-FEATURE = Feature(package=__name__, depends_on=("association", "finance", "mail", "members", "tasks"))
+FEATURE = Feature(
+    package=__name__, depends_on=("association", "finance", "mail", "members", "tasks"), permission=Permission.MONEY
+)

@@ -1,5 +1,10 @@
 """Manage events, registrations and attendance."""
 
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
-FEATURE = Feature(package=__name__, depends_on=("association", "dues", "finance", "mail", "members"))
+FEATURE = Feature(
+    package=__name__,
+    depends_on=("association", "dues", "finance", "mail", "members"),
+    permission=Permission.SECRETARIAT,
+)

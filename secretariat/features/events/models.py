@@ -19,7 +19,11 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.tickets import RegistrationChannel
+from secretariat.features.finance.models import Reallocation, Receivable, ReceivableAdjustment, Split
 from secretariat.features.members.models import FOLLOWS_MERGE
+
+# What is owed for the places, and how money already received is shared among them; never a payment.
+_TICKET_DEBTS = (Receivable, ReceivableAdjustment, Reallocation, Split)
 
 
 class CustomEventKind(Record):
@@ -50,6 +54,7 @@ class Event(Record):
     """Store an event organised by the association."""
 
     __tablename__ = "event"
+    __side_effects__ = _TICKET_DEBTS
     __label__ = N_("Events")
     __extra__ = (UniqueConstraint("uid"),)
 
@@ -86,6 +91,7 @@ class Registration(Record):
     """
 
     __tablename__ = "registration"
+    __side_effects__ = _TICKET_DEBTS
     __label__ = N_("Registrations")
 
     event_id: Mapped[int] = mapped_column(ForeignKey("event.id"), index=True)

@@ -2,10 +2,12 @@
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
     depends_on=("association", "meetings", "members"),
+    permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Online voting"),
     summary=N_("Give the list of voters to a voting site, then import the results."),

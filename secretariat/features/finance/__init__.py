@@ -1,5 +1,6 @@
 """Keep the one book of all money: accounts, categories, receivables and transactions (decision 070)."""
 
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
-FEATURE = Feature(package=__name__, depends_on=("association", "mail", "members"))
+FEATURE = Feature(package=__name__, depends_on=("association", "mail", "members"), permission=Permission.MONEY)

@@ -2,10 +2,12 @@
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
     depends_on=("association", "dues", "finance", "mail", "member_directory", "members", "privacy"),
+    permission=Permission.MONEY,
     is_optional=True,
     is_off_by_default=True,
     title=N_("Gifts"),

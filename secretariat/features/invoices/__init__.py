@@ -2,10 +2,12 @@
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
     depends_on=("association", "dues", "finance", "mail", "member_directory", "members"),
+    permission=Permission.MONEY,
     is_optional=True,
     title=N_("Invoices"),
     summary=N_("Issue numbered invoices and credit notes for dues, places and sales."),

@@ -8,6 +8,7 @@ from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
+from secretariat.core.roles import Permission
 from secretariat.db.column_types import EnumType, Json, NameKeyType, NormalizedString
 from secretariat.db.model_base import Record
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
@@ -49,6 +50,7 @@ class College(Record):
     """Store a college of voters. ``weight`` is its exact share of the result (« 3/5 ») or empty (AG-28)."""
 
     __tablename__ = "college"
+    __permission__ = Permission.SECRETARIAT
     __extra__ = (UniqueConstraint("name"),)
 
     name: Mapped[str]
@@ -285,6 +287,8 @@ class PartyMerge(Record):
     """
 
     __tablename__ = "party_merge"
+    __permission__ = Permission.SECRETARIAT
+    __side_effects__ = (Record,)
     __extra__ = (UniqueConstraint("absorbed_id"),)
 
     kept_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
@@ -297,6 +301,7 @@ class NonDuplicatePair(Record):
     """Store two similar parties that a user marked as distinct."""
 
     __tablename__ = "not_twins"
+    __permission__ = Permission.SECRETARIAT
 
     one_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     other_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)

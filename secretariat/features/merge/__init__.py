@@ -1,6 +1,7 @@
 """Merge and unmerge duplicate records, and handle a contact's change of employer or death."""
 
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
@@ -16,4 +17,5 @@ FEATURE = Feature(
         "privacy",
         "tasks",
     ),
+    permission=Permission.SECRETARIAT,
 )

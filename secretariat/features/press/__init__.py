@@ -2,10 +2,12 @@
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
     depends_on=("accounting", "association", "finance", "mail", "reports"),
+    permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Press"),
     summary=N_("Send press releases to journalists and keep the articles published."),

@@ -1,6 +1,7 @@
 """Handle personal data: access, retention, erasure and the register of GDPR requests."""
 
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
@@ -16,4 +17,5 @@ FEATURE = Feature(
         "members",
         "tasks",
     ),
+    permission=Permission.SECRETARIAT,
 )

@@ -67,6 +67,7 @@ class Erasure(Record):
     """
 
     __tablename__ = "erasure"
+    __side_effects__ = (Record,)
 
     party_id: Mapped[int | None] = mapped_column(default=None, index=True)
     erased_on: Mapped[date]

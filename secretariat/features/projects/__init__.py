@@ -2,10 +2,12 @@
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
     depends_on=("accounting", "association", "committees", "finance", "mail", "meetings", "members", "reports"),
+    permission=Permission.SECRETARIAT,
     is_optional=True,
     title=N_("Labelled projects"),
     summary=N_("Review the projects of your members and award them a label."),

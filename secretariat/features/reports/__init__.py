@@ -1,6 +1,7 @@
 """Produce the annual activity report and each member's yearly summary."""
 
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
@@ -16,4 +17,5 @@ FEATURE = Feature(
         "members",
         "tasks",
     ),
+    permission=Permission.COMMON,
 )

@@ -227,7 +227,7 @@ class SearchService(BaseService):
         state.unsaved_texts[digest] = pages
         if not self._store.is_read_only:
             try:
-                with self._store.write("") as unit:
+                with self._store.write_upkeep("") as unit:
                     store_attachment_text(unit.session, digest, pages)
             # the next user action reports a full disk; a search should not
             except SecretariatError as error:

@@ -2,6 +2,7 @@
 
 from secretariat.core.i18n import N_
 from secretariat.core.registry import Feature
+from secretariat.core.roles import Permission
 
 FEATURE = Feature(
     package=__name__,
@@ -16,6 +17,7 @@ FEATURE = Feature(
         "members",
         "reports",
     ),
+    permission=Permission.COMMON,
     is_optional=True,
     title=N_("Commissions and volunteer hours"),
     summary=N_("Follow your commissions and count the hours given by volunteers."),

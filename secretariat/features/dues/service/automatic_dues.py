@@ -102,7 +102,7 @@ def open_current_year(store: Store) -> None:
         if campaign is not None and (campaign.origin is DuesOrigin.AUTOMATIC or campaign.closed_on is not None):
             return
         period = load_period(unit.session, today)
-    with store.write(N_("The {year} dues are now owed"), year=period.label) as unit:
+    with store.write_upkeep(N_("The {year} dues are now owed"), year=period.label) as unit:
         # Belonging to no workstation, the entry does not stand between the user and the undo of earlier actions.
         unit.is_undoable, unit.workstation = False, ""
         sync_automatic_dues(unit)

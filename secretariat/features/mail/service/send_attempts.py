@@ -76,7 +76,7 @@ class SendQueueActions(OutboxBase):
         Stale e-mails are withdrawn on the way. ``previous_outcome`` is recorded in the same transaction, which halves
         the time. Returns None if nothing is due.
         """
-        with self._store.write("") as unit:
+        with self._store.write_upkeep("") as unit:
             self._mark_automatic(unit)
             previous_mailing_id = (
                 self._record_outcome(unit, *previous_outcome) if previous_outcome is not None else None
@@ -118,14 +118,14 @@ class SendQueueActions(OutboxBase):
 
         ``number`` is its ``Message-ID``. With ``defer``, other e-mails are sent first.
         """
-        with self._store.write("") as unit:
+        with self._store.write_upkeep("") as unit:
             state = MessageState.LATER if defer else MessageState.WAITING
             next_at = compute_retry_time(1, unit.now) if defer else None
             _change_state(unit, number, {MessageState.SENDING}, state, attempts_delta=-1, next_at=next_at)
 
     def record_outcome(self, number: str, state: MessageState, reply: str = "") -> None:
         """Record the resulting state and server reply of the e-mail whose ``Message-ID`` is ``number``."""
-        with self._store.write("") as unit:
+        with self._store.write_upkeep("") as unit:
             self._mark_automatic(unit)
             if (mailing_id := self._record_outcome(unit, number, state, reply)) is not None:
                 self._notify_if_fully_sent(unit, mailing_id)
@@ -154,7 +154,7 @@ class SendQueueActions(OutboxBase):
     def finish_delivery_run(self) -> None:
         """Clear the mailing cache and make screens and other workstations reload the messages."""
         self._mailing_cache = None
-        with self._store.write("") as unit:
+        with self._store.write_upkeep("") as unit:
             self._mark_automatic(unit)
             unit.mark_table_changed(Message)
 
@@ -179,7 +179,7 @@ class SendQueueActions(OutboxBase):
             elsewhere = (Mailing.seat != self._store.workstation, Mailing.written_in != self._get_file_identity())
             numbers = set(unit.session.scalars(waiting.where(*elsewhere) if except_own else waiting))
         if numbers:
-            with self._store.write("") as unit:
+            with self._store.write_upkeep("") as unit:
                 for number in numbers:
                     _change_state(unit, number, QUEUED_STATES, MessageState.UNCERTAIN)
 
@@ -213,7 +213,7 @@ class SendQueueActions(OutboxBase):
 
     def save_mailbox_position(self, mailbox: str, last: int) -> None:
         """Save the number of the last examined message in a mailbox, so that all workstations resume after it."""
-        with self._store.write("") as unit:
+        with self._store.write_upkeep("") as unit:
             unit.take_number(_build_counter_name(mailbox))
             unit.reserve_numbers(_build_counter_name(mailbox), last)
 

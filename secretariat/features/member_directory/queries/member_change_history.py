@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
-from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
+from secretariat.db.change_journal import HISTORY_COLUMNS, journal_change, journal_entry, unpack_row_values
 from secretariat.db.column_types import EnumType
 from secretariat.features.association.queries import load_member_kind
 from secretariat.features.member_directory.rows import MemberHistoryEntry
@@ -85,7 +85,7 @@ def load_member_history(session: Session, party_id: int) -> tuple[MemberHistoryE
     ):  # a merge and its separation cancel out, so show only their labels
         details.pop(id_, None)
         merges.discard(id_)
-    query = select(journal_entry).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
+    query = select(*HISTORY_COLUMNS).where(entry.id.in_(entry_ids)).order_by(entry.id.desc())
     return tuple(
         MemberHistoryEntry(
             entry_id=row.id,

@@ -76,6 +76,8 @@ def change_membership_state(
 
 def apply_scheduled_states(store: Store) -> int:
     """Apply the state changes whose date has come, then the ``CATCH_UP`` hooks; return the number of changes."""
+    if store.is_read_only:
+        return 0
     count = _apply_due_states(store)
     for catch_up in CATCH_UP.all():
         catch_up(store)
@@ -87,7 +89,7 @@ def _apply_due_states(store: Store) -> int:
         today = store.clock.today(load_time_zone(unit.session))
         if not _load_due_state_ids(unit.session, today):
             return 0
-    with store.write(N_("States recorded ahead take effect")) as unit:
+    with store.write_upkeep(N_("States recorded ahead take effect")) as unit:
         unit.is_undoable = False
         due = _load_due_state_ids(unit.session, today)
         for state_id in due:

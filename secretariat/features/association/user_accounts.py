@@ -1,0 +1,201 @@
+"""List the users of an association, find out which one is working, and give the store that user's role."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from sqlalchemy import func, inspect, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator, copy_fields
+from secretariat.core.i18n import N_
+from secretariat.core.roles import Role
+from secretariat.core.text_normalization import normalize
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.change_feed import Changes
+from secretariat.db.change_journal import journal_entry
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.models import UserAccount
+
+_TABLE = UserAccount.__tablename__
+_LAST_FULL_USER = N_("One person must keep the role “Everything”. Give it to somebody else first.")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UserAccountRow:
+    id: int
+    version: int
+    name: str
+    role: Role
+    login: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SaveUserAccount:
+    """Add a user, or update user ``id``.
+
+    The first user added brings along the present person, under ``own_name`` or else the name in the history.
+    """
+
+    id: int | None = None
+    version: int | None = None
+    name: str
+    role: Role
+    login: str = ""
+    own_name: str = ""
+
+    def __post_init__(self) -> None:
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.require("name")
+        check.finish()
+
+
+class UserAccountsService(BaseService):
+    """Manage the users, and keep the store's role and actor in step with the present one.
+
+    Attributes:
+        users: All users as last loaded, by name. While there is none, everybody may do everything.
+        current: The present user; None if unknown, who may then only read.
+        is_decided_by_login: Whether the server's login says who is present, so that nobody is asked.
+    """
+
+    def __init__(self, store: Store) -> None:
+        super().__init__(store)
+        self.users: Sequence[UserAccountRow] = ()
+        self.current: UserAccountRow | None = None
+        self.is_decided_by_login = False
+        self._name = ""
+        self._remember: Callable[[str], None] = lambda _name: None
+        self._catch_up: Callable[[], None] | None = None
+        self._own_names = (store.actor, store.person)
+        store.changes.subscribe(self._follow_changes)
+
+    @property
+    def must_ask(self) -> bool:
+        """Return whether the association has users, and this computer does not know which one is present."""
+        return bool(self.users) and self.current is None and not self.is_decided_by_login
+
+    def list_users(self) -> list[UserAccountRow]:
+        with self._store.read() as unit:
+            is_older_backup = self._store.is_read_only and not inspect(unit.session.connection()).has_table(_TABLE)
+            return [] if is_older_backup else _load_users(unit.session)
+
+    def recognise(self, settings: Settings, catch_up: Callable[[], None] | None = None) -> None:
+        """Apply the role of the login or of the person remembered here, and remember later choices in ``settings``.
+
+        ``catch_up`` is called once, as soon as the present user may write.
+        """
+
+        def remember(name: str) -> None:
+            if settings.users.get(key := self._load_association_key()) != name:
+                settings.users[key] = name
+                settings.save()
+
+        self._remember, self._catch_up = remember, catch_up
+        if self.list_users():
+            self._name = str(settings.users.get(self._load_association_key(), ""))
+            self._apply_role()
+        self._catch_up_if_allowed()
+
+    def identify(self, name: str, *, remember: bool = True) -> None:
+        """Work as the user with this name. Raises ``UserError`` if there is none, or if the login decides."""
+        self._apply_role()
+        if (user := _find_by_name(self.users, name)) is None:
+            raise UserError(N_("“{name}” is not among the users of this association."), name=name)
+        if self.is_decided_by_login and user != self.current:
+            raise UserError(N_("On a server, your login says who you are. Connect again with another login."))
+        if not remember:
+            self._remember = lambda _name: None
+        self.current = user
+        self._apply_role()
+
+    def suggest_user(self) -> UserAccountRow | None:
+        """Return the present user, or else the one who bears the name in this computer's settings."""
+        return self.current or _find_by_name(self.users, self._own_names[0])
+
+    def save(self, command: SaveUserAccount) -> int:
+        """Add or change a user and return the id. Raises ``ValidationError`` if the name or the login is taken."""
+        message = N_("User changed: {name}") if command.id else N_("User added: {name}")
+        with self._store.write(message, name=command.name) as unit:
+            if not _load_users(unit.session):
+                self._name = command.own_name or self._store.actor
+                unit.add(UserAccount(name=self._name, role=Role.FULL, login=self._load_login(unit.session)))
+                # Remembered first: a crash just after the commit must not leave her unknown in her own file.
+                self._remember(self._name)
+            others = [user for user in _load_users(unit.session) if user.id != command.id]
+            if _find_by_name(others, command.name):
+                raise ValidationError({"name": UserError(N_("Another user already has this name."))})
+            if command.login and any(user.login == command.login for user in others):
+                raise ValidationError({"login": UserError(N_("Another user already has this login."))})
+            return unit.save(UserAccount, command.id, command).id
+
+    def remove(self, user_id: int) -> None:
+        with self._store.write("") as unit:
+            user = unit.get(UserAccount, user_id)
+            if len(_load_users(unit.session)) == 1:
+                raise UserError(_LAST_FULL_USER)
+            unit.label(N_("User removed: {name}"), name=user.name)
+            unit.delete(user)
+
+    def _follow_changes(self, changes: Changes) -> None:
+        if _TABLE in changes.tables:
+            self._apply_role()
+
+    def _apply_role(self) -> None:
+        store = self._store
+        with store.read() as unit:
+            users, login = _load_users(unit.session), self._load_login(unit.session)
+        user = next((user for user in users if login and user.login == login), None)
+        # A file just copied to a server has no logins yet: its users go on choosing their name.
+        self.is_decided_by_login = user is not None or (
+            store.is_server and any(user.login and user.role is Role.FULL for user in users)
+        )
+        if not self.is_decided_by_login:
+            known_id = self.current.id if self.current else None
+            user = next((user for user in users if user.id == known_id), None) or _find_by_name(users, self._name)
+            if user is not None:
+                self._name = user.name
+                self._remember(user.name)
+        self.users, self.current = users, user
+        store.administrators = tuple(user.name for user in users if user.role is Role.FULL)
+        store.actor, store.person = (user.name, user.name) if user else self._own_names
+        store.role = user.role if user else Role.READ_ONLY if users else Role.FULL
+        self._catch_up_if_allowed()
+
+    def _catch_up_if_allowed(self) -> None:
+        if self._catch_up is not None and not self._store.is_read_only:
+            catch_up, self._catch_up = self._catch_up, None
+            catch_up()
+
+    def _load_login(self, session: Session) -> str:
+        return str(session.scalar(select(func.current_user()))) if self._store.is_server else ""
+
+    def _load_association_key(self) -> str:
+        """Return what all copies of this association share, wherever they lie: their first action."""
+        entry = journal_entry.c
+        with self._store.read() as unit:
+            first = unit.session.execute(select(entry.seat, entry.at).order_by(entry.id).limit(1)).first()
+        return f"{first.seat}-{first.at:%Y%m%d%H%M%S}" if first else ""
+
+
+def check_full_user_remains(unit: WriteUnit) -> None:
+    """Raise ``UserError`` if an action, even an undo, leaves users among whom none has the full role."""
+    if any(change.table == _TABLE for change in unit.row_changes):
+        # The lock keeps two people on a server from demoting each other at the same moment.
+        roles = set(unit.session.scalars(select(UserAccount.role).with_for_update()))
+        if roles and Role.FULL not in roles:
+            raise UserError(_LAST_FULL_USER)
+
+
+def _load_users(session: Session) -> list[UserAccountRow]:
+    users = [copy_fields(UserAccountRow, user) for user in session.scalars(select(UserAccount))]
+    return sorted(users, key=lambda user: normalize(user.name))
+
+
+def _find_by_name(users: Sequence[UserAccountRow], name: str) -> UserAccountRow | None:
+    return next((user for user in users if normalize(user.name) == normalize(name)), None)
