@@ -1,4 +1,4 @@
-"""Define the database commands: demo, new, check, backup, restore, repair, history, undo, redo."""
+"""Define the database commands: demo, new, check, backup, restore, copy, repair, history, undo, redo."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from secretariat.core.locale_formatting import format_number, format_short_date,
 from secretariat.core.member_kind import MemberKind
 
 if TYPE_CHECKING:
+    from secretariat.db.table_copy import CopyReport
     from secretariat.features.dues.rules.rates import Rate
 
 
@@ -80,6 +81,12 @@ def add_commands(commands: Any) -> None:
     restore = add_command(commands, "restore", restore_database, _("put a backup in the place of a file"))
     restore.add_argument("source", metavar="SOURCE")
     restore.add_argument("place", metavar="TARGET")
+
+    copy = add_command(
+        commands, "copy", copy_association, _("copy an association to a new file or an empty server"), has_json=True
+    )
+    copy.add_argument("source", metavar="SOURCE")
+    copy.add_argument("destination", metavar="DESTINATION")
 
     repair = add_command(commands, "repair", repair_database, _("save what a damaged file still holds"))
     repair.add_argument("file", metavar="FILE")
@@ -224,23 +231,70 @@ _CHECK_LABELS = {
 
 
 def write_backup(context: CommandContext, arguments: Any) -> None:
-    """Write a verified backup of the database to the target file."""
-    from secretariat.db.engines_and_file_checks import SUFFIX
+    """Write a verified backup of the database to the target file, or to an empty database on a server."""
+    from secretariat.db.engines_and_file_checks import SUFFIX, is_server
 
+    if is_server(arguments.copy):
+        _print_copy_report(_copy_tables(context.app.store.target, arguments.copy))
+        return
     target = check_output_path(arguments.copy, ending=SUFFIX)
     context.app.copy_to(target)
     echo(_("Verified copy written: {file}", file=target))
 
 
 def restore_database(_context: CommandContext, arguments: Any) -> None:
-    """Replace a database file with a backup, keeping the replaced file."""
+    """Replace a database file with a backup, keeping the replaced file. With a server, nothing is replaced."""
     from secretariat.db.backup_restore import restore_backup
+    from secretariat.db.engines_and_file_checks import is_server
 
+    if is_server(arguments.source) or is_server(arguments.place):
+        _print_copy_report(_copy_tables(arguments.source, arguments.place))
+        return
     target = check_output_path(arguments.place)
     replaced = restore_backup(Path(arguments.source), target, now=datetime.now())
     echo(_("Restored: {file}", file=target))
     if replaced is not None:
         echo(_("The replaced file was kept: {file}", file=replaced.name))
+
+
+def copy_association(_context: CommandContext, arguments: Any) -> None:
+    """Copy an association between files and servers, and print the counts and totals that were verified."""
+    report = _copy_tables(arguments.source, arguments.destination)
+    if arguments.json:
+        tables = {name: {"rows": table.row_count, "totals": table.totals} for name, table in report.tables.items()}
+        echo_json({"destination": report.destination, "rows": report.row_count, "tables": tables})
+    else:
+        _print_copy_report(report)
+
+
+def _copy_tables(source: str, destination: str) -> CopyReport:
+    import secretariat.application  # noqa: F401  # loads the models, which say what is money
+    from secretariat.db.engines_and_file_checks import SUFFIX, is_server
+    from secretariat.db.table_copy import copy_tables
+
+    if not is_server(destination):
+        check_output_path(destination, ending=SUFFIX)
+    report = copy_tables(source, destination, ConsoleProgress())
+    if report.is_password_lost:
+        echo_error(_("The file’s password protects neither the server nor the backups made from it."))
+    return report
+
+
+def _print_copy_report(report: CopyReport) -> None:
+    echo_table(
+        (_("Name"), _("Lines"), _("Totals")),
+        [
+            (
+                name,
+                format_number(table.row_count),
+                " ; ".join(f"{column} {format_number(total)}" for column, total in table.totals.items()),
+            )
+            for name, table in report.tables.items()
+            if table.row_count
+        ],
+    )
+    echo(_("Lines copied, read again and found identical: {count}", count=format_number(report.row_count)))
+    echo(_("Verified copy written: {file}", file=report.destination))
 
 
 def repair_database(_context: CommandContext, arguments: Any) -> None:

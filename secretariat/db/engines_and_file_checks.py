@@ -38,6 +38,11 @@ def is_server(target: str | Path) -> bool:
     return bool(re.match(r"postgres(ql)?(\+\w+)?://", str(target)))
 
 
+def get_database_name(target: str) -> str:
+    """Return the name of a server's database, or of a file without its extension."""
+    return str(make_url(target).database or "") if is_server(target) else Path(target).stem
+
+
 def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
     """Create a SQLite engine that begins transactions explicitly (``BEGIN IMMEDIATE`` for writes)."""
     uri = f"{file.resolve().as_uri()}?mode={'ro' if read_only else 'rw'}"

@@ -44,7 +44,12 @@ def _get_file_signature(file: Path | str) -> tuple[int, ...]:
 @lru_cache(1)  # called six times per backup, and each new connection parses the whole schema
 def _read_identity_cached(file: Path, *_states: tuple[int, ...]) -> str:
     with raw_connection(file) as connection:
-        return hashlib.sha256(repr(connection.execute(_FIRST_ENTRY).fetchone()).encode()).hexdigest()[:16]
+        return hash_first_entry(connection.execute(_FIRST_ENTRY).fetchone())
+
+
+def hash_first_entry(entry: tuple[object, ...] | None) -> str:
+    """Return the identity of the association whose journal starts with this row."""
+    return hashlib.sha256(repr(entry).encode()).hexdigest()[:16]
 
 
 def are_different_associations(file: Path, other: Path) -> bool:

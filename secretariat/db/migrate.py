@@ -43,10 +43,10 @@ def get_head_revision() -> str:
 def read_current_revision(engine: Engine) -> str | None:
     """Return a database's schema revision, or None if it has no schema."""
     with engine.connect() as connection:
-        return _read_revision(connection)
+        return read_revision(connection)
 
 
-def _read_revision(connection: Connection) -> str | None:
+def read_revision(connection: Connection) -> str | None:
     if not inspect(connection).has_table("alembic_version"):
         return None
     return connection.execute(text("SELECT version_num FROM alembic_version")).scalar()
@@ -83,14 +83,9 @@ def _check_expected_columns(connection: Connection, name: str | None) -> None:
 def migrate(engine: Engine, before: Callable[[], None] | None = None, *, name: str = "") -> None:
     """Run the pending migrations in one exclusive transaction.
 
-    For SQLite, ``before`` is called in it if any are pending. If ``name`` is given (not for a new file), raises
+    ``before`` is called in it if any are pending. If ``name`` is given (not for a new file), raises
     ``WrongFileError`` when the result lacks expected columns.
     """
-    from alembic import command
-    from alembic.config import Config
-
-    config = Config()
-    config.set_main_option("script_location", str(get_migrations_folder()).replace("%", "%%"))
     if engine.dialect.name == "sqlite":
         with engine.connect() as connection:
             # Batch migrations rebuild tables: with foreign keys on, children would be deleted silently.
@@ -99,13 +94,12 @@ def migrate(engine: Engine, before: Callable[[], None] | None = None, *, name: s
             raw.execute("PRAGMA foreign_keys=OFF")
             try:
                 with connection.execution_options(secretariat_write=True).begin():
-                    if _read_revision(connection) == get_head_revision():
+                    if read_revision(connection) == get_head_revision():
                         return  # another window has already migrated it
                     if before is not None:
                         before()
-                    config.attributes["connection"] = connection
-                    sequences = _read_sequences(connection)
-                    command.upgrade(config, "head")
+                    sequences = read_sequences(connection)
+                    run_migrations(connection)
                     _restore_sequences(connection, sequences)
                     if connection.exec_driver_sql("PRAGMA foreign_key_check").first() is not None:
                         raise InfrastructureError(N_("The upgrade was stopped: the file was left as it was."))
@@ -115,12 +109,29 @@ def migrate(engine: Engine, before: Callable[[], None] | None = None, *, name: s
                 raw.execute("PRAGMA foreign_keys=ON")
     else:
         with engine.begin() as connection:
-            connection.execute(text("SELECT pg_advisory_xact_lock(:key)"), {"key": _LOCK})
-            config.attributes["connection"] = connection
-            command.upgrade(config, "head")
+            lock_server_schema(connection)
+            if before is not None and read_revision(connection) != get_head_revision():
+                before()
+            run_migrations(connection)
 
 
-def _read_sequences(connection: Connection) -> dict[str, int]:
+def run_migrations(connection: Connection, revision: str = "head") -> None:
+    """Bring the schema to ``revision`` within the caller's transaction."""
+    from alembic import command
+    from alembic.config import Config
+
+    config = Config()
+    config.set_main_option("script_location", str(get_migrations_folder()).replace("%", "%%"))
+    config.attributes["connection"] = connection
+    command.upgrade(config, revision)
+
+
+def lock_server_schema(connection: Connection) -> None:
+    """Wait for other workstations that create or upgrade the tables, and keep them out until the commit."""
+    connection.execute(text("SELECT pg_advisory_xact_lock(:key)"), {"key": _LOCK})
+
+
+def read_sequences(connection: Connection) -> dict[str, int]:
     """Return the highest id ever assigned in each table; empty for a new database."""
     if not inspect(connection).has_table("sqlite_sequence"):
         return {}
@@ -130,7 +141,7 @@ def _read_sequences(connection: Connection) -> dict[str, int]:
 
 def _restore_sequences(connection: Connection, sequences: dict[str, int]) -> None:
     """Restore the id counters that rebuilding tables reset, so that deleted ids are never reused."""
-    after = _read_sequences(connection)
+    after = read_sequences(connection)
     for name, last in sequences.items():
         if after.get(name, 0) < last and inspect(connection).has_table(name):
             connection.exec_driver_sql("DELETE FROM sqlite_sequence WHERE name = ?", (name,))

@@ -156,6 +156,10 @@ class Store:
         with store.read() as unit:
             store._seen_entry_ids = load_recent_entry_ids(unit.session)
             store._last_seen = max(store._seen_entry_ids, default=0)
+            if store.is_server:
+                from secretariat.db.server_lineage import is_unused_server_copy
+
+                store.was_copy = is_unused_server_copy(unit.session.connection())
         return store
 
     @property

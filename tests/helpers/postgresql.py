@@ -79,3 +79,9 @@ def _wait_for(address: str, server: subprocess.Popen[bytes], log: Path) -> None:
             return
         time.sleep(0.1)
     raise TimeoutError(log.read_text("utf-8"))
+
+
+def execute_on(url: str, statement: str) -> None:
+    """Run and commit one SQL statement, as another program would."""
+    with psycopg.connect(url, autocommit=True) as connection:
+        connection.execute(statement)

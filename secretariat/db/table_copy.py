@@ -1,0 +1,345 @@
+"""Copy an association table by table, between any two of a file and a PostgreSQL server. See decision 072."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import sqlite3
+from collections.abc import Generator, Iterator, Mapping, Sequence
+from contextlib import closing, contextmanager, suppress
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+
+from sqlalchemy import Connection, Engine, MetaData, Table, event, func, inspect, select, text
+from sqlalchemy.exc import DataError, DBAPIError, IntegrityError, OperationalError
+
+from secretariat.core.atomic_write import build_write_error
+from secretariat.core.credentials import extract_passwords
+from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.core.tempfiles import register_temp_path
+from secretariat.db import migrate
+from secretariat.db.checksum import ChecksumStatus, verify_checksum, write_checksum
+from secretariat.db.column_types import Cents
+from secretariat.db.engines_and_file_checks import (
+    check_database_file,
+    create_database_file,
+    create_server_engine,
+    create_sqlite_engine,
+    get_database_name,
+    is_server,
+    normalize_database_target,
+    passes_integrity_check,
+)
+from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, WrongFileError, translating_database_errors
+from secretariat.db.model_base import Base
+from secretariat.db.server_lineage import mark_server_as_copy
+from secretariat.db.verified_copy import is_intact, move_database_into_place, translate_copy_error
+
+_BATCH_SIZE = 500
+_ATTACHMENT_BATCH_SIZE = 2  # one may weigh 25 MB
+_FOREIGN_KEYS = """SELECT conrelid::regclass::text, quote_ident(conname), pg_get_constraintdef(oid)
+    FROM pg_constraint WHERE contype = 'f' AND connamespace = current_schema()::regnamespace"""
+_SEQUENCES = """SELECT relname, pg_get_serial_sequence(attrelid::regclass::text, 'id')
+    FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid
+    WHERE attname = 'id' AND relkind = 'r' AND relnamespace = current_schema()::regnamespace"""
+
+_EXISTS = N_("“{name}” already exists. Choose another name, or open it.")
+_UNCOPYABLE = N_(
+    "Nothing was copied: the table “{table}” holds a value that cannot be copied, such as an invisible character or"
+    " a text that is too long. Correct it, then try again."
+)
+_DIFFERENT = N_("Nothing was copied: the table “{table}” was not the same when the copy was read again.")
+
+
+class DestinationNotEmptyError(WrongFileError):
+    """Raised when the destination of a copy already holds data, which a copy never replaces."""
+
+
+@dataclass(slots=True, kw_only=True)
+class TableSummary:
+    """Hold what is compared between a table and its copy; ``totals`` is the sum of each money column."""
+
+    row_count: int = 0
+    totals: dict[str, Decimal] = field(default_factory=dict)
+    digest: int = 0  # the sum of the rows' hashes, because the two databases sort text differently
+
+    def add(self, rows: Sequence[Mapping[str, Any]]) -> None:
+        self.row_count += len(rows)
+        for column in self.totals:
+            self.totals[column] += Decimal(sum(row[column] or 0 for row in rows)).scaleb(-2)
+        for row in rows:
+            values = [hashlib.sha256(value).digest() if type(value) is bytes else value for value in row.values()]
+            self.digest += int.from_bytes(hashlib.sha256(repr(values).encode()).digest())
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CopyReport:
+    """Describe a verified copy.
+
+    Attributes:
+        destination: Its absolute path, or its URL without a password.
+        is_password_lost: An encrypted file went to a server, which the file's password does not protect.
+    """
+
+    destination: str
+    tables: Mapping[str, TableSummary]
+    is_password_lost: bool = False
+
+    @property
+    def row_count(self) -> int:
+        return sum(summary.row_count for summary in self.tables.values())
+
+
+def copy_tables(source: str, destination: str, progress: Progress | None = None) -> CopyReport:
+    """Copy one snapshot of an association to a new file or an empty database, and verify it by reading it back.
+
+    The source may be in use, and is not changed. The copy has the source's schema revision. A missing database is
+    created. After an error, a cancellation or a crash, the destination is absent or empty. Raises
+    ``DestinationNotEmptyError`` if it holds data.
+    """
+    source, destination = (extract_passwords(normalize_database_target(target)) for target in (source, destination))
+    progress = progress or Progress()
+    with _read_snapshot(source) as origin:
+        revision = migrate.read_revision(origin) or ""
+        originals = _reflect_tables(origin)
+        last_ids = _read_last_ids(origin)
+        with (
+            translating_database_errors(destination),
+            _fill_server(destination, revision)
+            if is_server(destination)
+            else _fill_file(Path(destination), revision) as copy,
+        ):
+            tables = _reflect_tables(copy)
+            summaries = {}
+            for done, (name, table) in enumerate(tables.items()):
+                if name not in originals or set(originals[name].c.keys()) != set(table.c.keys()):
+                    raise UserError(
+                        N_("Nothing was copied: another program changed the columns of the table “{table}”."),
+                        table=name,
+                    )
+                summaries[name] = _start_summary(table)
+                copy.execute(table.delete())  # the rows that migrations put in a new database
+                with _naming_table(name), closing(_iter_batches(origin, originals[name], source)) as batches:
+                    for rows in batches:
+                        progress.update(done, 2 * len(tables), _("Copying"))
+                        summaries[name].add(rows)
+                        copy.execute(table.insert(), rows)
+            _write_last_ids(copy, {name: last_ids.get(name, 0) for name in tables if "id" in tables[name].c})
+            for done, (name, table) in enumerate(tables.items(), len(tables)):
+                written = _start_summary(table)
+                with closing(_iter_batches(copy, table, destination)) as batches:
+                    for rows in batches:
+                        progress.update(done, 2 * len(tables), _("Verifying the copy"))
+                        written.add(rows)
+                if written != summaries[name]:
+                    raise InfrastructureError(_DIFFERENT, table=name)
+            # A table that a server's upgrade rewrites looks empty to an earlier snapshot.
+            if migrate.read_current_revision(origin.engine) != revision:
+                raise InfrastructureError(N_("Nothing was copied: the association was being upgraded. Try again."))
+            progress.update(2 * len(tables), 2 * len(tables), _("Verifying the copy"))
+    return CopyReport(destination=destination, tables=summaries)
+
+
+@contextmanager
+def _read_snapshot(source: str) -> Iterator[Connection]:
+    """Yield a read-only transaction on an association. A damaged file or a newer schema is refused."""
+    if is_server(source):
+        engine = create_server_engine(source)
+        options: dict[str, Any] = {"isolation_level": "REPEATABLE READ", "postgresql_readonly": True}
+    else:
+        file = Path(source)
+        check_database_file(file)
+        try:
+            if verify_checksum(file) is ChecksumStatus.ALTERED or not passes_integrity_check(file):
+                raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=file.name)
+        except sqlite3.Error as error:
+            raise translate_copy_error(error, file, file) from error
+        engine, options = create_sqlite_engine(file, read_only=True), {}
+    try:
+        with translating_database_errors(source):
+            migrate.needs_migration(engine, source)
+            with engine.connect().execution_options(**options) as connection:
+                yield connection
+    finally:
+        engine.dispose()
+
+
+@contextmanager
+def _fill_file(file: Path, revision: str) -> Iterator[Connection]:
+    """Yield a transaction on a new database with foreign keys off, and name it ``file`` once it is complete."""
+    if os.path.exists(file):
+        raise DestinationNotEmptyError(_EXISTS, name=file.name)
+    partial = register_temp_path(file.with_name(f"{file.name}.{uuid4().hex[:8]}.partial"))
+    engine = None
+    try:
+        try:
+            create_database_file(partial)
+        except InfrastructureError as error:
+            raise InfrastructureError(error.message, name=file.name) from error
+        engine = create_sqlite_engine(partial)
+        with engine.connect() as connection:
+            raw: Any = connection.connection.driver_connection
+            raw.execute("PRAGMA foreign_keys=OFF")
+            raw.execute("PRAGMA journal_mode=DELETE")  # marks an unused copy, whose queued mail is held
+            with connection.begin():
+                migrate.run_migrations(connection, revision)
+                yield connection
+                if (orphan := connection.exec_driver_sql("PRAGMA foreign_key_check").first()) is not None:
+                    raise UserError(_UNCOPYABLE, table=orphan[0])
+        engine.dispose()
+        write_checksum(partial)
+        if not is_intact(partial):
+            raise InfrastructureError(
+                N_("The copy “{name}” was not the same when it was read again, and was thrown away. Try another disk."),
+                name=file.name,
+            )
+        if os.path.exists(file):
+            raise DestinationNotEmptyError(_EXISTS, name=file.name)
+        move_database_into_place(partial, file)
+    except OSError as error:
+        raise build_write_error(error, file) from error
+    except sqlite3.Error as error:
+        raise translate_copy_error(error, file, file) from error
+    finally:
+        if engine is not None:
+            engine.dispose()
+        for ending in ("", "-wal", "-shm", "-journal"):
+            with suppress(OSError):
+                Path(f"{partial}{ending}").unlink()
+
+
+@contextmanager
+def _fill_server(url: str, revision: str) -> Iterator[Connection]:
+    """Yield the one transaction that creates the tables and fills them; foreign keys are checked at its end."""
+    engine = create_server_engine(url)
+    try:
+        _create_database_if_missing(engine, url)
+        with engine.begin() as connection:
+            migrate.lock_server_schema(connection)
+            connection.exec_driver_sql("SET LOCAL TIME ZONE 'UTC'")  # instants are passed without their zone
+            if inspect(connection).get_table_names() and not _is_blank(connection, revision):
+                raise DestinationNotEmptyError(
+                    N_("The database “{name}” is not empty, and a copy never replaces data. Choose a new database."),
+                    name=get_database_name(url),
+                )
+            migrate.run_migrations(connection, revision)
+            # Tables refer to each other in cycles, and only a superuser may switch the checks off.
+            foreign_keys = connection.exec_driver_sql(_FOREIGN_KEYS).all()
+            for table, name, _definition in foreign_keys:
+                connection.exec_driver_sql(f"ALTER TABLE {table} DROP CONSTRAINT {name}")
+            yield connection
+            for table, name, definition in foreign_keys:
+                with _naming_table(table):
+                    connection.exec_driver_sql(f"ALTER TABLE {table} ADD CONSTRAINT {name} {definition}")
+            mark_server_as_copy(connection)
+    except DBAPIError as error:
+        if getattr(error.orig, "sqlstate", "") != "42501":  # insufficient_privilege
+            raise
+        raise UserError(
+            N_("This login may not create the database “{name}” or its tables. Ask the server’s administrator."),
+            name=get_database_name(url),
+        ) from error
+    finally:
+        engine.dispose()
+
+
+def _is_blank(connection: Connection, revision: str) -> bool:
+    """Return whether a server has the tables of ``revision`` and no action yet; if so, keep writers out."""
+    if migrate.read_revision(connection) != revision:
+        return False
+    is_used = text("SELECT EXISTS (SELECT FROM journal_entry) OR EXISTS (SELECT FROM association)")
+    if connection.scalar(is_used):  # before locking, so that a refused copy disturbs nobody
+        return False
+    connection.exec_driver_sql("LOCK TABLE journal_entry IN EXCLUSIVE MODE")
+    return not connection.scalar(is_used)
+
+
+def _create_database_if_missing(engine: Engine, url: str) -> None:
+    try:
+        engine.connect().close()
+    except OperationalError as error:
+        # A failed connection has no SQLSTATE, so ask the database that every server has.
+        maintenance = create_server_engine(url)
+        event.listen(maintenance, "do_connect", _choose_maintenance_database, insert=True)
+        name = str(engine.url.database)
+        try:
+            try:
+                connection = maintenance.connect()
+            except OperationalError:
+                raise error from None
+            with connection.execution_options(isolation_level="AUTOCOMMIT"):
+                if connection.scalar(text("SELECT 1 FROM pg_database WHERE datname = :name"), {"name": name}):
+                    raise
+                quoted = connection.dialect.identifier_preparer.quote_identifier(name)
+                connection.exec_driver_sql(f"CREATE DATABASE {quoted} TEMPLATE template0 ENCODING 'UTF8'")
+        finally:
+            maintenance.dispose()
+
+
+def _choose_maintenance_database(_dialect: object, _record: object, _args: object, parameters: dict[str, Any]) -> None:
+    parameters["dbname"] = "postgres"
+
+
+def _reflect_tables(connection: Connection) -> dict[str, Table]:
+    """Return the tables as the database has them, since its schema may be older than the program's."""
+    metadata = MetaData()
+    metadata.reflect(connection, resolve_fks=False)
+    return {name: table for name, table in sorted(metadata.tables.items()) if name != "alembic_version"}
+
+
+def _start_summary(table: Table) -> TableSummary:
+    declared = Base.metadata.tables.get(table.name, table)
+    money = (column.name for column in declared.c if isinstance(column.type, Cents) and column.name in table.c)
+    return TableSummary(totals=dict.fromkeys(money, Decimal("0.00")))
+
+
+def _iter_batches(connection: Connection, table: Table, target: str) -> Generator[list[dict[str, Any]]]:
+    """Yield a table's rows a few at a time, with the same values and order of columns on both databases."""
+    names = sorted(table.c.keys())
+    size = _ATTACHMENT_BATCH_SIZE if table.name == "attachment" else _BATCH_SIZE
+    query = select(*(table.c[name] for name in names)).order_by(*table.primary_key)
+    with translating_database_errors(target), connection.execute(query.execution_options(yield_per=size)) as result:
+        for rows in result.partitions(size):
+            yield [dict(zip(names, map(_drop_time_zone, row), strict=True)) for row in rows]
+
+
+def _drop_time_zone(value: Any) -> Any:
+    return value.astimezone(UTC).replace(tzinfo=None) if type(value) is datetime and value.tzinfo else value
+
+
+@contextmanager
+def _naming_table(name: str) -> Iterator[None]:
+    """Report a value that SQLite stored although its column's type forbids it, without showing the value."""
+    try:
+        yield
+    except (DataError, IntegrityError, ValueError, TypeError) as error:
+        raise UserError(_UNCOPYABLE, table=name) from error
+
+
+def _read_last_ids(connection: Connection) -> dict[str, int]:
+    """Return the highest id ever given in each table, which may be that of a deleted row."""
+    if connection.dialect.name == "sqlite":
+        return migrate.read_sequences(connection)
+    return {
+        table: connection.exec_driver_sql(f"SELECT last_value - (NOT is_called)::int FROM {sequence}").scalar_one()
+        for table, sequence in connection.exec_driver_sql(_SEQUENCES).all()
+        if sequence
+    }
+
+
+def _write_last_ids(connection: Connection, last_ids: Mapping[str, int]) -> None:
+    for name, last in last_ids.items():
+        quoted = connection.dialect.identifier_preparer.quote(name)
+        values = {"last": max(last, connection.scalar(select(func.max(text("id"))).select_from(text(quoted))) or 0)}
+        if connection.dialect.name == "sqlite":
+            connection.execute(text("DELETE FROM sqlite_sequence WHERE name = :name"), {"name": name})
+            statement = "INSERT INTO sqlite_sequence (name, seq) VALUES (:name, :last)"
+        else:
+            statement = "SELECT setval(pg_get_serial_sequence(quote_ident(:name), 'id'), greatest(:last, 1), :last > 0)"
+        connection.execute(text(statement), values | {"name": name})
