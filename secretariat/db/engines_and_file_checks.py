@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from sqlalchemy import Engine, create_engine, event
-from sqlalchemy.engine import make_url
+from sqlalchemy.engine import URL
 
 from secretariat.core.credentials import get_password
 from secretariat.core.errors import InfrastructureError
@@ -95,21 +95,39 @@ def _queue_pool() -> Any:
     return QueuePool
 
 
-def create_server_engine(target: str) -> Engine:
-    """Create a PostgreSQL engine from a URL without a password, which is looked up separately."""
+def create_server_engine(target: str, password: str = "") -> Engine:
+    """Create a PostgreSQL engine from a URL without a password, which is looked up unless it is given.
+
+    TLS is required unless the server is this computer or the URL has an ``sslmode``.
+    """
     import ssl  # noqa: F401  # in the Windows program libpq finds its libraries, and has none of its own
 
-    url = make_url(re.sub(r"^postgres(ql)?(\+\w+)?://", "postgresql+psycopg://", target))
-    url = url.set(password=get_password(target))
+    from secretariat.core.server_address import ServerAddress
+
     try:
-        import psycopg  # noqa: F401
+        from secretariat.db.server_connection import CONNECT_TIMEOUT_S, connect_to_server
     except ImportError as error:
         raise InfrastructureError(
             N_("PostgreSQL support is not installed. Run: python -m pip install “secretariat[postgresql]”.")
         ) from error
-    return create_engine(
-        url, pool_pre_ping=True, pool_size=5, hide_parameters=True, connect_args={"connect_timeout": 8}
+    address = ServerAddress.parse(target)
+    options = {"connect_timeout": str(CONNECT_TIMEOUT_S), **address.options}
+    options |= {"host": address.host, "sslmode": address.tls_mode}
+    url = URL.create(
+        "postgresql+psycopg",
+        username=address.user or None,
+        password=password or get_password(target),
+        port=address.port,
+        database=address.database or None,
+        query={name: value for name, value in options.items() if value},
     )
+    engine = create_engine(url, pool_pre_ping=True, pool_size=5, hide_parameters=True)
+
+    @event.listens_for(engine, "do_connect")
+    def _on_connect(_dialect: object, _record: object, _arguments: object, parameters: dict[str, Any]) -> Any:
+        return connect_to_server(**parameters)
+
+    return engine
 
 
 def check_database_file(file: Path) -> None:

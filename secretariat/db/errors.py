@@ -2,15 +2,23 @@
 
 from __future__ import annotations
 
+import re
 import sqlite3
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from enum import StrEnum
 from pathlib import Path
 
 from sqlalchemy.exc import DBAPIError, OperationalError, ProgrammingError
 from sqlalchemy.orm.exc import StaleDataError
 
-from secretariat.core.errors import InfrastructureError, ReopenRequiredError, StaleRecordError, UserError
+from secretariat.core.errors import (
+    InfrastructureError,
+    ReopenRequiredError,
+    SecretariatError,
+    StaleRecordError,
+    UserError,
+)
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Role
 
@@ -21,6 +29,10 @@ class WrongFileError(UserError):
 
 class WrongPasswordError(InfrastructureError):
     """Raised when the database server rejects the user name or password."""
+
+
+class MissingDatabaseError(InfrastructureError):
+    """Raised when the server has no database of the given name."""
 
 
 class DamagedFileError(WrongFileError):
@@ -82,18 +94,65 @@ _ACCESS_MESSAGES = (
         N_("The disk of “{name}” does not answer. Check that it is plugged in, or the network, then try again."),
     ),
 )
-_AUTH_FAILURE_MARKERS = ("password", "authentication failed", "no pg_hba.conf entry")
-_SERVER_MESSAGES = (
-    *_ACCESS_MESSAGES,
-    (
-        ("does not exist",),
-        N_("The server has no database or user of this name. Check the address, or have the database created."),
+
+
+class ConnectionFailure(StrEnum):
+    """Stand in for the SQLSTATE of a failed connection to which the server gave none."""
+
+    UNREACHABLE = "08001"
+    NO_TLS = "no_tls"
+    CERTIFICATE = "certificate"
+
+
+NO_ACCESS_MESSAGE = N_("This login has no access to the association. Ask its administrator to add you to the users.")
+SERVER_READ_ONLY_MESSAGE = N_("You can only read: the server does not allow your login to make changes.")
+_PLAIN_SELECT = re.compile(r"\s*SELECT\b(?!.*\b(FOR UPDATE|nextval)\b)", re.DOTALL)
+_SERVER_LOST_MESSAGE = N_("The database server no longer answers. Check the network, then try again: nothing was lost.")
+_SERVER_BUSY = InfrastructureError, N_("The server is busy. Wait a moment, then try again: nothing was lost.")
+# By SQLSTATE, or by its class (the first two characters). The server's words depend on its language.
+_SERVER_ERRORS: dict[str, tuple[type[SecretariatError], str]] = {
+    ConnectionFailure.UNREACHABLE: (
+        InfrastructureError,
+        N_("The server does not answer. Check its name, that it is switched on, and the network, then try again."),
     ),
-    (
-        ("connection", "server closed", "could not connect", "terminating", "timeout", "refused"),
-        N_("The database server no longer answers. Check the network, then try again: nothing was lost."),
+    ConnectionFailure.NO_TLS: (
+        InfrastructureError,
+        N_(
+            "This server does not encrypt its connections. Ask its administrator to turn on TLS,"
+            " or accept the risk in the options of File › “Connect to a server…”."
+        ),
     ),
-)
+    ConnectionFailure.CERTIFICATE: (
+        InfrastructureError,
+        N_("The server could not be verified with this certificate file. Ask its administrator for the right file."),
+    ),
+    "28P01": (
+        WrongPasswordError,
+        N_("The database server refuses this user or password. Check them with its administrator."),
+    ),
+    "28000": (
+        InfrastructureError,
+        N_(
+            "The server does not accept this login from this computer."
+            " Ask its administrator to check the login and the file pg_hba.conf."
+        ),
+    ),
+    "3D000": (
+        MissingDatabaseError,
+        N_("The server has no database of this name. Check the name, or have the database created."),
+    ),
+    "25006": (ReadOnlyError, N_("You can only read: the server accepts no changes at the moment.")),
+    "42501": (ReadOnlyError, SERVER_READ_ONLY_MESSAGE),
+    "53100": (
+        InfrastructureError,
+        N_("The server’s disk is full. Ask its administrator to free some space, then try again: nothing was lost."),
+    ),
+    "53300": (
+        InfrastructureError,
+        N_("The server has too many connections. Close Secrétariat on another computer, then try again."),
+    ),
+    **dict.fromkeys(("40", "53", "55P03", "57014", "57P03"), _SERVER_BUSY),  # deadlock, memory, lock, timeout, start
+}
 
 
 def is_corruption_error(error: sqlite3.Error) -> bool:
@@ -120,8 +179,13 @@ def _match_error(
     return None
 
 
-def translate_database_error(error: DBAPIError, name: str) -> InfrastructureError | None:
+def translate_database_error(error: DBAPIError, name: str) -> SecretariatError | None:
     """Return a readable error for a failure of the disk, network or server, or None for a program bug."""
+    state = getattr(error.orig, "sqlstate", None) or ""
+    if state == "42501" and (error.statement is None or _PLAIN_SELECT.match(error.statement)):
+        return InfrastructureError(NO_ACCESS_MESSAGE)  # refused while connecting or reading
+    if known := _SERVER_ERRORS.get(state) or _SERVER_ERRORS.get(state[:2]):
+        return known[0](known[1])
     if isinstance(error, ProgrammingError) and not error.connection_invalidated:
         return None  # a missing table or column is a bug, not a server failure
     if isinstance(error.orig, sqlite3.Error):
@@ -130,15 +194,8 @@ def translate_database_error(error: DBAPIError, name: str) -> InfrastructureErro
             if is_corruption_error(error.orig)
             else translate_access_error(error.orig, name)
         )
-    text = str(error.orig or error)
-    if any(mark in text.casefold() for mark in _AUTH_FAILURE_MARKERS):
-        return WrongPasswordError(
-            N_("The database server refuses this user or password. Check them with its administrator.")
-        )
-    if translated := _match_error(text, _SERVER_MESSAGES, name):
-        return translated
     if error.connection_invalidated or isinstance(error, OperationalError):
-        return InfrastructureError(_SERVER_MESSAGES[-1][1])
+        return InfrastructureError(_SERVER_LOST_MESSAGE)
     return None
 
 

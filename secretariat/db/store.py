@@ -32,6 +32,7 @@ from secretariat.db.engines_and_file_checks import (
 )
 from secretariat.db.errors import (
     DAMAGED_FILE_MESSAGE,
+    SERVER_READ_ONLY_MESSAGE,
     DamagedFileError,
     ReadOnlyError,
     RoleError,
@@ -45,6 +46,7 @@ from secretariat.db.idle_wal_checkpoint import IdleTaskRunner
 from secretariat.db.query_table_dependencies import TableReadTracker
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.replaced_file_detection import OpenFileGuard
+from secretariat.db.server_logins import LoginRights, check_login_can_read
 from secretariat.db.unit_of_work import ReadUnit, WriteSession, WriteUnit
 
 if TYPE_CHECKING:
@@ -77,6 +79,7 @@ class Store:
         self.role = Role.FULL
         self.administrators: tuple[str, ...] = ()  # the users with the full role, whom a refusal names
         self.changes = ChangeFeed()
+        self.login_rights: LoginRights | None = None  # on a server, as they were at opening
         # Each inspects an action about to be committed and returns notices about its side effects.
         self.notice_hooks: tuple[Callable[[WriteUnit], Iterable[str]], ...] = ()
         # Each applies an action's effects to the rows of a higher-level feature, before the validators run.
@@ -142,7 +145,10 @@ class Store:
             is_altered, was_copy = _detect_alteration(file), is_unused_copy(file)
             engine = create_sqlite_engine(file, read_only=read_only)
         with translating_database_errors(str(target)):
+            rights = check_login_can_read(engine) if is_server(target) else None
             is_older = needs_migration(engine, str(target))
+            if is_older and rights is not None:
+                rights.check_can_upgrade()
             if is_altered and not read_only:
                 mark_altered(Path(target))
             if is_older and not read_only:
@@ -151,6 +157,9 @@ class Store:
             engine, str(target), clock=clock or SystemClock(), actor=actor, workstation=workstation, read_only=read_only
         )
         store.is_altered, store.was_copy = is_altered, was_copy
+        store.login_rights = rights
+        if rights is not None and not rights.can_write:
+            store.read_only_error = ReadOnlyError(SERVER_READ_ONLY_MESSAGE)
         from secretariat.db.change_polling import load_recent_entry_ids
 
         with store.read() as unit:
@@ -304,7 +313,7 @@ class Store:
             raise UndoDependencyError from error  # after a replay, SQLite checks foreign keys only at commit
         except DBAPIError as error:
             fault = translate_database_error(error, self.target) if self.is_server else None
-            if fault is None:
+            if not isinstance(fault, InfrastructureError):
                 raise
             session.invalidate()
             try:

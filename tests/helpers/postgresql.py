@@ -9,7 +9,7 @@ import signal
 import subprocess
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import psycopg
@@ -33,8 +33,10 @@ def find_bin_folder() -> Path | None:
 
 
 @contextlib.contextmanager
-def run_server(bin_folder: Path) -> Iterator[str]:
+def run_server(bin_folder: Path, prepare: Callable[[Path], dict[str, str]] | None = None) -> Iterator[str]:
     """Run a server that dies with this process; yield its URL with a ``{name}`` placeholder.
+
+    ``prepare`` receives the data folder before the start, and returns further settings.
 
     The data is kept outside pytest's folder: under root the server runs as another user, and a second pytest run would
     make that folder inaccessible to it.
@@ -45,7 +47,6 @@ def run_server(bin_folder: Path) -> Iterator[str]:
         shutil.chown(folder, "postgres")
         as_user += ["--reuid", "postgres", "--regid", "postgres", "--clear-groups"]
     data, log = folder / "data", folder / "log"
-    settings = [f"--{name}={value}" for name, value in _SETTINGS.items()]
     try:
         create = [
             bin_folder / "initdb",
@@ -57,11 +58,14 @@ def run_server(bin_folder: Path) -> Iterator[str]:
             data,
         ]
         subprocess.run([*as_user, *create], check=True, stdout=subprocess.DEVNULL, cwd=folder)
+        chosen = _SETTINGS | (prepare(data) if prepare else {})
+        settings = [f"--{name}={value}" for name, value in chosen.items()]
         with log.open("wb") as log_file:
             start = [*as_user, bin_folder / "postgres", "-D", data, "-k", folder, *settings]
-            server = subprocess.Popen(start, stdout=log_file, stderr=log_file, cwd=folder)
+            environment = {**os.environ, "LOCPATH": str(data / "locales")} if prepare else None
+            server = subprocess.Popen(start, stdout=log_file, stderr=log_file, cwd=folder, env=environment)
         try:
-            address = f"postgresql://postgres@/{{name}}?host={folder}"
+            address = f"postgresql://postgres@/{{name}}?host={folder}" + (f"&port={chosen['port']}" if prepare else "")
             _wait_for(address.format(name="postgres"), server, log)
             yield address
         finally:
