@@ -7,12 +7,13 @@ import getpass
 import re
 import sys
 from collections.abc import Callable
+from contextlib import closing
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.core.credentials import save_password
-from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.errors import InfrastructureError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.lock_preserving_file_reads import check_not_database
 from secretariat.core.workstation_settings import Settings
@@ -39,6 +40,7 @@ class CommandContext:
     opener: Callable[..., Application]
     creator: Callable[..., Application]
     has_screen: Callable[[], bool]
+    user: str = ""  # replaces the person whom this computer remembers
     open_target: str = ""  # the association that the window opens after the command
     fill_target: Callable[[Application, Progress], None] | None = None  # if set, the window creates it first
     _opened: list[Application] = field(default_factory=list)
@@ -61,7 +63,33 @@ class CommandContext:
                     raise
                 save_password(self.target, getpass.getpass(_("Password of the database server: ")))
                 self._opened.append(self.opener(self.target, self.settings))
+            if self.user:
+                self._opened[0].users.identify(self.user, remember=False)
         return self._opened[0]
+
+    def check_administration(self, file: Path) -> None:
+        """Raise ``RoleError`` unless the user may replace a whole file. One that cannot be opened tells no role."""
+        from secretariat.core.roles import Permission
+        from secretariat.db.errors import RoleError
+
+        try:
+            app = self.opener(str(file), self.settings, read_only=True)
+        except SecretariatError:
+            return
+        with closing(app.store):
+            if self.user:
+                app.users.identify(self.user, remember=False)
+            if not app.store.role.allows(Permission.ADMINISTRATION):
+                raise RoleError(app.store.role, app.store.administrators)
+
+    def explain(self, error: SecretariatError) -> str:
+        """Return an error's message, in the terms of the command line if it speaks of the window."""
+        if self._opened and self._opened[0].store.is_user_unknown:
+            from secretariat.db.errors import UnknownUserError
+
+            if isinstance(error, UnknownUserError):
+                return _("To change anything, first say who you are: “users use NAME”, or --user NAME.")
+        return str(error)
 
     def create(self, target: str) -> Application:
         """Create an empty association database and make it the current one."""

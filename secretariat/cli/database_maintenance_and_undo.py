@@ -242,7 +242,7 @@ def write_backup(context: CommandContext, arguments: Any) -> None:
     echo(_("Verified copy written: {file}", file=target))
 
 
-def restore_database(_context: CommandContext, arguments: Any) -> None:
+def restore_database(context: CommandContext, arguments: Any) -> None:
     """Replace a database file with a backup, keeping the replaced file. With a server, nothing is replaced."""
     from secretariat.db.backup_restore import restore_backup
     from secretariat.db.engines_and_file_checks import is_server
@@ -251,6 +251,7 @@ def restore_database(_context: CommandContext, arguments: Any) -> None:
         _print_copy_report(_copy_tables(arguments.source, arguments.place))
         return
     target = check_output_path(arguments.place)
+    context.check_administration(target)
     replaced = restore_backup(Path(arguments.source), target, now=datetime.now())
     echo(_("Restored: {file}", file=target))
     if replaced is not None:

@@ -71,6 +71,9 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
         help=_("the association: a .secretariat file, or a PostgreSQL address"),
     )
     parser.add_argument(
+        "--user", dest="present_user", metavar=_("NAME"), default="", help=_("work as this user, for this command only")
+    )
+    parser.add_argument(
         "--self-test", metavar="FILE", nargs="?", const="", default=None, help=_("check the installed program itself")
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
@@ -92,7 +95,9 @@ def run(
     has_screen: Callable[[], bool],
 ) -> CommandResult:
     """Run one command line (without the program's name)."""
-    command_args = argv[2:] if argv and argv[0] == "--db" else argv
+    command_args = argv
+    while command_args and command_args[0] in ("--db", "--user"):
+        command_args = command_args[2:]
     parser = build_parser(command_args[0] if command_args else "")
     try:
         arguments: Any = parser.parse_args(argv)
@@ -104,6 +109,7 @@ def run(
         opener=open_association,
         creator=new_association,
         has_screen=has_screen,
+        user=arguments.present_user,
     )
     if not hasattr(arguments, "run"):
         parser.print_usage(sys.stderr)
@@ -115,7 +121,7 @@ def run(
         echo_error(str(error))
         return CommandResult(code=2)
     except SecretariatError as error:
-        echo_error(str(error))
+        echo_error(context.explain(error))
         return CommandResult(code=1)
     except CommandFailedError:
         return CommandResult(code=1)

@@ -57,6 +57,13 @@ class RoleError(ReadOnlyError):
         )
 
 
+class UnknownUserError(ReadOnlyError):
+    """Raised when a change is attempted by someone who has not said which user she is."""
+
+    def __init__(self) -> None:
+        super().__init__(N_("To change anything, first say who you are: click the circle at the top right."))
+
+
 class UndoConflictError(UserError):
     """Raised when the rows of an action to undo were changed afterwards."""
 

@@ -37,6 +37,7 @@ from secretariat.db.errors import (
     ReadOnlyError,
     RoleError,
     UndoDependencyError,
+    UnknownUserError,
     translate_access_error,
     translate_database_error,
     translating_database_errors,
@@ -77,6 +78,7 @@ class Store:
         self.workstation = workstation
         self.read_only_error = ReadOnlyError() if read_only else None  # raised by every write; it gives the reason
         self.role = Role.FULL
+        self.is_user_unknown = False  # the association has users, and this computer was not told which one is here
         self.administrators: tuple[str, ...] = ()  # the users with the full role, whom a refusal names
         self.changes = ChangeFeed()
         self.login_rights: LoginRights | None = None  # on a server, as they were at opening
@@ -194,6 +196,8 @@ class Store:
             raise self._build_refusal()
 
     def _build_refusal(self) -> ReadOnlyError:
+        if self.read_only_error is None and self.is_user_unknown:
+            return UnknownUserError()
         return self.read_only_error or RoleError(self.role, self.administrators)
 
     @property

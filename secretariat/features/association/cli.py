@@ -1,23 +1,73 @@
-"""Define the ``features`` command, which lists the optional features and switches them on or off."""
+"""Define the ``features`` and ``users`` commands."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.i18n import _
 from secretariat.core.registry import get_features, list_optional_features
+from secretariat.core.roles import Role
 
 
 def add_commands(commands: Any) -> None:
-    """Register ``features list``, ``features on`` and ``features off``."""
+    """Register the commands that switch the optional features, and those that manage the users."""
     features = add_command_group(commands, "features", _("list the optional features, switch one on or off"))
     add_command(features, "list", list_features, _("the optional features, and which are on"), has_json=True)
     names = [feature.name for feature in list_optional_features()]
     for action, help_text in (("on", _("switch a feature on")), ("off", _("switch a feature off; its data is kept"))):
         parser = add_command(features, action, switch_feature, help_text)
         parser.add_argument("name", choices=names, metavar=_("NAME"), help=", ".join(names))
+    users = add_command_group(commands, "users", _("the people who work in the association, and their roles"))
+    add_command(users, "list", list_users, _("list the users"), has_json=True)
+    for action, run, help_text in (
+        ("add", save_user, _("add a user; the first one adds you too, with the role full")),
+        ("set", save_user, _("change a user’s role")),
+        ("remove", remove_user, _("remove a user")),
+        ("use", choose_user, _("say who works at this computer")),
+    ):
+        parser = add_command(users, action, run, help_text)
+        parser.add_argument("name", metavar=_("NAME"))
+        if run is save_user:
+            parser.add_argument("role", choices=[role.value for role in Role])
+
+
+def list_users(context: CommandContext, arguments: Any) -> None:
+    users, current = context.app.users.list_users(), context.app.users.current
+    if arguments.json:
+        echo_json(
+            [{"name": user.name, "role": user.role, "login": user.login, "is_you": user == current} for user in users]
+        )
+        return
+    echo_table(
+        (_("Name"), _("Role"), ""),
+        [(user.name, _(user.role.label), _("you") if user == current else "") for user in users],
+    )
+
+
+def save_user(context: CommandContext, arguments: Any) -> None:
+    """Add a user or change a role, and print the result."""
+    from secretariat.features.association.user_accounts import SaveUserAccount
+
+    command = SaveUserAccount(name=arguments.name, role=Role(arguments.role))
+    if arguments.action == "set":
+        user = context.app.users.find(arguments.name)
+        command = replace(command, id=user.id, version=user.version, name=user.name, login=user.login)
+    context.app.users.save(command)
+    echo(_("{name} has the role “{role}”.", name=command.name, role=_(command.role.label)))
+
+
+def remove_user(context: CommandContext, arguments: Any) -> None:
+    user = context.app.users.find(arguments.name)
+    context.app.users.remove(user.id)
+    echo(_("User removed: {name}", name=user.name))
+
+
+def choose_user(context: CommandContext, arguments: Any) -> None:
+    context.app.users.identify(arguments.name)
+    echo(_("You are {name}", name=context.app.store.actor))
 
 
 def list_features(context: CommandContext, arguments: Any) -> None:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.i18n import N_
 from secretariat.core.routes import FeatureSettingsRoute
 from secretariat.features.association import FEATURE
-from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute
+from secretariat.features.association.routes import IdentitySettingsRoute, SignatoriesRoute, UsersRoute
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.database import COMMIT_VALIDATORS, MODELS
 from secretariat.hookspecs.demo import DEMO_STEPS
@@ -54,7 +54,7 @@ def _add_commands(commands: Any) -> None:
     cli.add_commands(commands)
 
 
-CLI_COMMANDS.add(FEATURE, CliCommands(("features",), _add_commands))
+CLI_COMMANDS.add(FEATURE, CliCommands(("features", "users"), _add_commands))
 
 
 @DEMO_STEPS.implement(FEATURE, order=10)
@@ -125,6 +125,30 @@ SETTINGS_SECTIONS.add(
         routes=(SignatoriesRoute,),
     ),
     order=30,
+)
+
+
+def _load_users_section() -> Callable[[UiContext], SettingsSection]:
+    from secretariat.features.association.ui.user_settings import UsersSection
+
+    return UsersSection
+
+
+SETTINGS_SECTIONS.add(
+    FEATURE,
+    SectionSpec(key="users", label=N_("Users"), icon="usercheck", load=_load_users_section, routes=(UsersRoute,)),
+    order=95,
+)
+MENU_ENTRIES.add(
+    FEATURE,
+    MenuEntry(
+        name="show_users",
+        menu=Menu.ASSOCIATION,
+        text=N_("&Users…"),
+        route=UsersRoute(),
+        keywords=N_("roles rights access permissions volunteers"),
+    ),
+    order=16,
 )
 MENU_ENTRIES.add(
     FEATURE,

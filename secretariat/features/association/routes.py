@@ -9,5 +9,9 @@ class IdentitySettingsRoute(WindowRoute):
     """Edit the association's name, address and hours."""
 
 
+class UsersRoute(WindowRoute):
+    """List the users and their roles."""
+
+
 class SignatoriesRoute(WindowRoute):
     """Edit the association's signatories."""

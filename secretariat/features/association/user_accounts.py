@@ -33,6 +33,11 @@ class UserAccountRow:
     role: Role
     login: str
 
+    @property
+    def position(self) -> int:
+        """Return the rank of the user's card in the settings."""
+        return self.id
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveUserAccount:
@@ -72,7 +77,7 @@ class UserAccountsService(BaseService):
         self._name = ""
         self._remember: Callable[[str], None] = lambda _name: None
         self._catch_up: Callable[[], None] | None = None
-        self._own_names = (store.actor, store.person)
+        self._own_names = (store.actor, store.person)  # in force while no user is known
         store.changes.subscribe(self._follow_changes)
 
     @property
@@ -84,6 +89,12 @@ class UserAccountsService(BaseService):
         with self._store.read() as unit:
             is_older_backup = self._store.is_read_only and not inspect(unit.session.connection()).has_table(_TABLE)
             return [] if is_older_backup else _load_users(unit.session)
+
+    def find(self, name: str) -> UserAccountRow:
+        """Return the user with this name, whatever its case and accents. Raises ``UserError`` if there is none."""
+        if (user := _find_by_name(self.list_users(), name)) is None:
+            raise UserError(N_("“{name}” is not among the users of this association."), name=name)
+        return user
 
     def recognise(self, settings: Settings, catch_up: Callable[[], None] | None = None) -> None:
         """Apply the role of the login or of the person remembered here, and remember later choices in ``settings``.
@@ -105,8 +116,7 @@ class UserAccountsService(BaseService):
     def identify(self, name: str, *, remember: bool = True) -> None:
         """Work as the user with this name. Raises ``UserError`` if there is none, or if the login decides."""
         self._apply_role()
-        if (user := _find_by_name(self.users, name)) is None:
-            raise UserError(N_("“{name}” is not among the users of this association."), name=name)
+        user = self.find(name)
         if self.is_decided_by_login and user != self.current:
             raise UserError(N_("On a server, your login says who you are. Connect again with another login."))
         if not remember:
@@ -117,6 +127,10 @@ class UserAccountsService(BaseService):
     def suggest_user(self) -> UserAccountRow | None:
         """Return the present user, or else the one who bears the name in this computer's settings."""
         return self.current or _find_by_name(self.users, self._own_names[0])
+
+    def find_administrator(self) -> str:
+        """Return the name of a user with the full role, whom the others can ask."""
+        return next(iter(self._store.administrators), "")
 
     def save(self, command: SaveUserAccount) -> int:
         """Add or change a user and return the id. Raises ``ValidationError`` if the name or the login is taken."""
@@ -161,8 +175,11 @@ class UserAccountsService(BaseService):
             if user is not None:
                 self._name = user.name
                 self._remember(user.name)
+        if self.current is None:
+            self._own_names = (store.actor, store.person)
         self.users, self.current = users, user
         store.administrators = tuple(user.name for user in users if user.role is Role.FULL)
+        store.is_user_unknown = self.must_ask
         store.actor, store.person = (user.name, user.name) if user else self._own_names
         store.role = user.role if user else Role.READ_ONLY if users else Role.FULL
         self._catch_up_if_allowed()

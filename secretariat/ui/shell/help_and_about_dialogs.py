@@ -43,6 +43,7 @@ PAGES = (
     ("projects", N_("Projects"), "tag"),
     ("pledges", N_("Charters"), "sign"),
     ("settings", N_("Settings and statutes"), "settings"),
+    ("roles", N_("Users and roles"), "usercheck"),
     ("backups", N_("Backups"), "download"),
     ("keys", N_("Keys"), "key"),
 )

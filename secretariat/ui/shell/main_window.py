@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QMainWindow, QStackedWidget, QTextEdit, QVBoxLayou
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, list_languages, set_language
+from secretariat.core.roles import Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
 from secretariat.hookspecs.background import BACKGROUND_WORKERS
@@ -67,6 +68,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._settings_dialog: SettingsDialog | None = None
         self._undo_job: Job | None = None  # an undo or a redo under way
         self._day: date | None = None
+        self._shown_role = Role.FULL  # the one for which the pages were built
         self._is_built = False
         self._is_closing = False
         self._is_alt_alone = False
@@ -131,7 +133,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         header.menus_pressed.connect(self.toggle_menu_bar)
         header.association_pressed.connect(lambda: self.show_settings("association"))
         header.help_pressed.connect(self.show_help)
-        header.actor_pressed.connect(self.show_settings)
+        header.actor_pressed.connect(self.choose_user)
         header.notices_pressed.connect(lambda: self.show_settings("history"))
         header.search_requested.connect(self.find_everywhere)
         header.show_actor(self.settings.actor)
@@ -189,7 +191,14 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.settings.save()
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
+        self._shown_role = app.store.role
+        self.show_actor()
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
+        self._start_workers()
+        if app.users.must_ask and not app.store.read_only_error:
+            self.choose_user()
+
+    def _start_workers(self) -> None:
         for get_worker in BACKGROUND_WORKERS.enabled(self.context.features):
             self.context.runner.call_when_database_idle(get_worker(self.context).start)
 
@@ -487,6 +496,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         app = self.context.app
         if app is not None and "association" in changes.tables:
             self.opening.refresh_header()
+        if "user_account" in changes.tables:
+            self.follow_user()
         if app is None or changes.workstation != app.store.workstation:
             return
         self._last_typed.reset()
@@ -568,7 +579,29 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def show_actor(self) -> None:
         """Refresh the current user's name in the header."""
-        self.header.show_actor(self.settings.actor)
+        user = self.context.app.users.current if self.context.app else None
+        is_unknown = self.context.app is not None and self.context.app.users.must_ask
+        self.header.show_actor(user.name if user else "" if is_unknown else self.settings.actor)
+
+    def choose_user(self) -> None:
+        """Ask which user is working or, if there is no choice, open the settings that hold the user's name."""
+        app = self.context.app
+        if app is None or not app.users.users:
+            self.show_settings()
+        elif app.users.is_decided_by_login:
+            self.show_settings("users")
+        else:
+            from secretariat.ui.shell.user_choice_dialog import ask_who_is_working
+
+            ask_who_is_working(self)
+
+    def follow_user(self) -> None:
+        """Show the present user, and rebuild the pages if the role has changed."""
+        self.show_actor()
+        if (app := self.context.app) is not None and app.store.role is not self._shown_role:
+            self._shown_role = app.store.role
+            self._use_features(self.context.features)
+            self._start_workers()
 
     # The window itself
 

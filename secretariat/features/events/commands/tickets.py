@@ -39,6 +39,7 @@ class ImportParticipants:
     file: ParticipantFile | None = None
     text: str = ""
     answers: ParticipantImportAnswers = field(default_factory=ParticipantImportAnswers)
+    records_payments: bool = True
 
 
 class RenameReason(enum.StrEnum):

@@ -133,7 +133,8 @@ class ParticipantImportActions(BaseService):
             context = load_participant_import_context(unit.session, event, command, unit.now)
             planned = plan_participant_import(context, command.answers)
             ids = _write_registrations(unit, event, planned.ticked, context.today)
-            _write_payments(unit, context, planned.ticked, ids)
+            if command.records_payments:
+                _write_payments(unit, context, planned.ticked, ids)
             _set_journal_label(unit, event, planned)
             return ParticipantImportResult(
                 plan=planned,

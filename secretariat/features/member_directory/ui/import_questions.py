@@ -208,6 +208,7 @@ class ImportDuesPrompt(Panel):
         super().__init__("soft", margins=(14, 10, 14, 10))
         self.is_open = True
         self._asks_date = False
+        self._context = context
         self.text = label("", "strong", wrap=True)
         self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.paid_on.setFixedWidth(theme.current().px(140))
@@ -232,6 +233,8 @@ class ImportDuesPrompt(Panel):
 
     def show_question(self, payments: ListedPaymentsSummary, answer: bool | None) -> None:
         """Show the question, or the given answer with a button to reverse it. Without payments, hide the panel."""
+        may_record = self._context.opened.imports.may_record_payments
+        answer = answer if may_record else False
         self.is_open = answer is None
         text_by_answer = {
             None: payments.question,
@@ -245,7 +248,7 @@ class ImportDuesPrompt(Panel):
         for widget in (self._date_label, self.paid_on):
             widget.setVisible(self._asks_date)
         for value, answer_button in self.buttons.items():
-            answer_button.setVisible(value is not answer)
+            answer_button.setVisible(may_record and value is not answer)
             self._caps[value].setVisible(self.is_open)
         self.setVisible(bool(payments.count))
 

@@ -14,6 +14,7 @@ from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_, _
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.features.association.models import Association
@@ -148,7 +149,8 @@ class MemberImportService:
                 takes_doubtful=takes_doubtful,
                 answers=answers or ImportAnswers(),
             )
-            return MemberImporter(unit, self._today(unit), command, progress).build_report(is_written=False)
+            importer = MemberImporter(unit, self._today(unit), self._limit_to_role(command), progress)
+            return self._add_role_notes(importer.build_report(is_written=False))
 
     @pause_gc()
     def run(self, command: ImportMembers, progress: Progress | None = None) -> ImportReport:
@@ -158,7 +160,7 @@ class MemberImportService:
         """
         progress = progress or Progress()
         with self._store.write(N_("Members imported from “{file}”"), file=command.source.file_name) as unit:
-            importer = MemberImporter(unit, self._today(unit), command, progress)
+            importer = MemberImporter(unit, self._today(unit), self._limit_to_role(command), progress)
             report = importer.build_report(is_written=True)
             check_rates_answered(report.rate_questions)
             if report.to_create or report.to_change or any(importer.merged.values()):
@@ -166,7 +168,31 @@ class MemberImportService:
                 _save_layout(unit, command, importer)
                 _set_journal_label(unit, report, importer.payments)
             progress.update(1, 1)
-        return replace(report, notes=(*report.notes, *importer.notes))
+        return self._add_role_notes(replace(report, notes=(*report.notes, *importer.notes)))
+
+    @property
+    def may_record_payments(self) -> bool:
+        """Return whether the user's role lets an import record payments and create rates."""
+        return self._store.role.allows(Permission.MONEY)
+
+    def _limit_to_role(self, command: ImportMembers) -> ImportMembers:
+        if self.may_record_payments:
+            return command
+        return replace(command, mapping=replace(command.mapping, records_dues=False))
+
+    def _add_role_notes(self, report: ImportReport) -> ImportReport:
+        if self.may_record_payments:
+            return report
+        name, notes = next(iter(self._store.administrators), ""), []
+        if report.rate_questions:
+            notes.append(
+                _("Your role cannot create a rate. Choose an existing one, or ask {name} to create it.", name=name)
+            )
+        if report.payments.count:
+            notes.append(
+                _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
+            )
+        return replace(report, notes=(*notes, *report.notes))
 
     @pause_gc()
     def import_file(

@@ -30,6 +30,9 @@ class WorkstationSection(SettingsSection):
         self.form = FormWidget()
         self.actor = QLineEdit(settings.actor)
         self.actor.setPlaceholderText(_("First name and name"))
+        if context.app is not None and context.app.users.current is not None:  # the list of users gives the name
+            self.actor.setText(context.app.users.current.name)
+            self.actor.setEnabled(False)
         self.language = ComboField(tuple(list_languages().items()))
         self.language.set_value(get_language())
         self.scheme = ComboField([(key, _(text)) for key, text in THEMES])

@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QCheckBox, QProgressBar, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, get_choice_labels, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.features.events.commands.tickets import ImportParticipants, ParticipantFile
 from secretariat.features.events.letter_templates import REGISTRATION, format_wrong_event_warning
 from secretariat.features.events.routes import WriteToParticipantsRoute
@@ -318,7 +319,9 @@ class ParticipantImportDialog(ParticipantImportFrame):
     def __init__(self, parent: QWidget, context: UiContext, event_id: int, source: Path | str) -> None:
         super().__init__(parent, is_of_file=isinstance(source, Path))
         self._context, self._source = context, source
-        self._command = ImportParticipants(event_id=event_id)
+        self._command = ImportParticipants(
+            event_id=event_id, records_payments=context.opened.store.role.allows(Permission.MONEY)
+        )
         self._previewed_command: ImportParticipants | None = None
         self._ranks: dict[str, int] = {}
         self._job: Job | None = None
@@ -411,9 +414,14 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self.detail, self._previewed_command, self.table.currency = detail, command, detail.currency
         self.busy.hide()
         warnings = list(command.file.table.warnings) if command.file and command.file.has_known_headers else []
+        self.plan = plan_participant_import(detail.context, self._command.answers)
+        if not command.records_payments and any(step.money for step in self.plan.steps):
+            name = self._context.opened.users.find_administrator()
+            warnings.insert(
+                0, _("Your role cannot record payments. {name} can import this file again to add them.", name=name)
+            )
         self.show_problem(" ".join(filter(None, (*warnings, format_wrong_event_warning(detail)))), "warn")
         self.show_event_heading(detail, command.file)
-        self.plan = plan_participant_import(detail.context, self._command.answers)
         if not self.is_of_file:
             self._ranks = {match.line.id: index for index, match in enumerate(detail.context.lines)}
         elif is_first:

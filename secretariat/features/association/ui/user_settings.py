@@ -1,0 +1,93 @@
+"""Show the settings section that lists the users and their roles."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from typing import TYPE_CHECKING
+
+from PySide6.QtWidgets import QLineEdit
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.roles import Permission, Role
+from secretariat.features.association.user_accounts import SaveUserAccount, UserAccountRow
+from secretariat.ui.context import UiContext
+from secretariat.ui.kit.settings_card import CardList, RecordEditCard
+from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.widgets.basic_controls import button, column, label
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_ROLE_SUMMARIES = (
+    N_("“Everything” may change everything, including the users and the features."),
+    N_("“Treasury” keeps the dues, payments, expenses and accounts."),
+    N_("“Secretariat” keeps the events, meetings, minutes and statutes."),
+    N_("Both keep the members, notes and letters. “Read only” changes nothing."),
+)
+
+
+class UsersSection(SettingsSection):
+    """Add and remove users, and choose their roles. Each change can be undone."""
+
+    def __init__(self, context: UiContext) -> None:
+        super().__init__(context, _("Users"), _("Everybody sees everything. The role says what a person may change."))
+        self.has_users = bool(self.app.users.users)
+        self.list = CardList(
+            context.drafts,
+            "user",
+            partial(UserCard, self),
+            empty=_("No user is listed, so whoever opens this association may change everything."),
+            spacing=12,
+        )
+        self.add_button = button(_("Add a person"), icon="plus", on=self.list.add)
+        self.head.addWidget(self.add_button)
+        self.refusal = label("", "small", tone="warn", wrap=True)
+        self.body.add(column(*(label(_(text), "small", wrap=True) for text in _ROLE_SUMMARIES), spacing=2))
+        if not self.app.store.is_server:
+            warning = _("Roles prevent mistakes, not fraud: whoever has the file can choose another name.")
+            self.body.add(label(warning, "strong", wrap=True))
+        self.body.add(self.refusal, self.list, None)
+
+    def load(self) -> None:
+        self.run_query(lambda app: app.users.list_users(), self._show)
+
+    def _show(self, users: Sequence[UserAccountRow]) -> None:
+        self.has_users, reason = bool(users), self.app.store.find_refusal(Permission.ADMINISTRATION)
+        self.list.show_rows(users)
+        self.refusal.setText(reason)
+        self.refusal.setVisible(bool(reason))
+        for widget in (self.list, self.add_button):
+            widget.setEnabled(not reason)
+            widget.setToolTip(reason)
+
+
+class UserCard(RecordEditCard):
+    """Edit a user's name and role. The very first card also asks for the name of the present person."""
+
+    record: UserAccountRow | None
+
+    def __init__(self, section: UsersSection, record: UserAccountRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position, margins=(16, 12, 16, 12), spacing=10)
+        roles = ComboField([(role, _(role.label)) for role in Role])
+        self.form.add("name", _("Name"), QLineEdit(), 7, required=True)
+        self.form.add("role", _("Role"), roles, 5)
+        self.form.set_values({"name": record.name, "role": record.role} if record else {"role": Role.READ_ONLY})
+        if record is None and not section.has_users:
+            hint = _("You will be added too, with the role “Everything”.")
+            self.form.add("own_name", _("Your name"), QLineEdit(), 7, help=hint)
+            self.form.set_values({"own_name": section.app.store.actor})
+        current = section.app.users.current
+        is_present = record is not None and current is not None and record.id == current.id
+        self.add_footer(draft, _("you") if is_present else "", {})
+
+    def build_command(self, row_id: int | None, version: int | None) -> SaveUserAccount:
+        values = {"login": self.record.login if self.record else "", **self.form.values()}
+        return SaveUserAccount(id=row_id, version=version, **values)
+
+    def execute_command(self, app: Application, command: SaveUserAccount) -> None:
+        app.users.save(command)
+
+    def delete_record(self, app: Application, row_id: int) -> None:
+        app.users.remove(row_id)

@@ -1,0 +1,194 @@
+"""Try under every role each write action that other tests perform; a pytest plugin for tests/whole/test_every_role.py.
+
+A test performs the action with the full role. The plugin then repeats the same call under the other roles, on a copy
+of the database as it was before, and tries its undo and redo too. It writes what it saw to the file ``ROLE_REPORT``.
+"""
+
+from __future__ import annotations
+
+import ast
+import json
+import os
+import sqlite3
+import sys
+import tempfile
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, closing, contextmanager
+from functools import cache, partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import secretariat
+from secretariat.application import Application
+from secretariat.core.errors import UserError
+from secretariat.core.roles import Role
+from secretariat.db.errors import RoleError
+from secretariat.db.store import Store
+from tests.helpers.whole.role_expectations import find_allowed_roles
+
+_ROOT = Path(secretariat.__file__).parent
+_WRITES = ("write", "write_upkeep")
+_MONEY_RECORDS = "SELECT (SELECT count(*) FROM payment WHERE kind = 'payment'), (SELECT count(*) FROM scale_line)"
+
+
+def _name_site(file: str | Path, function: str) -> str:
+    module = Path(file).relative_to(_ROOT).with_suffix("").as_posix()
+    return f"{module.removeprefix('features/').removesuffix('/__init__')}:{function}"
+
+
+@cache
+def _list_calls() -> list[tuple[Path, str, set[tuple[str, str]]]]:
+    """Return each function of the modules that write, with its calls as (receiver, method)."""
+    functions = []
+    for file in _ROOT.rglob("*.py"):
+        if "store.write" in (source := file.read_text(encoding="utf-8")):
+            for function in ast.walk(ast.parse(source)):
+                if isinstance(function, ast.FunctionDef):
+                    calls = (node.func for node in ast.walk(function) if isinstance(node, ast.Call))
+                    methods = {
+                        (ast.unparse(call.value), call.attr) for call in calls if isinstance(call, ast.Attribute)
+                    }
+                    functions.append((file, function.name, methods))
+    return functions
+
+
+def list_write_sites() -> set[str]:
+    """Return every function of the program that opens a write unit, as ``module:function``."""
+    return {
+        _name_site(file, name)
+        for file, name, calls in _list_calls()
+        if any(receiver.endswith("store") and method in _WRITES for receiver, method in calls)
+    }
+
+
+def _list_writing_methods() -> set[str]:
+    names = {site.partition(":")[2] for site in list_write_sites()}
+    return names | {name for _file, name, calls in _list_calls() if any(("self", other) in calls for other in names)}
+
+
+class _ObservedService:
+    def __init__(self, trials: _Trials, store: Store, service_class: Any, service: Any) -> None:
+        self._call, self._service, self._names = partial(trials.call, store, service_class), service, trials.methods
+
+    def __getattr__(self, name: str) -> Any:
+        attribute = getattr(self._service, name)
+        return partial(self._call, name, attribute) if name in self._names and callable(attribute) else attribute
+
+
+class _Trials:
+    def __init__(self, folder: Path) -> None:
+        self.methods = _list_writing_methods()
+        self.tried: dict[str, list[str]] = {}  # the tests that exercised each site
+        self.failures: list[str] = []
+        self.count = 0
+        self._seen: set[object] = set()
+        self._written: list[tuple[str, frozenset[str]]] | None = None  # by the call under way
+        self.app = Application(Store.create(folder / "trial.secretariat"))
+        self.app.store.stop_background_checkpoints()
+        self.connection = sqlite3.connect(self.app.store.target)
+
+    @contextmanager
+    def note_write(self, site: str, write: AbstractContextManager[Any]) -> Iterator[Any]:
+        with write as unit:
+            yield unit
+        if self._written is not None and (tables := {row.table for row in unit.row_changes} | unit.written_tables):
+            self._written.append((site, frozenset(tables)))
+
+    def call(self, store: Store, service_class: Any, name: str, method: Any, *args: Any, **kwargs: Any) -> Any:
+        """Make the test's own call, then repeat it under the other roles if it changed a new set of tables."""
+        if self._written is not None or store.file is None or store.role is not Role.FULL:
+            return method(*args, **kwargs)
+        self._written, own_entry_ids = [], set(store._own_entry_ids)
+        try:
+            with closing(sqlite3.connect(":memory:")) as before, closing(store.engine.raw_connection()) as live:
+                live.driver_connection.backup(before)
+                result = method(*args, **kwargs)
+                if self._written and (signature := (name, *self._written)) not in self._seen:
+                    self._seen.add(signature)
+                    money = [list(source.execute(_MONEY_RECORDS)) for source in (before, live.driver_connection)]
+                    for attribute in ("clock", "actor", "person", "workstation"):
+                        setattr(self.app.store, attribute, getattr(store, attribute))
+
+                    def reset() -> None:
+                        before.backup(self.connection)
+                        self.app.store._own_entry_ids = set(own_entry_ids)
+
+                    def act() -> None:
+                        getattr(service_class(self.app.store), name)(*args, **kwargs)
+
+                    self._try_all_roles(name, reset, act, records_money=money[0] != money[1])
+                return result
+        finally:
+            self._written = None
+
+    def _try_all_roles(
+        self, name: str, reset: Callable[[], None], act: Callable[[], None], *, records_money: bool
+    ) -> None:
+        written = list(self._written or ())
+        allowed = set.intersection(
+            *(find_allowed_roles(site, records_money=records_money) for site, _tables in written)
+        )
+        refused, failures = set(Role) - allowed, []
+
+        def expect(step: str, work: Callable[[], object], role: Role) -> None:
+            outcome = self._run(work, role)
+            is_moot = step != "do" and outcome == "impossible"
+            if outcome != ("done" if role in allowed else "refused") and not is_moot:
+                failures.append(f"{step} as {role}: {outcome}")
+
+        for position, doer in enumerate(sorted(allowed - {Role.FULL}) or [Role.FULL]):
+            reset()
+            for step, work in (("do", act), ("undo", self.app.undo_log.undo), ("redo", self.app.undo_log.redo)):
+                last_entry = self.app.store._own_entry_ids.copy()
+                for role in (*(() if position else refused), doer):
+                    expect(step, work, role)
+                if failures or last_entry == self.app.store._own_entry_ids:  # nothing to undo or redo
+                    break
+        test = os.environ["PYTEST_CURRENT_TEST"].rpartition(" ")[0]
+        self.count += 1
+        for site, tables in written:
+            self.tried.setdefault(site, []).append(test)
+            if failures:
+                self.failures.append(f"{site} ({name}; {', '.join(sorted(tables))}): {failures} in {test}")
+
+    def _run(self, work: Callable[[], object], role: Role) -> str:
+        self.app.store.role = role
+        version = self.connection.execute("PRAGMA data_version").fetchall()
+        try:
+            work()
+        except RoleError:
+            is_unchanged = version == self.connection.execute("PRAGMA data_version").fetchall()
+            return "refused" if is_unchanged else "refused after a change"
+        except UserError:
+            return "impossible"
+        return "done"
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _try_actions_under_every_role(_workstations_folder: Path) -> Iterator[None]:
+    with tempfile.TemporaryDirectory(dir=_workstations_folder) as folder, pytest.MonkeyPatch.context() as patch:
+        trials, get_service = _Trials(Path(folder)), Application.service
+
+        def observe(write: Callable[..., Any]) -> Callable[..., Any]:
+            def observed(store: Store, message: str, **values: object) -> Any:
+                caller = sys._getframe(1).f_code
+                if not Path(caller.co_filename).is_relative_to(_ROOT):
+                    return write(store, message, **values)
+                return trials.note_write(
+                    _name_site(caller.co_filename, caller.co_name), write(store, message, **values)
+                )
+
+            return observed
+
+        for name in _WRITES:
+            patch.setattr(Store, name, observe(getattr(Store, name)))
+        patch.setattr(
+            Application, "service", lambda app, kind: _ObservedService(trials, app.store, kind, get_service(app, kind))
+        )
+        yield
+        report = {"tried": trials.tried, "failures": trials.failures, "count": trials.count}
+        Path(os.environ["ROLE_REPORT"]).write_text(json.dumps(report, indent=1), encoding="utf-8")
+        trials.connection.close()
+        trials.app.close_without_backup()
