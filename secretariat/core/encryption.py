@@ -18,6 +18,8 @@ from secretariat.core.i18n import N_
 KEY_VARIABLE = "SECRETARIAT_KEY"
 IDENTIFIER_SIZE = 16
 IDENTIFIER_PREFIX = b"SCRTKEY1"
+SMALL_FILE_MARK = b"AES-GCM1"  # follows the identifier, and tells a draft from a database
+_MAX_DAMAGED_BYTES = 2
 _SECRET_SIZE, _NONCE_SIZE, _CHECK_BITS, _KEY_LENGTH = 16, 12, 12, 28
 _ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"  # Crockford's base 32, without the letters that look like digits
 _LOOKALIKES = str.maketrans("OIL", "011")
@@ -111,6 +113,26 @@ def find_key(identifier: bytes) -> EncryptionKey:
     return _keys[identifier]
 
 
+def is_encrypted_header(header: bytes) -> bool:
+    """Return whether the first bytes of a file are the identifier of a key, even a slightly damaged one."""
+    return len(header) >= IDENTIFIER_SIZE and _is_close(header, IDENTIFIER_PREFIX)
+
+
+def find_key_of_header(header: bytes) -> EncryptionKey:
+    """Do as :func:`find_key` for the first bytes of a file, so that a flipped bit does not pass for another key."""
+    try:
+        return find_key(IDENTIFIER_PREFIX + header[len(IDENTIFIER_PREFIX) : IDENTIFIER_SIZE])
+    except KeyRequiredError:
+        for key in tuple(_keys.values()):
+            if _is_close(header, key.identifier):
+                return key
+        raise
+
+
+def _is_close(header: bytes, expected: bytes) -> bool:
+    return sum(byte != other for byte, other in zip(header, expected, strict=False)) <= _MAX_DAMAGED_BYTES
+
+
 def encrypt_bytes(content: bytes, key: EncryptionKey | None) -> bytes:
     """Encrypt the content of a small file with AES-GCM; without a key, return it unchanged."""
     if key is None:
@@ -118,7 +140,7 @@ def encrypt_bytes(content: bytes, key: EncryptionKey | None) -> bytes:
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
     nonce = os.urandom(_NONCE_SIZE)
-    return key.identifier + nonce + AESGCM(key._derive(b"file")).encrypt(nonce, content, None)
+    return key.identifier + SMALL_FILE_MARK + nonce + AESGCM(key._derive(b"file")).encrypt(nonce, content, None)
 
 
 def decrypt_bytes(content: bytes, key: EncryptionKey | None = None) -> bytes:
@@ -128,7 +150,7 @@ def decrypt_bytes(content: bytes, key: EncryptionKey | None = None) -> bytes:
     from cryptography.exceptions import InvalidTag
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-    key, body = key or find_key(content[:IDENTIFIER_SIZE]), content[IDENTIFIER_SIZE:]
+    key, body = key or find_key(content[:IDENTIFIER_SIZE]), content[IDENTIFIER_SIZE + len(SMALL_FILE_MARK) :]
     try:
         return AESGCM(key._derive(b"file")).decrypt(body[:_NONCE_SIZE], body[_NONCE_SIZE:], None)
     except InvalidTag as error:

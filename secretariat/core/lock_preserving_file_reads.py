@@ -1,16 +1,21 @@
 """Read and check user-chosen files without harming the open database.
 
 On Linux and macOS, closing any descriptor of a file releases all the process's locks on it. Files are therefore probed
-through SQLite, which keeps its locks, and opened directly only if they are not databases.
+through SQLite, which keeps its locks, and opened directly only if they are not databases. SQLite does not know the
+locks of SQLCipher, so an encrypted file is not touched at all while it is open: its first bytes are remembered.
 """
 
 from __future__ import annotations
 
 import stat
 import sys
+import threading
 from collections.abc import Iterator
+from contextlib import closing, suppress
 from pathlib import Path
+from weakref import WeakKeyDictionary
 
+from secretariat.core.encryption import IDENTIFIER_SIZE, SMALL_FILE_MARK, is_encrypted_header
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
@@ -23,6 +28,10 @@ _NOT_REGULAR_FILE = N_(
     "“{name}” is a device or a pipe, not a file that can be read to its end: choose an ordinary file."
 )
 _CHUNK_SIZE = 1 << 20
+
+# Held while a file is probed, and while a connection is opened.
+PROBE_LOCK = threading.RLock()
+_open_encrypted_files: WeakKeyDictionary[object, tuple[object, bytes]] = WeakKeyDictionary()  # (identity, header)
 
 
 def check_not_device(file: Path) -> None:
@@ -38,8 +47,45 @@ def check_not_device(file: Path) -> None:
         raise UserError(_NOT_REGULAR_FILE, name=file.name)
 
 
+def read_encrypted_header(file: Path) -> bytes | None:
+    """Return the first 16 bytes of an encrypted database, even an open one; None for any other or a missing file."""
+    import sqlite3
+
+    with PROBE_LOCK, suppress(OSError):
+        if not file.is_file():
+            return None
+        identity = _get_identity(file)
+        for open_identity, header in list(_open_encrypted_files.values()):
+            if open_identity == identity:
+                return header
+        try:
+            with closing(sqlite3.connect(f"{file.resolve().as_uri()}?mode=ro&immutable=1", uri=True)) as connection:
+                connection.execute("PRAGMA application_id")
+        except sqlite3.Error as error:
+            if error.sqlite_errorname == "SQLITE_NOTADB":
+                with file.open("rb") as source:
+                    header, mark = source.read(IDENTIFIER_SIZE), source.read(len(SMALL_FILE_MARK))
+                return header if is_encrypted_header(header) and mark != SMALL_FILE_MARK else None
+    return None
+
+
+def remember_encrypted_file(connection: object, file: Path, header: bytes) -> None:
+    """Keep the probes away from a file until its connection is forgotten or collected. Hold ``PROBE_LOCK``."""
+    _open_encrypted_files[connection] = (_get_identity(file), header)
+
+
+def forget_encrypted_file(connection: object) -> None:
+    with PROBE_LOCK:
+        _open_encrypted_files.pop(connection, None)
+
+
+def _get_identity(file: Path) -> object:
+    status = file.stat()
+    return (status.st_dev, status.st_ino or file.resolve())  # some network drives number no files
+
+
 def is_database(file: Path) -> bool:
-    """Return whether a file is a SQLite database or journal; false if it cannot be read."""
+    """Return whether a file is a SQLite database, plain or encrypted, or a journal; false if it cannot be read."""
     import sqlite3
 
     try:
@@ -49,7 +95,7 @@ def is_database(file: Path) -> bool:
         pass
     except OSError:
         return False
-    if file.name.endswith(_SIDECAR_SUFFIXES):
+    if file.name.endswith(_SIDECAR_SUFFIXES) or read_encrypted_header(file) is not None:
         return True
     try:
         # Immutable mode takes no lock and creates no journal.

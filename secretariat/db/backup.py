@@ -15,9 +15,11 @@ from pathlib import Path
 from typing import Any
 
 from secretariat.core.atomic_write import write_atomically
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_
+from secretariat.core.lock_preserving_file_reads import is_database
 from secretariat.core.user_dirs import backups_root
 from secretariat.db.engines_and_file_checks import SUFFIX
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
@@ -29,7 +31,7 @@ from secretariat.db.file_lineage_check import (
     read_last_entry_key,
     scan_file_fingerprints,
 )
-from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.verified_copy import DamagedSourceError, check_different_files, copy_database, is_intact
 
 DAILY_BACKUPS, WEEKLY_BACKUPS, MONTHLY_BACKUPS = 7, 4, 12
@@ -87,7 +89,7 @@ def is_earlier_copy(source: Path, target: Path) -> bool:
     try:
         with raw_connection(target, mode="ro&immutable=1") as connection:  # creates no sidecar files
             entry = read_last_entry_key(connection)
-    except sqlite3.Error:
+    except (sqlite3.Error, KeyRequiredError):
         return False
     with raw_connection(source) as connection:
         return entry is not None and has_journal_entry(connection, entry)
@@ -113,7 +115,7 @@ def find_original_database(file: Path, known_paths: Collection[str]) -> Path | N
     for candidate in existing:
         if replaced_match and candidate.stem == replaced_match[1]:
             return candidate
-        with contextlib.suppress(sqlite3.Error):
+        with contextlib.suppress(sqlite3.Error, KeyRequiredError):
             if is_earlier_copy(candidate, file):
                 return candidate
     return None
@@ -192,7 +194,7 @@ def _migrate_legacy_folders(home: Path) -> None:
         if (match := _LEGACY_FOLDER_NAME.fullmatch(folder.name)) is None:
             continue
         for path in list(_iter_backup_files(folder)):
-            with contextlib.suppress(OSError, sqlite3.Error):  # damaged backups are not moved
+            with contextlib.suppress(OSError, sqlite3.Error, KeyRequiredError):  # damaged backups are not moved
                 target = find_association_folder(home, read_association_identity(path), match[1])
                 target.mkdir(exist_ok=True)
                 if not (target / path.name).exists():
@@ -212,14 +214,14 @@ def make_backup(file: Path, *, now: datetime, member_count: int, is_manual: bool
     update_backup_folder_info(folder, file=str(file))
     target = folder / f"{now.strftime(BACKUP_TIME_FORMAT)}{SUFFIX}"
     new_backup = Backup(path=target, created_at=now, size=0, member_count=member_count, is_manual=is_manual)
-    return write_backup(file, replace(new_backup, original=str(file)))
+    return write_backup(file, replace(new_backup, original=str(file)), read_file_key(file))
 
 
-def write_backup(source: Path, new_backup: Backup) -> Backup:
-    """Copy a database to a backup's path, write its metadata file and prune the folder."""
+def write_backup(source: Path, new_backup: Backup, key: EncryptionKey | None) -> Backup:
+    """Copy a database to a backup's path under ``key``, write its metadata file and prune the folder."""
     target = new_backup.path
     previous = next(iter(list_folder_backups(target.parent)), None)
-    copy_database(source, target)
+    copy_database(source, target, key=key)
     # Another window closing at the same time may already have pruned this backup.
     with contextlib.suppress(FileNotFoundError, sqlite3.OperationalError), raw_connection(target) as connection:
         notes = {
@@ -243,11 +245,18 @@ def list_backups(file: Path) -> list[Backup]:
 
 
 def find_intact_backup(file: Path) -> Backup | None:
-    """Return the newest backup that passes a full check, or None; those that fail are marked damaged."""
+    """Return the newest backup that passes a full check, or None; those that fail are marked damaged.
+
+    A backup under a former key is skipped. If the file no longer names its key, raises ``KeyRequiredError`` instead.
+    """
     for backup in _filter_same_history(file, [listed for listed in list_backups(file) if listed.is_verified]):
         try:
             if is_intact(backup.path):
                 return backup
+        except KeyRequiredError:
+            if not is_database(file):
+                raise
+            continue
         except sqlite3.Error as error:
             if translate_access_error(error, backup.path.name):
                 continue  # unavailable for now, which does not mean damaged

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_
@@ -23,6 +24,7 @@ from secretariat.db.backup import (
     write_backup,
 )
 from secretariat.db.file_lineage_check import read_association_identity
+from secretariat.db.raw_sqlite import read_file_key
 
 _MIRROR_FAILED = N_("The backup is made on this computer, but not in “{place}”. {reason}")
 
@@ -58,7 +60,10 @@ def sync_backup_mirror(file: Path) -> Backup | None:
         return None
     try:
         with mark_backup_on_damage(newest.path):
-            mirrored = write_backup(newest.path, replace(newest, path=ensure_folder(folder) / target.name))
+            copy = replace(newest, path=ensure_folder(folder) / target.name)
+            mirrored = write_backup(newest.path, copy, read_file_key(file))
+    except KeyRequiredError:
+        return None  # made under a former key; the next backup is mirrored
     except InfrastructureError as error:
         raise InfrastructureError(_MIRROR_FAILED, place=folder.parent.name or folder.parent, reason=error) from error
     update_backup_folder_info(find_backup_folder(file), served=mirrored.created_at.isoformat())

@@ -10,6 +10,7 @@ from datetime import datetime
 from pathlib import Path
 
 from secretariat.core.atomic_write import build_write_error, replace_file
+from secretariat.core.encryption import EncryptionKey
 from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import register_temp_path
@@ -17,6 +18,7 @@ from secretariat.db.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_bac
 from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.errors import WrongFileError
 from secretariat.db.file_lineage_check import are_different_associations
+from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.verified_copy import (
     DamagedSourceError,
     check_different_files,
@@ -28,7 +30,7 @@ from secretariat.db.verified_copy import (
 def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     """Replace a database with a backup; return the path where the old file is kept, or None.
 
-    An interruption leaves either the old file or the restored one.
+    An interruption leaves either the old file or the restored one. A protected file keeps its key.
     """
     check_different_files(source, target)
     with contextlib.suppress(sqlite3.Error):  # a file too damaged to identify may be replaced
@@ -36,19 +38,19 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
             raise WrongFileError(N_("“{name}” holds another association. Choose another name."), name=target.name)
     staged = register_temp_path(target.with_name(f"{target.stem}.restored.partial"))
     try:
-        stage_backup(source, staged)
+        stage_backup(source, staged, read_file_key(target))
         return swap_database_file(staged, target, BEFORE_RESTORING, now)
     finally:
         with contextlib.suppress(OSError):
             staged.unlink(missing_ok=True)
 
 
-def stage_backup(backup: Path, staged: Path) -> None:
-    """Make a verified copy of a backup; a damaged one is marked and raises ``WrongFileError``."""
+def stage_backup(backup: Path, staged: Path, key: EncryptionKey | None = None) -> None:
+    """Make a verified copy of a backup, under ``key`` or its own; a damaged one is marked, and refused."""
     try:
         with mark_backup_on_damage(backup):
             check_database_file(backup)
-            copy_database(backup, staged)
+            copy_database(backup, staged, key=key or ...)
     except DamagedSourceError as error:
         raise WrongFileError(N_("The backup “{name}” is damaged. Choose an older one."), name=backup.name) from error
 

@@ -4,10 +4,13 @@ The checksum is stored in the ``user_version`` field of the header. A positive v
 The first write negates it, so that until the next idle period it identifies the file that the write-ahead log (WAL)
 belongs to. Zero means that no checksum was ever written. Because the file may be open, only SQLite or another process
 reads the pages. See decision 022.
+
+In an encrypted file SQLCipher checks each page, and the "checksum" is a random mark that only ties the file to its WAL.
 """
 
 from __future__ import annotations
 
+import random
 import sqlite3
 import sys
 import zlib
@@ -19,7 +22,7 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
-from secretariat.db.raw_sqlite import BUSY_MS, raw_connection
+from secretariat.db.raw_sqlite import BUSY_MS, is_encrypted, raw_connection
 
 # Header bytes left out of the checksum: write and read versions, change counter, schema cookie,
 # user_version (the checksum itself), version-valid-for number and library version.
@@ -29,6 +32,7 @@ _ALTERED = -1
 _MAX_FILE_SIZE = 1 << 30
 _MAX_IN_MEMORY_SIZE = 1 << 26  # serialize() holds all pages in memory twice: larger files are read in chunks
 _CHUNK_SIZE = 1 << 18
+_MARK_RANGE = 1 << 15
 
 
 class ChecksumStatus(Enum):
@@ -45,6 +49,8 @@ def compute_database_checksum(connection: sqlite3.Connection, copy_to: Path | No
     Returns a value from 2 to 2³¹ − 1, or 0 if the file is too large. The pages are also written to ``copy_to``, if
     given. Raises ``sqlite3.Error`` and ``OSError``.
     """
+    if is_encrypted(connection):
+        return _draw_mark(_read_user_version(connection))
     size = _read_size(connection)
     if size > _MAX_FILE_SIZE:
         return 0
@@ -56,6 +62,16 @@ def compute_database_checksum(connection: sqlite3.Connection, copy_to: Path | No
             )
             return int(checksum)
     return compute_stream_checksum(BytesIO(connection.serialize()), size, copy_to)
+
+
+def _draw_mark(previous: int) -> int:
+    """Return a new mark for an encrypted file: the random half of the previous one, then a new random half."""
+    return abs(previous) % _MARK_RANGE * _MARK_RANGE + random.SystemRandom().randrange(2, _MARK_RANGE)
+
+
+def _has_intact_pages(connection: Any) -> bool:
+    """Return whether every byte of an encrypted file is sound, unused pages included. This ignores the WAL."""
+    return connection.has_intact_header and not connection.execute("PRAGMA cipher_integrity_check").fetchall()
 
 
 def compute_checksum_in_worker(_data: bytes, file: str, size: int, into: str | None) -> Iterator[int]:
@@ -84,7 +100,7 @@ def compute_stream_checksum(file: BinaryIO, size: int = sys.maxsize, copy_to: Pa
 
 def _read_size(connection: sqlite3.Connection) -> int:
     pages, size = (connection.execute(f"PRAGMA {name}").fetchone()[0] for name in ("page_count", "page_size"))
-    return int(pages * size)
+    return int(pages) * int(size)  # SQLCipher gives the page size as text
 
 
 def _is_wal_empty(file: str) -> bool:
@@ -157,11 +173,19 @@ def mark_altered(file: Path) -> None:
 def is_unaltered(connection: sqlite3.Connection, checksum: int) -> bool:
     """Return whether the file is not flagged as altered and its stored checksum, if any, matches."""
     mark = _read_user_version(connection)
+    if is_encrypted(connection):
+        return mark != _ALTERED and _has_intact_pages(connection)
     return mark != _ALTERED and (mark <= 0 or mark == checksum)
+
+
+def is_marked_altered(connection: sqlite3.Connection) -> bool:
+    return _read_user_version(connection) == _ALTERED
 
 
 def has_checksum(connection: sqlite3.Connection, checksum: int) -> bool:
     """Return whether the file's header holds this valid checksum."""
+    if is_encrypted(connection):
+        return _read_user_version(connection) > 0 and _has_intact_pages(connection)
     return checksum > 0 and _read_user_version(connection) == checksum
 
 
@@ -185,14 +209,20 @@ def verify_checksum(file: Path) -> ChecksumStatus:
         while True:
             connection.execute("BEGIN")
             mark = _read_user_version(connection)
-            if mark > 0:
+            # With an empty WAL, this transaction keeps checkpoints from changing the file.
+            if is_encrypted(connection) and _is_wal_empty(str(file.resolve())):
+                if not _has_intact_pages(connection):
+                    raise sqlite3.DatabaseError("an encrypted page is corrupt")
+                if mark > 0:
+                    return ChecksumStatus.UNCHANGED
+            if mark > 0 and not is_encrypted(connection):
                 checksum = compute_database_checksum(connection)
                 return ChecksumStatus.UNCHANGED if checksum == mark else ChecksumStatus.ALTERED
             if mark == _ALTERED:
                 return ChecksumStatus.ALTERED
             main_file_mark = abs(_read_user_version_without_wal(file, mark))
             connection.execute("COMMIT")
-            if main_file_mark == -mark:
+            if main_file_mark == abs(mark) or (mark > 0 and main_file_mark % _MARK_RANGE == mark // _MARK_RANGE):
                 return ChecksumStatus.UNKNOWN
             if mark == _read_user_version(connection):  # otherwise a checksum was written between the two reads
                 return ChecksumStatus.ALTERED

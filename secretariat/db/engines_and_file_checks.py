@@ -17,7 +17,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.db.checksum import invalidate_checksum
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
-from secretariat.db.raw_sqlite import BUSY_MS, has_trigger_or_view, raw_connection
+from secretariat.db.raw_sqlite import BUSY_MS, connect_to_file, has_trigger_or_view, raw_connection, read_file_key
 
 APPLICATION_ID = 0x53435254  # "SCRT"
 SUFFIX = ".secretariat"
@@ -45,10 +45,10 @@ def get_database_name(target: str) -> str:
 
 def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
     """Create a SQLite engine that begins transactions explicitly (``BEGIN IMMEDIATE`` for writes)."""
-    uri = f"{file.resolve().as_uri()}?mode={'ro' if read_only else 'rw'}"
+    resolved = file.resolve()
     engine = create_engine(
         "sqlite://",
-        creator=lambda: sqlite3.connect(uri, uri=True, check_same_thread=False, timeout=BUSY_MS / 1000),
+        creator=lambda: connect_to_file(resolved, mode="ro" if read_only else "rw", check_same_thread=False),
         pool_size=5,
         query_cache_size=2_000,  # the program has more statements than the default of 500
         poolclass=_queue_pool(),
@@ -133,7 +133,7 @@ def create_server_engine(target: str, password: str = "") -> Engine:
 def check_database_file(file: Path) -> None:
     """Raise ``WrongFileError`` if a file is missing, is not our database, or has a trigger or view.
 
-    Files of other programs are never modified.
+    Files of other programs are never modified. Raises ``KeyRequiredError`` for a file whose key is unknown.
     """
     exists = os.path.exists(file)  # does not raise for an unreachable share or a forbidden folder
     if _URL.match(str(file)) and not exists:
@@ -201,7 +201,7 @@ def _read_application_id(file: Path) -> int | None:
         ) from error
     except sqlite3.DatabaseError as error:
         # Damage is reported later, when the whole file is read.
-        return None if error.sqlite_errorname == "SQLITE_NOTADB" else APPLICATION_ID
+        return APPLICATION_ID if read_file_key(file) or error.sqlite_errorname != "SQLITE_NOTADB" else None
     return application_id if pages else None
 
 

@@ -11,7 +11,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from secretariat.core.errors import UserError
-from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.core.lock_preserving_file_reads import read_encrypted_header, read_user_file
 from secretariat.db.raw_sqlite import raw_connection
 
 JournalEntryKey = tuple[int, str, str]  # (id, time, workstation)
@@ -60,10 +60,10 @@ def are_different_associations(file: Path, other: Path) -> bool:
 
 
 def scan_file_fingerprints(file: Path) -> set[bytes]:
-    """Return the timestamps, keys and digests found in a file's bytes, to identify even a damaged database."""
+    """Return the timestamps, keys and digests found in a file's bytes, to identify even a damaged plain file."""
     content = b""
     with suppress(OSError, UserError):
-        if file.stat().st_size <= _MAX_SCAN_SIZE:
+        if file.stat().st_size <= _MAX_SCAN_SIZE and read_encrypted_header(file) is None:
             try:
                 with raw_connection(file, mode="ro&immutable=1") as connection:
                     content = connection.serialize()

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import contextlib
-import re
 import sqlite3
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
+from typing import Any
 
 from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import N_
@@ -21,9 +21,9 @@ from secretariat.db.checksum import compute_database_checksum, has_checksum
 from secretariat.db.engines_and_file_checks import APPLICATION_ID, check_database_file, create_private_file
 from secretariat.db.errors import DamagedFileError, WrongFileError
 from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
-from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encrypted, raw_connection, read_file_key
 from secretariat.db.store import Store
-from secretariat.db.verified_copy import copy_database
+from secretariat.db.verified_copy import copy_database, read_schema
 
 UNRECOVERABLE_MESSAGE = N_(
     "Nothing can be read in “{name}” any more, and no copy of it was found. Choose another file."
@@ -31,9 +31,9 @@ UNRECOVERABLE_MESSAGE = N_(
 _UNVERSIONED_TABLES = frozenset(
     {journal_entry.name, counter.name, "alembic_version"}
 )  # their rows change and have no version
-_TABLE_OR_INDEX = re.compile(r'CREATE (TABLE "?\w+"? ?\(|(UNIQUE )?INDEX )')
 _LAST_ID = 1 << 62
 _MAX_REFERENCE_DEPTH = 50
+_BATCH_SIZE = 64
 
 Row = tuple[object, ...]  # starts with the rowid
 Gap = tuple[int, int]  # first and last id of an unreadable range
@@ -64,8 +64,8 @@ def can_be_repaired(file: Path) -> bool:
     """Return whether a damaged file has readable tables or an intact backup."""
     if find_intact_backup(file) is not None:
         return True
-    with contextlib.suppress(sqlite3.Error), _open_damaged(file) as old:
-        return bool(_list_tables(old))
+    with contextlib.suppress(sqlite3.Error), contextlib.closing(_DamagedFile(file)) as old, old.read() as connection:
+        return bool(_list_tables(connection))
     return False
 
 
@@ -88,7 +88,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
             if backup is None:
                 raise WrongFileError(UNRECOVERABLE_MESSAGE, name=file.name) from error
             repaired_path.unlink()
-            copy_database(backup.path, repaired_path)
+            copy_database(backup.path, repaired_path, key=read_file_key(file) or ...)
             salvager.count_as_restored(repaired_path)
         damaged_path = swap_database_file(repaired_path, file, BEFORE_REPAIR, now)
     finally:
@@ -104,13 +104,54 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
     )
 
 
-@contextlib.contextmanager
-def _open_damaged(file: Path) -> Iterator[sqlite3.Connection]:
-    """Open the damaged file; if its checksum is valid, ignore the WAL, which belongs to another file."""
-    with raw_connection(file, mode="ro&immutable=1" if _has_valid_checksum(file) else "ro") as connection:
-        connection.text_factory = lambda raw: raw.decode("utf-8", "replace")
-        connection.execute("PRAGMA writable_schema=ON")  # needed to read a truncated file
-        yield connection
+class _DamagedFile:
+    """Read a damaged file; if its checksum is valid, ignore the WAL, which belongs to another file."""
+
+    def __init__(self, file: Path) -> None:
+        self._file = file
+        self._mode = "ro&immutable=1" if _has_valid_checksum(file) else "ro"
+        self._stack = contextlib.ExitStack()
+        self._connect()
+
+    def _connect(self) -> None:
+        self._connection = self._stack.enter_context(raw_connection(self._file, mode=self._mode))
+        self._connection.text_factory = lambda raw: raw.decode("utf-8", "replace")
+        self._connection.execute("PRAGMA writable_schema=ON")  # needed to read a truncated file
+
+    def close(self) -> None:
+        with contextlib.suppress(sqlite3.DatabaseError):
+            self._stack.close()
+
+    @contextlib.contextmanager
+    def read(self) -> Iterator[sqlite3.Connection]:
+        """Yield the connection. Raises ``sqlite3.DatabaseError`` if the block met a damaged page."""
+        try:
+            yield self._connection
+            check_pages_read(self._connection)
+        except sqlite3.DatabaseError:
+            if is_encrypted(self._connection):  # SQLCipher reads nothing more after a damaged page
+                self.close()
+                self._connect()
+            raise
+
+    def scan(self, query: str, first: int) -> Iterator[Any]:
+        """Yield the rows of a query from id ``first`` on, and raise ``sqlite3.DatabaseError`` at a damaged one."""
+        if not is_encrypted(self._connection):
+            yield from self._connection.execute(query, (first,))
+            return
+        for size in (_BATCH_SIZE, 1):  # a batch that fails is read again row by row
+            try:
+                while rows := self.fetch(f"{query} LIMIT {size}", first):
+                    yield from rows
+                    first = max(first, rows[-1][0]) + 1
+                return
+            except sqlite3.DatabaseError:
+                if size == 1:
+                    raise
+
+    def fetch(self, query: str, first: int) -> list[Any]:
+        with self.read() as connection:
+            return connection.execute(query, (first,)).fetchall()
 
 
 def _has_valid_checksum(file: Path) -> bool:
@@ -142,14 +183,16 @@ class _Salvager:
     def salvage(self, file: Path, repaired_path: Path) -> None:
         """Write all recoverable rows to a new file. Raises ``sqlite3.DatabaseError`` if the schema is lost."""
         create_private_file(repaired_path)
-        with contextlib.closing(sqlite3.connect(repaired_path, isolation_level=None)) as self._new:
+        key = read_file_key(file)
+        with contextlib.closing(connect_to_file(repaired_path, new_key=key, isolation_level=None)) as self._new:
             self._new.execute(f"PRAGMA application_id={APPLICATION_ID}")
             self._new.execute("PRAGMA foreign_keys=OFF")
             self._new.execute("BEGIN")
-            with _open_damaged(file) as old:
+            with contextlib.closing(_DamagedFile(file)) as old:
                 self._salvage_all(old)
             self._new.execute("COMMIT")
-            self.unsure = 0 if _has_valid_checksum(file) else self.read + self.copied - self._confirmed
+            is_confirmed = key is not None or _has_valid_checksum(file)  # SQLCipher has checked every page read
+            self.unsure = 0 if is_confirmed else self.read + self.copied - self._confirmed
             self._new.execute(f"PRAGMA user_version={compute_database_checksum(self._new)}")
 
     def count_as_restored(self, repaired_path: Path) -> None:
@@ -161,15 +204,11 @@ class _Salvager:
             self.read, self.copied, self.unsure = 0, sum(counts), 0
             self.lost = Counter(dict.fromkeys(_list_tables(connection), 0))
 
-    def _salvage_all(self, old: sqlite3.Connection) -> None:
-        with contextlib.suppress(sqlite3.DatabaseError):
-            self._last_ids = dict(old.execute("SELECT name, seq FROM sqlite_sequence").fetchall())
-        schema = old.execute(
-            "SELECT type, name, sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY rowid"
-        ).fetchall()
-        # These statements will be executed, and their declared type cannot be trusted.
-        if not all(_TABLE_OR_INDEX.match(str(sql)) for _kind, _name, sql in schema):
-            raise sqlite3.DatabaseError("the schema holds more than tables and indexes")
+    def _salvage_all(self, old: _DamagedFile) -> None:
+        with contextlib.suppress(sqlite3.DatabaseError), old.read() as connection:
+            self._last_ids = dict(connection.execute("SELECT name, seq FROM sqlite_sequence").fetchall())
+        with old.read() as connection:
+            schema = read_schema(connection)
         for _kind, _name, sql in (item for item in schema if item[0] == "table" and not item[1].startswith("sqlite_")):
             self._new.execute(sql)
         with contextlib.ExitStack() as stack:
@@ -192,7 +231,7 @@ class _Salvager:
         for name, last in self._last_ids.items():  # never reuse an id, even that of a lost row
             self._new.execute("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = ?", (last, name))
 
-    def _salvage_table(self, old: sqlite3.Connection, backup: sqlite3.Connection | None, table: str) -> None:
+    def _salvage_table(self, old: _DamagedFile, backup: sqlite3.Connection | None, table: str) -> None:
         gaps: list[Gap] = []
         columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{table}")')]
         for row in _iter_readable_rows(old, table, columns, gaps):
@@ -284,14 +323,14 @@ def _is_ancestor(backup: sqlite3.Connection, new: sqlite3.Connection) -> bool:
     return same and has_journal_entry(new, read_last_entry_key(backup))
 
 
-def _iter_readable_rows(old: sqlite3.Connection, table: str, columns: list[str], gaps: list[Gap]) -> Iterator[Row]:
+def _iter_readable_rows(old: _DamagedFile, table: str, columns: list[str], gaps: list[Gap]) -> Iterator[Row]:
     """Yield every readable row, rowid first, and append the unreadable id ranges to ``gaps``."""
     names = ", ".join(f'"{column}"' for column in ("rowid", *columns))
     query = f'SELECT {names} FROM "{table}" NOT INDEXED WHERE rowid >= ? ORDER BY rowid'
     first = 0
     while first < _LAST_ID:
         try:
-            for row in old.execute(query, (first,)):
+            for row in old.scan(query, first):
                 if row[0] >= first:  # cyclic page links repeat rows
                     first = row[0] + 1
                     yield row
@@ -302,7 +341,7 @@ def _iter_readable_rows(old: sqlite3.Connection, table: str, columns: list[str],
             first = after
 
 
-def _find_next_readable(old: sqlite3.Connection, table: str, first: int) -> int:
+def _find_next_readable(old: _DamagedFile, table: str, first: int) -> int:
     """Return the first id after the unreadable ``first`` from which the table can be read again."""
     step = 1
     while not _can_read(old, table, first + step):
@@ -316,9 +355,9 @@ def _find_next_readable(old: sqlite3.Connection, table: str, first: int) -> int:
     return high
 
 
-def _can_read(old: sqlite3.Connection, table: str, first: int) -> bool:
+def _can_read(old: _DamagedFile, table: str, first: int) -> bool:
     try:
-        old.execute(f'SELECT * FROM "{table}" NOT INDEXED WHERE rowid >= ? ORDER BY rowid LIMIT 1', (first,)).fetchone()
+        old.fetch(f'SELECT * FROM "{table}" NOT INDEXED WHERE rowid >= ? ORDER BY rowid LIMIT 1', first)
     except sqlite3.DatabaseError:
         return False
     return True

@@ -45,13 +45,15 @@ from secretariat.db.errors import (
 from secretariat.db.idempotency import RetryableOperation, get_current_operation
 from secretariat.db.idle_wal_checkpoint import IdleTaskRunner
 from secretariat.db.query_table_dependencies import TableReadTracker
-from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.raw_sqlite import connect_to_file, raw_connection, read_file_key
 from secretariat.db.replaced_file_detection import OpenFileGuard
 from secretariat.db.server_logins import LoginRights, check_login_can_read
 from secretariat.db.unit_of_work import ReadUnit, WriteSession, WriteUnit
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine
+
+    from secretariat.core.encryption import EncryptionKey
 
 _CHECKPOINT_DELAY_S, _CHECKSUM_DELAY_S = 0.3, 3.0
 _CHECK_WHOLE_FILE_BELOW = 64 * 1024 * 1024
@@ -72,6 +74,7 @@ class Store:
             else engine
         )
         self.target = target
+        self.key: EncryptionKey | None = None if is_server(target) else read_file_key(Path(target))
         self.clock = clock
         self.actor = actor
         self.person = actor  # name printed on documents; empty if only the OS account is known
@@ -372,6 +375,8 @@ class Store:
         with self.read() as unit:
             if self.is_server:
                 return "ok"
+            if self.key is not None and not passes_integrity_check(Path(self.target)):
+                return "damaged"
             connection = unit.session.connection()
             result = connection.exec_driver_sql("PRAGMA integrity_check(1)").scalar_one()
             if result == "ok" and connection.exec_driver_sql("PRAGMA foreign_key_check").first() is not None:
@@ -410,7 +415,7 @@ class Store:
         if self._live_file is not None and os.path.exists(self._live_file.file) and not self._live_file.is_replaced():
             try:
                 write_checksum(self._live_file.file)
-                connection = sqlite3.connect(self._live_file.file, timeout=1)
+                connection = connect_to_file(self._live_file.file, timeout=1)
                 try:
                     connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
                 finally:

@@ -4,27 +4,34 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import sqlite3
 from concurrent.futures import ThreadPoolExecutor
+from itertools import zip_longest
 from pathlib import Path
+from types import EllipsisType
 from uuid import uuid4
 
 from secretariat.core.atomic_write import build_write_error, replace_file
+from secretariat.core.encryption import EncryptionKey, register_key
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.checksum import (
+    ChecksumStatus,
     compute_database_checksum,
     compute_stream_checksum,
+    is_marked_altered,
     is_unaltered,
     mark_altered,
     mark_copy_standalone,
     needs_checksum,
+    verify_checksum,
     write_checksum,
 )
-from secretariat.db.engines_and_file_checks import create_private_file, passes_integrity_check
+from secretariat.db.engines_and_file_checks import APPLICATION_ID, create_private_file, passes_integrity_check
 from secretariat.db.errors import WrongFileError, is_corruption_error, translate_access_error
-from secretariat.db.raw_sqlite import has_trigger_or_view, raw_connection
+from secretariat.db.raw_sqlite import connect_to_file, has_trigger_or_view, raw_connection, read_file_key
 
 _ALTERED = N_(
     "“{name}” is damaged, or another program changed it: nothing was copied, and the earlier copies stay. Open it in"
@@ -34,22 +41,29 @@ _DIFFERENT = N_("The copy “{name}” was not the same when it was read again, 
 _NOT_WRITTEN = N_(
     "The copy “{name}” could not be written ({reason}). Check that its disk is still there, or choose another."
 )
+_TABLE_OR_INDEX = re.compile(r'CREATE (TABLE "?\w+"? ?\(|(UNIQUE )?INDEX )')
 
 
 class DamagedSourceError(InfrastructureError):
     """Raised when the database to copy is damaged, so that no copy of it is taken for a good one."""
 
 
-def copy_database(source: Path, target: Path, *, is_checked: bool = True) -> None:
+def copy_database(
+    source: Path, target: Path, *, is_checked: bool = True, key: EncryptionKey | EllipsisType | None = ...
+) -> None:
     """Copy a live database atomically; an existing target is replaced only at the end.
 
     The copy is read back and compared with the original. With ``is_checked``, indexes and foreign keys are verified
-    too, and a damaged original raises ``DamagedSourceError``.
+    too, and a damaged original raises ``DamagedSourceError``. The copy has the key of the original, unless ``key``
+    gives another or None. Raises ``KeyRequiredError``.
     """
     check_different_files(source, target)
+    key = read_file_key(source) if key is ... else key
+    if key is not None:
+        register_key(key)
     writes_checksum = is_checked and os.access(source, os.W_OK) and needs_checksum(source)
     try:
-        _copy_and_verify(source, target, is_checked=is_checked, writes_checksum=writes_checksum)
+        _copy_and_verify(source, target, key, is_checked=is_checked, writes_checksum=writes_checksum)
     except DamagedSourceError:
         # The next opening would trust the new checksum. Recheck first, as the target disk may be at fault.
         with contextlib.suppress(sqlite3.Error, InfrastructureError):
@@ -58,12 +72,20 @@ def copy_database(source: Path, target: Path, *, is_checked: bool = True) -> Non
         raise
 
 
-def _copy_and_verify(source: Path, target: Path, *, is_checked: bool, writes_checksum: bool) -> None:
+def _copy_and_verify(
+    source: Path, target: Path, key: EncryptionKey | None, *, is_checked: bool, writes_checksum: bool
+) -> None:
     # Use a unique name, because another window may be writing the same backup.
     partial = register_temp_path(target.with_name(f"{target.name}.{uuid4().hex}.partial"))
     try:
         create_private_file(partial)
-        expected = _copy_snapshot(source, partial, is_checked=is_checked, writes_checksum=writes_checksum)
+        if key is None and read_file_key(source) is None:
+            expected = _copy_snapshot(source, partial, is_checked=is_checked, writes_checksum=writes_checksum)
+        else:
+            expected = 0
+            _copy_with_key(source, partial, key, is_checked=is_checked)
+            if not _reads_back(partial):
+                raise InfrastructureError(_DIFFERENT, name=target.name)
         with ThreadPoolExecutor() as executor, partial.open("rb+") as written:
             is_sound = executor.submit(lambda: not is_checked or _passes_integrity_checks(partial))
             os.fsync(written.fileno())
@@ -111,6 +133,67 @@ def _copy_snapshot(source: Path, partial: Path, *, is_checked: bool, writes_chec
     return expected
 
 
+def _copy_with_key(source: Path, partial: Path, key: EncryptionKey | None, *, is_checked: bool) -> None:
+    """Copy a consistent snapshot from or to an encrypted file, without any plain temporary file."""
+    is_altered = verify_checksum(source) is ChecksumStatus.ALTERED
+    if is_altered and is_checked:
+        raise DamagedSourceError(_ALTERED, name=source.name)
+    with (
+        contextlib.closing(connect_to_file(partial, new_key=key, isolation_level=None)) as copy,
+        raw_connection(source) as origin,
+    ):
+        copy.execute("PRAGMA journal_mode=OFF")
+        origin.execute("BEGIN")
+        if key == read_file_key(source):
+            origin.execute("PRAGMA user_version")  # waits for a lock, where backup() would retry for ever
+            origin.backup(copy)
+            copy.execute("PRAGMA journal_mode=DELETE")
+        else:
+            _copy_rows(origin, copy)
+        copy.execute("PRAGMA user_version=0")  # no WAL of the original may pass for that of the copy
+        copy.execute(f"PRAGMA user_version={compute_database_checksum(copy)}")
+    if is_altered:
+        mark_altered(partial)
+
+
+def _copy_rows(origin: sqlite3.Connection, copy: sqlite3.Connection) -> None:
+    """Copy the schema and every row, then compare them. SQLCipher's own export would open both files itself."""
+    schema = read_schema(origin)
+    copy.execute(f"PRAGMA application_id={APPLICATION_ID}")
+    copy.execute("BEGIN")
+    tables = {name: sql for kind, name, sql in schema if kind == "table" and not name.startswith("sqlite_")}
+    for sql in tables.values():
+        copy.execute(sql)
+    for name in (*tables, "sqlite_sequence"):
+        select = f'SELECT * FROM "{name}" ORDER BY rowid'
+        rows = origin.execute(select)
+        copy.execute(f'DELETE FROM "{name}"')  # SQLite has filled sqlite_sequence meanwhile
+        copy.executemany(f'INSERT INTO "{name}" VALUES ({", ".join("?" * len(rows.description))})', rows)
+        if any(row != copied for row, copied in zip_longest(origin.execute(select), copy.execute(select))):
+            raise sqlite3.DatabaseError(f"a value of {name} is corrupt")
+    for sql in (sql for kind, _name, sql in schema if kind != "table"):
+        copy.execute(sql)
+    copy.execute("COMMIT")
+
+
+def read_schema(connection: sqlite3.Connection) -> list[tuple[str, str, str]]:
+    """Return the (type, name, statement) of tables and indexes. Raises ``sqlite3.DatabaseError`` for anything else."""
+    schema = connection.execute(
+        "SELECT type, name, sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY rowid"
+    ).fetchall()
+    # These statements will be executed, and their declared type cannot be trusted.
+    if not all(_TABLE_OR_INDEX.match(str(sql)) for _kind, _name, sql in schema):
+        raise sqlite3.DatabaseError("the schema is corrupt: it holds more than tables and indexes")
+    return schema
+
+
+def _reads_back(copy: Path) -> bool:
+    """Return whether the pages of a new copy are on its disk as they were written."""
+    with contextlib.suppress(sqlite3.DatabaseError), raw_connection(copy) as connection:
+        return is_marked_altered(connection) or is_unaltered(connection, compute_database_checksum(connection))
+    return False
+
+
 def _passes_integrity_checks(copy: Path) -> bool:
     """Run the integrity and foreign key checks in parallel, since each reads the whole file."""
     with ThreadPoolExecutor() as executor:
@@ -124,7 +207,10 @@ def _passes_pragma(copy: Path, check: str) -> bool:
 
 
 def is_intact(copy: Path) -> bool:
-    """Return whether a copy passes its checksum and integrity checks. Raises ``sqlite3.Error`` if unreadable."""
+    """Return whether a copy passes its checksum and integrity checks.
+
+    Raises ``sqlite3.Error`` if it is unreadable, and ``KeyRequiredError``.
+    """
     with raw_connection(copy) as connection:
         is_unchanged = is_unaltered(connection, compute_database_checksum(connection)) and not has_trigger_or_view(
             connection

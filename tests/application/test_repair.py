@@ -20,21 +20,28 @@ from secretariat.db.backup_restore import restore_backup, stage_backup
 from secretariat.db.checksum import write_checksum
 from secretariat.db.engines_and_file_checks import passes_integrity_check
 from secretariat.db.errors import DamagedFileError, WrongFileError
+from secretariat.db.raw_sqlite import connect_to_file
 from secretariat.db.repair import can_be_repaired, repair_file
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import DamagedSourceError, copy_database
 from secretariat.features.members.models import Category
+from tests.helpers.encrypted_files import encrypt_file, read_clear_pages
 
 NOW = datetime(2027, 6, 1, 12)
 ROWS = 3_000
 PAGE = 4_096
 
 
-@pytest.fixture
-def file(empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+plain_only = pytest.mark.parametrize("file", ["plain"], indirect=True)
+
+
+@pytest.fixture(params=["plain", "encrypted"])
+def file(empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> Path:
     """Create a file with three thousand categories."""
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
     copy = Path(shutil.copy(empty_file, tmp_path / "amis.secretariat"))
+    if request.param == "encrypted":
+        encrypt_file(copy)
     _add(copy, *(f"Catégorie {index}" for index in range(ROWS)))
     return copy
 
@@ -66,7 +73,7 @@ def _zero(file: Path, *, page: int) -> None:
 
 def _full_page(file: Path) -> int:
     """Return the index of the SQLite table leaf page that holds the middle category."""
-    content, name, leaf = file.read_bytes(), f"Catégorie {ROWS // 2}".encode(), 13
+    content, name, leaf = read_clear_pages(file), f"Catégorie {ROWS // 2}".encode(), 13
     return next(
         at // PAGE for at in range(0, len(content), PAGE) if content[at] == leaf and name in content[at : at + PAGE]
     )
@@ -76,17 +83,18 @@ def test_what_cannot_be_read_comes_from_the_last_good_backup(file: Path) -> None
     backup = make_backup(file, now=NOW, member_count=0)
     _add(file, "Ajoutée depuis")
     _zero(file, page=_full_page(file))
-    damaged = file.read_bytes()
+    damaged = read_clear_pages(file)
     with pytest.raises(DamagedFileError):
         Store.open(file)
     repaired = repair_file(file, now=NOW)
     assert repaired.copied > 0
     assert (repaired.missing, repaired.copied_at) == (0, backup.created_at)
     assert repaired.kept is not None
-    assert repaired.kept.read_bytes()[100:] == damaged[100:]
+    assert read_clear_pages(repaired.kept)[100:] == damaged[100:]
     assert _names(file) == {f"Catégorie {index}" for index in range(ROWS)} | {"Ajoutée depuis"}
 
 
+@plain_only
 def test_a_letter_that_nobody_changed_comes_from_the_backup_and_what_was_recorded_since_stays(file: Path) -> None:
     make_backup(file, now=NOW, member_count=0)
     store = Store.open(file)
@@ -103,6 +111,7 @@ def test_a_letter_that_nobody_changed_comes_from_the_backup_and_what_was_recorde
     assert len(names) == ROWS
 
 
+@plain_only
 def test_without_a_backup_nobody_vouches_for_what_was_read(file: Path) -> None:
     """A changed row was taken for right, and the repair told « 0 perdue » without a word more."""
     file.write_bytes(file.read_bytes().replace("Catégorie 1234".encode(), "Catégorie 12E4".encode()))
@@ -139,6 +148,7 @@ def test_a_file_that_was_cut_short_gives_what_is_left_of_it(file: Path) -> None:
     assert 0 < len(_names(file)) < ROWS
 
 
+@plain_only
 def test_what_cannot_be_opened_is_not_called_repaired(file: Path) -> None:
     """One letter of a column's name was another: the repaired file could be opened by nothing."""
     content = file.read_bytes()
@@ -170,7 +180,7 @@ def test_a_file_of_which_nothing_is_left_stays_as_it_is(file: Path) -> None:
 
 
 def test_lost_index_rows_lose_no_contents(file: Path) -> None:
-    with sqlite3.connect(file) as connection:
+    with connect_to_file(file) as connection:
         connection.execute("CREATE INDEX extra ON category (name)")
         connection.execute("PRAGMA writable_schema=ON")
         connection.execute("UPDATE sqlite_master SET sql = replace(sql, '(name)', '(name, id)') WHERE name = 'extra'")
@@ -295,7 +305,7 @@ def test_the_backup_of_a_copy_that_went_its_own_way_never_stands_for_the_file(fi
         assert backup is not None
         shutil.copy(backup.path, file)
     else:
-        content = file.read_bytes()
+        content = read_clear_pages(file)
         pages = range(len(content) // PAGE)
         for page in (index for index in pages if damage == "emptied" or b"amis" in content[index * PAGE :][:PAGE]):
             _zero(file, page=page)
@@ -308,7 +318,7 @@ def test_the_journal_of_a_deleted_file_is_not_played_over_what_takes_its_name(
     file: Path, way: Callable[[Path, Path], object]
 ) -> None:
     backup, journal = make_backup(file, now=NOW, member_count=0), Path(f"{file}-wal")
-    with closing(sqlite3.connect(file, isolation_level=None)) as connection:
+    with closing(connect_to_file(file, isolation_level=None)) as connection:
         connection.execute("DELETE FROM category WHERE id > 10")
         left = journal.read_bytes()
     file.unlink()
@@ -351,7 +361,7 @@ def test_repair_that_read_nothing_says_since_when_work_is_missing(
 def test_repair_that_cannot_count_reports_a_loss_even_with_a_backup(file: Path) -> None:
     make_backup(file, now=NOW, member_count=0)
     _add(file, "Perdue")
-    with closing(sqlite3.connect(file)) as connection:
+    with closing(connect_to_file(file)) as connection:
         roots = dict(connection.execute("SELECT name, rootpage FROM sqlite_master"))
     for table in ("category", "sqlite_sequence"):
         _zero(file, page=roots[table] - 1)
@@ -365,7 +375,7 @@ VIEW = "ALTER TABLE journal_entry RENAME TO hidden; CREATE VIEW journal_entry AS
 
 
 def _tamper(file: Path, script: str) -> None:
-    with closing(sqlite3.connect(file)) as connection:
+    with closing(connect_to_file(file)) as connection:
         connection.executescript(f"{script}; PRAGMA user_version=0")
 
 
@@ -383,7 +393,7 @@ def test_a_file_with_a_trigger_or_a_view_is_refused_untouched(
 
 
 def test_a_trigger_that_is_only_in_the_write_ahead_log_is_refused(file: Path) -> None:
-    with closing(sqlite3.connect(file)) as connection:
+    with closing(connect_to_file(file)) as connection:
         connection.executescript(TRIGGER)
         with pytest.raises(WrongFileError, match="déclencheur ou vue"):
             Store.open(file, read_only=True).close()

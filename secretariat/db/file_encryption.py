@@ -1,0 +1,125 @@
+"""Encrypt a file, change its key or remove it, and bring its older copies under the same key. See decision 073."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import shutil
+import sqlite3
+from collections.abc import Iterator
+from datetime import datetime
+from pathlib import Path
+from uuid import uuid4
+
+from sqlalchemy import insert
+
+from secretariat.core.atomic_write import build_write_error, replace_file
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError
+from secretariat.core.errors import InfrastructureError, SecretariatError
+from secretariat.core.i18n import N_
+from secretariat.core.tempfiles import register_temp_path
+from secretariat.db.backup import BEFORE_REPAIR, BEFORE_RESTORING, list_backups
+from secretariat.db.backup_mirror import list_mirrored_backups
+from secretariat.db.change_journal import journal_entry
+from secretariat.db.checksum import write_checksum
+from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open, create_sqlite_engine
+from secretariat.db.errors import translating_database_errors
+from secretariat.db.file_lineage_check import are_different_associations, read_last_entry_key
+from secretariat.db.kept_versions import list_version_files
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.verified_copy import copy_database, is_intact, translate_copy_error
+
+_PROTECTED = N_("File protected by a password")
+_KEY_CHANGED = N_("Key of the file changed")
+_UNPROTECTED = N_("Password protection removed")
+_OPEN_ELSEWHERE = N_("“{name}” is open in another window. Close it there, then try again.")
+_SET_ASIDE_ENDING = rf"-(avant-\d{{4}}(-\d+)?|({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*)"
+
+
+def change_file_key(file: Path, key: EncryptionKey | None, *, now: datetime, actor: str, workstation: str) -> None:
+    """Put a closed file under ``key``, or decrypt it for None, and record that in its history.
+
+    One rename replaces the file, so an error or a crash leaves it either unchanged or complete. Raises
+    ``KeyRequiredError``, or ``InfrastructureError`` if the file is open or damaged, or the disk is full.
+    """
+    check_database_file(file)
+    old_key = read_file_key(file)
+    if key == old_key:
+        return
+    message = _UNPROTECTED if key is None else _PROTECTED if old_key is None else _KEY_CHANGED
+    entry = insert(journal_entry).values(
+        at=now, actor=actor, seat=workstation, kind="do", message=message, message_values="{}", is_undoable=False
+    )
+    with _rewrite(file.resolve(), key, is_checked=True) as staged:
+        engine = create_sqlite_engine(staged)
+        try:
+            with translating_database_errors(str(file)), engine.execution_options(secretariat_write=True).begin() as db:
+                db.execute(entry)
+        finally:
+            engine.dispose()
+        # A full disk would leave the entry in the WAL, which is not renamed.
+        if not write_checksum(staged) or Path(f"{staged}-wal").exists() or not is_intact(staged):
+            raise InfrastructureError(N_("The disk is full. Free some space, then try again: nothing was lost."))
+
+
+def list_outdated_copies(file: Path) -> list[Path]:
+    """List the backups and other copies of a file that are not under its key, except those whose key is unknown."""
+    key, outdated = read_file_key(file), []
+    backups = [backup.path for backup in (*list_backups(file), *list_mirrored_backups(file))]
+    for copy in dict.fromkeys((*backups, *_iter_set_aside_files(file), *list_version_files(file))):
+        with contextlib.suppress(KeyRequiredError):
+            if read_file_key(copy) != key:
+                outdated.append(copy)
+    return outdated
+
+
+def reencrypt_copies(file: Path) -> list[Path]:
+    """Put the outdated copies of a file under its key, and return those that were converted.
+
+    A copy that is damaged, open or on a full disk is left as it is, and stays in :func:`list_outdated_copies`.
+    """
+    key, converted = read_file_key(file), []
+    for copy in list_outdated_copies(file):
+        with contextlib.suppress(SecretariatError):
+            with _rewrite(copy, key, is_checked=False):
+                pass
+            converted.append(copy)
+    return converted
+
+
+def _iter_set_aside_files(file: Path) -> Iterator[Path]:
+    """Yield the files that an upgrade, a restore or a repair left beside a file."""
+    name = re.compile(re.escape(file.stem) + _SET_ASIDE_ENDING + re.escape(file.suffix))
+    for path in sorted(path for path in file.parent.glob("*") if name.fullmatch(path.name)):
+        with contextlib.suppress(sqlite3.Error, KeyRequiredError):
+            if are_different_associations(file, path):
+                continue
+        yield path
+
+
+@contextlib.contextmanager
+def _rewrite(file: Path, key: EncryptionKey | None, *, is_checked: bool) -> Iterator[Path]:
+    """Yield a verified copy of a closed file under ``key``, which replaces the file if the block succeeds."""
+    staged = register_temp_path(file.with_name(f"{file.stem}.{uuid4().hex[:8]}.partial"))
+    try:
+        last_entry = _read_last_entry(file)
+        copy_database(file, staged, is_checked=is_checked, key=key)
+        yield staged
+        shutil.copymode(file, staged)  # preserve colleagues' access rights
+        check_file_not_open(file)  # also removes the WAL, which must not be found beside the new file
+        if _read_last_entry(file) != last_entry or Path(f"{file}-wal").exists():
+            raise InfrastructureError(_OPEN_ELSEWHERE, name=file.name)
+        replace_file(staged, file)
+    except OSError as error:
+        raise build_write_error(error, file) from error
+    except sqlite3.Error as error:
+        raise translate_copy_error(error, file, file) from error
+    finally:
+        for ending in ("", "-wal", "-shm"):
+            with contextlib.suppress(OSError):
+                Path(f"{staged}{ending}").unlink(missing_ok=True)
+
+
+def _read_last_entry(file: Path) -> object:
+    with raw_connection(file) as connection:
+        return read_last_entry_key(connection)

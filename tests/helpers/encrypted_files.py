@@ -1,0 +1,34 @@
+"""Encrypt the files of tests, and look inside them."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from pathlib import Path
+
+from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
+
+from secretariat.core.encryption import EncryptionKey
+from secretariat.db.file_encryption import change_file_key
+from secretariat.db.raw_sqlite import read_file_key
+
+PAGE_SIZE, _RESERVED = 4_096, 80
+
+
+def encrypt_file(file: Path) -> EncryptionKey:
+    """Put a closed file under a new key, which this process then knows."""
+    key = EncryptionKey.generate()
+    change_file_key(file, key, now=datetime(2027, 1, 1, tzinfo=UTC), actor="Marie", workstation="PC")
+    return key
+
+
+def read_clear_pages(file: Path) -> bytes:
+    """Return the bytes of a file, decrypted if need be, at their offsets; the very first ones are meaningless."""
+    content, key = file.read_bytes(), read_file_key(file)
+    if key is None:
+        return content
+    cipher, clear = algorithms.AES(bytes.fromhex(key.sqlcipher_key[2:66])), b""
+    for start in range(0, len(content), PAGE_SIZE):
+        end = start + PAGE_SIZE - _RESERVED
+        clear += Cipher(cipher, modes.CBC(content[end : end + 16])).decryptor().update(content[start:end])
+        clear += bytes(_RESERVED)
+    return clear
