@@ -1,10 +1,11 @@
-"""Back up the open file when idle and on closing, locally and to the backup mirror."""
+"""Back up the open file or server when idle and on closing, locally and to the backup mirror."""
 
 from __future__ import annotations
 
 import contextlib
 import os
 import sqlite3
+import threading
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta, tzinfo
@@ -12,10 +13,11 @@ from pathlib import Path
 
 from secretariat.core import unsafe_locations
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.i18n import N_
+from secretariat.core.user_dirs import backups_root
 from secretariat.db import backup_mirror
 from secretariat.db.backup import (
     Backup,
+    BackupSource,
     export_database_copy,
     find_backup_folder,
     list_backups,
@@ -25,10 +27,10 @@ from secretariat.db.backup import (
 )
 from secretariat.db.file_lineage_check import read_last_entry_key
 from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.server_lineage import ServerDatabase, identify_server, read_last_server_entry
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import translate_copy_error
 
-_NO_FILE = N_("This association lives on a server: its administrator makes the copies there.")
 _MIN_BACKUP_INTERVAL = timedelta(minutes=5)
 _IDLE_DELAY_S = 20.0
 
@@ -46,7 +48,7 @@ class BackupStatus:
 
 
 class BackupManager:
-    """Create and list the backups of the open file. Server databases are backed up by their administrator.
+    """Create and list the backups of the open association. A server is copied to this computer once a day.
 
     Times are given in the time zone of the association.
     """
@@ -60,29 +62,31 @@ class BackupManager:
         store.run_when_idle(
             _MIN_BACKUP_INTERVAL.total_seconds(), self.back_up_if_due
         )  # covers changes made just after a backup
+        self._server: ServerDatabase | None = None
+        self._daily_lock = threading.Lock()  # closing waits for the copy that is being made, instead of making another
+        if store.is_server and not store.is_read_only:  # others may have worked since yesterday's copy
+            store.restart_idle_timer()
+            store.changes.subscribe(lambda _changes: store.restart_idle_timer())
 
     def list_local(self) -> list[Backup]:
         """List the backups on this computer, newest first."""
-        return self._to_local_time(list_backups(self._store.file)) if self._store.file is not None else []
+        return self._to_local_time(list_backups(self._source))
 
     def list_mirrored(self) -> list[Backup]:
         """List the backups in the backup mirror, newest first; empty while the mirror is unavailable."""
-        file = self._store.file
-        return self._to_local_time(backup_mirror.list_mirrored_backups(file)) if file is not None else []
+        return self._to_local_time(backup_mirror.list_mirrored_backups(self._source))
 
-    def backup_dates(self) -> list[date] | None:
-        """Return the date of each local and mirrored backup, or None for a server database."""
-        return (
-            None
-            if self._store.file is None
-            else [backup.created_at.date() for backup in (*self.list_local(), *self.list_mirrored())]
-        )
+    def backup_dates(self) -> list[date]:
+        """Return the date of each local and mirrored backup."""
+        return [backup.created_at.date() for backup in (*self.list_local(), *self.list_mirrored())]
 
-    def status(self) -> BackupStatus | None:
-        """Return the backup status for the dashboard, or None for a server database."""
-        file = self._store.file
-        if file is None:
-            return None
+    def is_on_same_disk(self, copy: Path) -> bool:
+        """Return whether a copy is on the disk of the file or, for a server, of its backups on this computer."""
+        return unsafe_locations.is_on_same_disk(copy, self._store.file or backups_root())
+
+    def status(self) -> BackupStatus:
+        """Return the backup status for the dashboard."""
+        file = self._source
         local_backups = self.list_local()
         last_verified = next((backup for backup in local_backups if backup.is_verified), None)
         mirror, mirrored_at = backup_mirror.get_backup_mirror(file), backup_mirror.get_last_mirrored_time(file)
@@ -93,37 +97,40 @@ class BackupManager:
                 for backup in local_backups[: local_backups.index(last_verified) if last_verified is not None else None]
             ),
             mirror=mirror,
-            is_on_same_disk=mirror is not None and unsafe_locations.is_on_same_disk(mirror / file.name, file),
+            is_on_same_disk=mirror is not None and self.is_on_same_disk(mirror / "copy"),
             is_mirror_available=mirror is None or os.path.isdir(mirror),
             mirrored_at=mirrored_at.astimezone(self._zone()) if mirrored_at is not None else None,
         )
 
-    def create_backup(self, *, is_manual: bool = False) -> Backup | None:
+    def create_backup(self, *, is_manual: bool = False) -> Backup:
         """Create a verified local backup and copy it to the backup mirror, if available.
 
-        Returns None for a server database. A failed backup is due again at the next closing.
+        A failed backup is due again at the next closing.
         """
-        file = self._store.file
-        if file is None:
-            return None
         try:
             self._store.check_file_exists()
             now = self._store.clock.now().astimezone(self._zone())
-            backup = make_backup(file, now=now, member_count=self._count_members(), is_manual=is_manual)
+            with self._open_as_file() as file:
+                backup = make_backup(
+                    file, now=now, member_count=self._count_members(), is_manual=is_manual, original=self._store.target
+                )
         except InfrastructureError:
             self._update_folder_metadata(owed="yes")
             raise
         self._update_folder_metadata(owed="")
-        backup_mirror.sync_backup_mirror(file)
+        backup_mirror.sync_backup_mirror(self._source)
         return backup
 
     def back_up_if_due(self) -> None:
         """Create a backup if one is due, otherwise only update the backup mirror.
 
-        Called on closing and after a long idle time. Does nothing for a read-only file or a server database.
+        Called on closing and after a long idle time. Does nothing if the association is read-only.
         """
         file = self._store.file
-        if file is None or self._store.is_read_only:
+        if self._store.is_read_only:
+            return
+        if file is None:
+            self._back_up_server_if_due()
             return
         self._store.check_file_exists()  # the drive holding the file may have been unplugged
         try:
@@ -136,7 +143,7 @@ class BackupManager:
 
     def set_mirror(self, folder: Path | None) -> None:
         """Set the backup mirror folder and copy a backup to it at once; None disables the mirror."""
-        file = self._require_file()
+        file = self._source
         backup_mirror.set_backup_mirror(file, folder)
         if folder is not None and backup_mirror.sync_backup_mirror(file) is None and not self.list_mirrored():
             self.create_backup()
@@ -146,7 +153,25 @@ class BackupManager:
 
         Overwrites only an earlier copy of the same association.
         """
-        export_database_copy(self._require_file(), target)
+        with self._open_as_file() as file:
+            export_database_copy(file, target)
+
+    def _back_up_server_if_due(self) -> None:
+        with self._daily_lock:
+            if self._is_server_due():
+                self.create_backup()
+            else:
+                backup_mirror.sync_backup_mirror(self._source)
+
+    def _is_server_due(self) -> bool:
+        """Return whether the server has changed and has no backup of today. With one, the server is not needed."""
+        verified = [backup for backup in list_backups(self._source) if backup.is_verified]
+        now = self._store.clock.now()
+        if any(backup.created_at.date() == now.astimezone(backup.created_at.tzinfo).date() for backup in verified):
+            return False
+        with self._store.read() as unit:
+            last = read_last_server_entry(unit.session.connection())
+        return self._exists() and all(backup.last != last for backup in verified)
 
     def _is_due(self, file: Path) -> bool:
         with raw_connection(file) as connection:
@@ -173,20 +198,37 @@ class BackupManager:
 
         This covers files that stay open for weeks and drives that are plugged in later.
         """
+        if self._store.is_server:
+            self.back_up_if_due()
+            return
         verified = [backup for backup in self.list_local() if backup.is_verified]
         if (not verified or self._are_old(verified)) and self._exists():
             self.create_backup()
-        elif self._store.file is not None:
-            backup_mirror.sync_backup_mirror(self._store.file)
+        else:
+            backup_mirror.sync_backup_mirror(self._source)
 
     def _update_folder_metadata(self, **values: str) -> None:
         with contextlib.suppress(InfrastructureError, OSError):
-            update_backup_folder_info(find_backup_folder(self._require_file()), **values)
+            update_backup_folder_info(find_backup_folder(self._source), **values)
 
-    def _require_file(self) -> Path:
-        if self._store.file is None:
-            raise InfrastructureError(_NO_FILE)
-        return self._store.file
+    @property
+    def _source(self) -> BackupSource:
+        if known := self._store.file or self._server:
+            return known
+        with self._store.read() as unit:
+            is_started = read_last_server_entry(unit.session.connection()) is not None
+            server = identify_server(unit.session.connection(), self._store.target)
+        if is_started:  # the first action decides the identity
+            self._server = server
+        return server
+
+    def _open_as_file(self) -> contextlib.AbstractContextManager[Path]:
+        """Provide the open file, or a temporary copy of the server."""
+        if self._store.file is not None:
+            return contextlib.nullcontext(self._store.file)
+        from secretariat.db.server_backup import stage_server_copy
+
+        return stage_server_copy(self._store.target)
 
     def _to_local_time(self, backups: list[Backup]) -> list[Backup]:
         zone = self._zone() if backups else None

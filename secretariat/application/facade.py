@@ -423,11 +423,11 @@ class Application:
             self.search.clear_index()
 
     def backups(self) -> list[Backup]:
-        """Return the local backups, newest first; empty for a server database."""
+        """Return the local backups, newest first."""
         return self.backup_manager.list_local()
 
-    def backup_now(self) -> Backup | None:
-        """Create a verified manual backup, which is never pruned. Returns None for a server database."""
+    def backup_now(self) -> Backup:
+        """Create a verified manual backup, which is never pruned."""
         return self.backup_manager.create_backup(is_manual=True)
 
     def copy_to(self, target: Path) -> None:

@@ -203,7 +203,14 @@ def check_database(context: CommandContext, arguments: Any) -> None:
                 if name not in hidden
             ],
         )
+        if context.app.store.is_server:
+            echo(_("On a server, this check reads every table but cannot detect a change made by another program."))
     is_altered = report["integrity"] != "ok"
+    if is_altered and context.app.store.is_server:
+        raise FileAlteredError(
+            N_("The table “{table}” cannot be read on the server. Restore a backup into a new database."),
+            table=report["integrity"],
+        )
     if report["register"] != "ok":
         if is_altered:
             echo_error(_(_ALTERED_MESSAGE))

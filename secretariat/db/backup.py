@@ -10,18 +10,18 @@ import shutil
 import sqlite3
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.encryption import EncryptionKey, KeyRequiredError
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.file_names import ensure_folder
+from secretariat.core.file_names import ensure_folder, safe_file_name
 from secretariat.core.i18n import N_
 from secretariat.core.lock_preserving_file_reads import is_database
 from secretariat.core.user_dirs import backups_root
-from secretariat.db.engines_and_file_checks import SUFFIX
+from secretariat.db.engines_and_file_checks import SUFFIX, get_database_name
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
@@ -32,14 +32,18 @@ from secretariat.db.file_lineage_check import (
     scan_file_fingerprints,
 )
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.server_lineage import ServerDatabase
 from secretariat.db.verified_copy import DamagedSourceError, check_different_files, copy_database, is_intact
 
 DAILY_BACKUPS, WEEKLY_BACKUPS, MONTHLY_BACKUPS = 7, 4, 12
+_UPGRADE_BACKUP_LIFETIME = timedelta(days=365)
 BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
 BEFORE_RESTORING, BEFORE_REPAIR = "avant-restauration", "abîmé"
 _REPLACED_FILE_NAME = re.compile(rf"(.+)-(?:{BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*")
 _LEGACY_FOLDER_NAME = re.compile(r"(.+)-[0-9a-f]{8}")  # named after the path of the file
 _FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
+
+BackupSource = Path | ServerDatabase
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,6 +53,7 @@ class Backup:
     Attributes:
         size: Size in bytes.
         is_manual: Requested by the user, and so never pruned.
+        is_before_upgrade: Made before a server was upgraded, and kept for a year. Its members were not counted.
         is_verified: Read back and compared with the original, which early versions did not do.
         is_damaged: Found to have changed since it was written.
         last: Its last journal entry.
@@ -62,6 +67,7 @@ class Backup:
     size: int
     member_count: int
     is_manual: bool = False
+    is_before_upgrade: bool = False
     is_verified: bool = True
     is_damaged: bool = False
     last: JournalEntryKey | None = None
@@ -121,7 +127,7 @@ def find_original_database(file: Path, known_paths: Collection[str]) -> Path | N
     return None
 
 
-def find_backup_folder(file: Path) -> Path:
+def find_backup_folder(file: BackupSource) -> Path:
     """Return the backup folder of a database, after moving legacy backups into their folders.
 
     A file too damaged to identify is matched by its remaining bytes, or else by its path.
@@ -129,9 +135,16 @@ def find_backup_folder(file: Path) -> Path:
     home = backups_root()
     _migrate_legacy_folders(home)
     try:
-        return find_association_folder(home, read_association_identity(file), file.stem)
+        return find_source_folder(home, file)
     except sqlite3.Error:
-        return _guess_folder_of_damaged(home, file)
+        return _guess_folder_of_damaged(home, Path(str(file)))
+
+
+def find_source_folder(parent: Path, source: BackupSource) -> Path:
+    """Return the subfolder for the backups of a file or server. Raises ``sqlite3.Error`` if a file is unreadable."""
+    if isinstance(source, ServerDatabase):
+        return find_association_folder(parent, source.identity, safe_file_name(get_database_name(source.url)))
+    return find_association_folder(parent, read_association_identity(source), source.stem)
 
 
 def _guess_folder_of_damaged(home: Path, file: Path) -> Path:
@@ -205,16 +218,27 @@ def _migrate_legacy_folders(home: Path) -> None:
             folder.rmdir()
 
 
-def make_backup(file: Path, *, now: datetime, member_count: int, is_manual: bool = False) -> Backup:
+def make_backup(
+    file: Path,
+    *,
+    now: datetime,
+    member_count: int,
+    is_manual: bool = False,
+    is_before_upgrade: bool = False,
+    original: str = "",
+) -> Backup:
     """Back up a database and prune old backups; a damaged file raises an error and replaces none.
 
-    The backup is named after ``now``, which must be in the association's time zone.
+    The backup is named after ``now``, which must be in the association's time zone. ``original`` is the URL of
+    the server that ``file`` was copied from, if any.
     """
+    original = original or str(file)
     folder = ensure_folder(find_backup_folder(file))
-    update_backup_folder_info(folder, file=str(file))
+    update_backup_folder_info(folder, file=original)
     target = folder / f"{now.strftime(BACKUP_TIME_FORMAT)}{SUFFIX}"
     new_backup = Backup(path=target, created_at=now, size=0, member_count=member_count, is_manual=is_manual)
-    return write_backup(file, replace(new_backup, original=str(file)), read_file_key(file))
+    new_backup = replace(new_backup, original=original, is_before_upgrade=is_before_upgrade)
+    return write_backup(file, new_backup, read_file_key(file))
 
 
 def write_backup(source: Path, new_backup: Backup, key: EncryptionKey | None) -> Backup:
@@ -228,6 +252,7 @@ def write_backup(source: Path, new_backup: Backup, key: EncryptionKey | None) ->
             "at": new_backup.created_at.isoformat(),
             "members": new_backup.member_count,
             "is_by_hand": new_backup.is_manual,
+            "is_before_upgrade": new_backup.is_before_upgrade,
         }
         if previous is not None:
             notes["generation"] = previous.generation + (0 if has_journal_entry(connection, previous.last) else 1)
@@ -239,8 +264,8 @@ def write_backup(source: Path, new_backup: Backup, key: EncryptionKey | None) ->
     return new_backup
 
 
-def list_backups(file: Path) -> list[Backup]:
-    """List the backups of a database file, newest first."""
+def list_backups(file: BackupSource) -> list[Backup]:
+    """List the backups of a file or server, newest first."""
     return list_folder_backups(find_backup_folder(file))
 
 
@@ -337,6 +362,7 @@ def read_backup(path: Path) -> Backup:
         size=path.stat().st_size,
         member_count=int(notes.get("members", 0)),
         is_manual=bool(notes.get("is_by_hand")),
+        is_before_upgrade=bool(notes.get("is_before_upgrade")),
         is_verified="last" in notes and not notes.get("is_damaged"),
         is_damaged=bool(notes.get("is_damaged")),
         last=(int(last[0]), str(last[1]), str(last[2])) if last else None,
@@ -383,6 +409,8 @@ def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> Non
     )
     retained |= set({moment.hour: moment for moment in reversed(of_today)}.values())
     for backup in earlier:
+        if backup.is_before_upgrade and new_backup.created_at - backup.created_at < _UPGRADE_BACKUP_LIFETIME:
+            continue
         if backup.created_at not in retained:
             # open in another window on Windows; pruned next time
             with contextlib.suppress(PermissionError):

@@ -13,8 +13,9 @@ from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_
 from secretariat.db.backup import (
     Backup,
-    find_association_folder,
+    BackupSource,
     find_backup_folder,
+    find_source_folder,
     list_backups,
     list_folder_backups,
     mark_backup_on_damage,
@@ -23,30 +24,29 @@ from secretariat.db.backup import (
     update_backup_folder_info,
     write_backup,
 )
-from secretariat.db.file_lineage_check import read_association_identity
 from secretariat.db.raw_sqlite import read_file_key
 
 _MIRROR_FAILED = N_("The backup is made on this computer, but not in “{place}”. {reason}")
 
 
-def get_backup_mirror(file: Path) -> Path | None:
+def get_backup_mirror(file: BackupSource) -> Path | None:
     """Return the mirror folder configured for a database file, even if it is unavailable; None if unset."""
     path = read_backup_folder_info(find_backup_folder(file)).get("elsewhere")
     return Path(path) if path else None
 
 
-def set_backup_mirror(file: Path, folder: Path | None) -> None:
+def set_backup_mirror(file: BackupSource, folder: Path | None) -> None:
     """Set the folder that backups are mirrored to; None turns mirroring off."""
     update_backup_folder_info(find_backup_folder(file), elsewhere=str(folder or ""), served="")
 
 
-def list_mirrored_backups(file: Path) -> list[Backup]:
+def list_mirrored_backups(file: BackupSource) -> list[Backup]:
     """List the backups in the mirror, newest first; empty while the mirror is unavailable."""
     folder = _find_mirror_folder(file)
     return list_folder_backups(folder) if folder is not None else []
 
 
-def sync_backup_mirror(file: Path) -> Backup | None:
+def sync_backup_mirror(file: BackupSource) -> Backup | None:
     """Copy the newest intact backup to the mirror and return the copy.
 
     Returns None if the mirror is up to date or unavailable.
@@ -61,7 +61,7 @@ def sync_backup_mirror(file: Path) -> Backup | None:
     try:
         with mark_backup_on_damage(newest.path):
             copy = replace(newest, path=ensure_folder(folder) / target.name)
-            mirrored = write_backup(newest.path, copy, read_file_key(file))
+            mirrored = write_backup(newest.path, copy, read_file_key(file if isinstance(file, Path) else newest.path))
     except KeyRequiredError:
         return None  # made under a former key; the next backup is mirrored
     except InfrastructureError as error:
@@ -70,17 +70,13 @@ def sync_backup_mirror(file: Path) -> Backup | None:
     return mirrored
 
 
-def get_last_mirrored_time(file: Path) -> datetime | None:
+def get_last_mirrored_time(file: BackupSource) -> datetime | None:
     """Return the creation time of the last mirrored backup, even while the mirror is unavailable."""
     timestamp = read_backup_folder_info(find_backup_folder(file)).get("served")
     return datetime.fromisoformat(timestamp).astimezone() if timestamp else None
 
 
-def _find_mirror_folder(file: Path) -> Path | None:
+def _find_mirror_folder(file: BackupSource) -> Path | None:
     mirror = get_backup_mirror(file)
     # The folder of an unplugged USB stick is missing, and must not be created.
-    return (
-        find_association_folder(mirror, read_association_identity(file), file.stem)
-        if mirror is not None and os.path.isdir(mirror)
-        else None
-    )
+    return find_source_folder(mirror, file) if mirror is not None and os.path.isdir(mirror) else None

@@ -8,9 +8,11 @@ import sqlite3
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
+from urllib.parse import unquote, urlsplit
 
-from sqlalchemy import Engine, create_engine, event
+from sqlalchemy import Connection, Engine, create_engine, event, func, select
 from sqlalchemy.engine import URL
+from sqlalchemy.exc import InternalError, ProgrammingError
 
 from secretariat.core.credentials import get_password
 from secretariat.core.errors import InfrastructureError
@@ -40,7 +42,7 @@ def is_server(target: str | Path) -> bool:
 
 def get_database_name(target: str) -> str:
     """Return the name of a server's database, or of a file without its extension."""
-    return str(make_url(target).database or "") if is_server(target) else Path(target).stem
+    return unquote(urlsplit(target).path[1:]) if is_server(target) else Path(target).stem
 
 
 def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
@@ -226,6 +228,18 @@ def passes_integrity_check(file: Path) -> bool:
         if obstacle := translate_access_error(error, file.name):
             raise obstacle from error
         return False
+
+
+def check_server_tables(connection: Connection) -> str:
+    """Read every row on a server; return ``ok``, or the name of a table that lacks a column or cannot be read."""
+    from secretariat.db.model_base import Base
+
+    for name, table in Base.metadata.tables.items():
+        try:
+            connection.execute(select(func.count(func.md5(func.concat(*table.c)))))
+        except (InternalError, ProgrammingError):
+            return name
+    return "ok"
 
 
 def check_file_not_open(file: Path) -> None:

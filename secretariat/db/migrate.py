@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import re
 import sys
+import threading
 from collections.abc import Callable
+from datetime import datetime
 from pathlib import Path
 
 from sqlalchemy import Connection, Engine, inspect, text
@@ -15,6 +17,7 @@ from secretariat.db.engines_and_file_checks import is_server
 from secretariat.db.errors import WrongFileError
 
 _LOCK = 0x53435254  # advisory lock, so that two workstations never upgrade at once
+_ALEMBIC_LOCK = threading.Lock()  # Alembic keeps its connection in a global, and a backup may run in another thread
 _TRIAL_VERSION_MESSAGE = N_(
     "“{name}” was made by a trial version of Secrétariat, whose tables were others. Export its members with that"
     " version, then import them here."
@@ -123,7 +126,8 @@ def run_migrations(connection: Connection, revision: str = "head") -> None:
     config = Config()
     config.set_main_option("script_location", str(get_migrations_folder()).replace("%", "%%"))
     config.attributes["connection"] = connection
-    command.upgrade(config, revision)
+    with _ALEMBIC_LOCK:
+        command.upgrade(config, revision)
 
 
 def lock_server_schema(connection: Connection) -> None:
@@ -148,14 +152,18 @@ def _restore_sequences(connection: Connection, sequences: dict[str, int]) -> Non
             connection.exec_driver_sql("INSERT INTO sqlite_sequence (name, seq) VALUES (?, ?)", (name, last))
 
 
-def upgrade(engine: Engine, file: Path | None) -> None:
-    """Upgrade a database to the current schema, first copying a file beside itself under the write lock.
+def upgrade_server(engine: Engine, url: str, now: datetime) -> None:
+    """Upgrade a server to the current schema, but only once it is backed up on this computer."""
+    from secretariat.db.server_backup import back_up_before_upgrade
+
+    migrate(engine, lambda: back_up_before_upgrade(url, now))
+
+
+def upgrade(engine: Engine, file: Path) -> None:
+    """Upgrade a file to the current schema, first copying it beside itself under the write lock.
 
     On failure the file is rolled back and the copy remains.
     """
-    if file is None:
-        migrate(engine)
-        return
     from secretariat.db.verified_copy import copy_database
 
     backup = file.with_name(f"{file.stem}-avant-{get_head_revision()}{file.suffix}")

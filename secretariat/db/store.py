@@ -22,6 +22,7 @@ from secretariat.db.change_journal import journal_entry
 from secretariat.db.checksum import ChecksumStatus, mark_altered, verify_checksum, write_checksum
 from secretariat.db.engines_and_file_checks import (
     check_database_file,
+    check_server_tables,
     create_database_file,
     create_server_engine,
     create_sqlite_engine,
@@ -138,7 +139,7 @@ class Store:
 
         A database that is damaged, newer or from another program is rejected and left untouched.
         """
-        from secretariat.db.migrate import needs_migration, upgrade
+        from secretariat.db.migrate import needs_migration, upgrade, upgrade_server
 
         target, is_altered, was_copy = normalize_database_target(target), False, False
         if is_server(target):
@@ -157,7 +158,10 @@ class Store:
             if is_altered and not read_only:
                 mark_altered(Path(target))
             if is_older and not read_only:
-                upgrade(engine, None if is_server(target) else Path(target))
+                if is_server(target):
+                    upgrade_server(engine, target, (clock or SystemClock()).now())
+                else:
+                    upgrade(engine, Path(target))
         store = cls(
             engine, str(target), clock=clock or SystemClock(), actor=actor, workstation=workstation, read_only=read_only
         )
@@ -367,17 +371,21 @@ class Store:
         """Run a task in a background thread whenever nothing has been written for ``seconds``."""
         self._idle_tasks.add(seconds, task)
 
+    def restart_idle_timer(self) -> None:
+        """Run the idle tasks as after a write to a file."""
+        self._idle_tasks.notify_write()
+
     def check_integrity(self) -> str:
         """Check the database and return ``ok``, ``altered`` (checksum mismatch) or the problem found.
 
-        Always returns ``ok`` on a server.
+        A server has no checksum: there, ``ok`` only means that every table exists and every row can be read.
         """
         with self.read() as unit:
-            if self.is_server:
-                return "ok"
             if self.key is not None and not passes_integrity_check(Path(self.target)):
                 return "damaged"
             connection = unit.session.connection()
+            if self.is_server:
+                return check_server_tables(connection)
             result = connection.exec_driver_sql("PRAGMA integrity_check(1)").scalar_one()
             if result == "ok" and connection.exec_driver_sql("PRAGMA foreign_key_check").first() is not None:
                 result = "foreign keys"

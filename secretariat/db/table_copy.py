@@ -7,28 +7,31 @@ import os
 import sqlite3
 from collections.abc import Generator, Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager, suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
-from sqlalchemy import Connection, Engine, MetaData, Table, event, func, inspect, select, text
+from sqlalchemy import Connection, Engine, MetaData, Table, func, inspect, select, text
 from sqlalchemy.exc import DataError, DBAPIError, IntegrityError, OperationalError
 
 from secretariat.core.atomic_write import build_write_error
-from secretariat.core.credentials import extract_passwords
+from secretariat.core.credentials import extract_passwords, get_password
+from secretariat.core.encryption import EncryptionKey
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
+from secretariat.core.server_address import ServerAddress
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.db import migrate
 from secretariat.db.checksum import ChecksumStatus, verify_checksum, write_checksum
 from secretariat.db.column_types import Cents
 from secretariat.db.engines_and_file_checks import (
+    APPLICATION_ID,
     check_database_file,
-    create_database_file,
+    create_private_file,
     create_server_engine,
     create_sqlite_engine,
     get_database_name,
@@ -38,6 +41,7 @@ from secretariat.db.engines_and_file_checks import (
 )
 from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, WrongFileError, translating_database_errors
 from secretariat.db.model_base import Base
+from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, read_file_key
 from secretariat.db.server_lineage import mark_server_as_copy
 from secretariat.db.verified_copy import is_intact, move_database_into_place, translate_copy_error
 
@@ -99,21 +103,22 @@ class CopyReport:
 def copy_tables(source: str, destination: str, progress: Progress | None = None) -> CopyReport:
     """Copy one snapshot of an association to a new file or an empty database, and verify it by reading it back.
 
-    The source may be in use, and is not changed. The copy has the source's schema revision. A missing database is
-    created. After an error, a cancellation or a crash, the destination is absent or empty. Raises
-    ``DestinationNotEmptyError`` if it holds data.
+    The source may be in use, and is not changed. The copy has the source's schema revision, and a file its key.
+    A missing database is created. After an error, a cancellation or a crash, the destination is absent or empty.
+    Raises ``DestinationNotEmptyError`` if it holds data.
     """
     source, destination = (extract_passwords(normalize_database_target(target)) for target in (source, destination))
     progress = progress or Progress()
     with _read_snapshot(source) as origin:
         revision = migrate.read_revision(origin) or ""
+        key = None if is_server(source) else read_file_key(Path(source))
         originals = _reflect_tables(origin)
         last_ids = _read_last_ids(origin)
         with (
             translating_database_errors(destination),
             _fill_server(destination, revision)
             if is_server(destination)
-            else _fill_file(Path(destination), revision) as copy,
+            else _fill_file(Path(destination), revision, key) as copy,
         ):
             tables = _reflect_tables(copy)
             summaries = {}
@@ -139,11 +144,15 @@ def copy_tables(source: str, destination: str, progress: Progress | None = None)
                         written.add(rows)
                 if written != summaries[name]:
                     raise InfrastructureError(_DIFFERENT, table=name)
+            if key is not None:
+                _check_encrypted_pages(origin, Path(source))
             # A table that a server's upgrade rewrites looks empty to an earlier snapshot.
             if migrate.read_current_revision(origin.engine) != revision:
                 raise InfrastructureError(N_("Nothing was copied: the association was being upgraded. Try again."))
             progress.update(2 * len(tables), 2 * len(tables), _("Verifying the copy"))
-    return CopyReport(destination=destination, tables=summaries)
+    return CopyReport(
+        destination=destination, tables=summaries, is_password_lost=key is not None and is_server(destination)
+    )
 
 
 @contextmanager
@@ -170,18 +179,25 @@ def _read_snapshot(source: str) -> Iterator[Connection]:
         engine.dispose()
 
 
+def _check_encrypted_pages(origin: Connection, file: Path) -> None:
+    raw: Any = origin.connection.driver_connection
+    try:
+        check_pages_read(raw)
+    except sqlite3.Error as error:
+        raise translate_copy_error(error, file, file) from error
+
+
 @contextmanager
-def _fill_file(file: Path, revision: str) -> Iterator[Connection]:
+def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator[Connection]:
     """Yield a transaction on a new database with foreign keys off, and name it ``file`` once it is complete."""
     if os.path.exists(file):
         raise DestinationNotEmptyError(_EXISTS, name=file.name)
     partial = register_temp_path(file.with_name(f"{file.name}.{uuid4().hex[:8]}.partial"))
     engine = None
     try:
-        try:
-            create_database_file(partial)
-        except InfrastructureError as error:
-            raise InfrastructureError(error.message, name=file.name) from error
+        create_private_file(partial)
+        with closing(connect_to_file(partial, new_key=key)) as new_file:
+            new_file.execute(f"PRAGMA application_id={APPLICATION_ID}")
         engine = create_sqlite_engine(partial)
         with engine.connect() as connection:
             raw: Any = connection.connection.driver_connection
@@ -264,26 +280,16 @@ def _create_database_if_missing(engine: Engine, url: str) -> None:
     try:
         engine.connect().close()
     except OperationalError as error:
-        # A failed connection has no SQLSTATE, so ask the database that every server has.
-        maintenance = create_server_engine(url)
-        event.listen(maintenance, "do_connect", _choose_maintenance_database, insert=True)
-        name = str(engine.url.database)
+        address = ServerAddress.parse(url)
+        if getattr(error.orig, "sqlstate", "") != "3D000" or not address.database:  # invalid_catalog_name
+            raise
+        maintenance = create_server_engine(replace(address, database="postgres").url, get_password(url) or "")
         try:
-            try:
-                connection = maintenance.connect()
-            except OperationalError:
-                raise error from None
-            with connection.execution_options(isolation_level="AUTOCOMMIT"):
-                if connection.scalar(text("SELECT 1 FROM pg_database WHERE datname = :name"), {"name": name}):
-                    raise
-                quoted = connection.dialect.identifier_preparer.quote_identifier(name)
+            with maintenance.connect().execution_options(isolation_level="AUTOCOMMIT") as connection:
+                quoted = connection.dialect.identifier_preparer.quote_identifier(address.database)
                 connection.exec_driver_sql(f"CREATE DATABASE {quoted} TEMPLATE template0 ENCODING 'UTF8'")
         finally:
             maintenance.dispose()
-
-
-def _choose_maintenance_database(_dialect: object, _record: object, _args: object, parameters: dict[str, Any]) -> None:
-    parameters["dbname"] = "postgres"
 
 
 def _reflect_tables(connection: Connection) -> dict[str, Table]:

@@ -1,9 +1,11 @@
-"""Copy an association between files and a real PostgreSQL server."""
+"""Copy an association between files and a real PostgreSQL server, and back the server up."""
 
 import json
 import subprocess
 import sys
+import threading
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -12,13 +14,18 @@ import pytest
 from sqlalchemy import inspect, select
 
 from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.encryption import EncryptionKey
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, UserError
 from secretariat.core.progress import Progress
-from secretariat.db import table_copy
+from secretariat.core.user_dirs import backups_root
+from secretariat.db import migrate, table_copy
+from secretariat.db.backup import find_backup_folder, read_backup
 from secretariat.db.engines_and_file_checks import create_server_engine
 from secretariat.db.errors import DamagedFileError
+from secretariat.db.file_encryption import change_file_key
 from secretariat.db.model_base import Base
-from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.store import Store
 from secretariat.db.table_copy import DestinationNotEmptyError, copy_tables
 from tests.helpers.postgresql import execute_on
@@ -195,8 +202,7 @@ def test_a_copy_holds_its_queued_mail_until_its_first_action(small: Path, url: s
     for target in (url, small.with_stem("copy")):
         app = Application(Store.open(target))
         assert app.store.was_copy
-        with app.store.write("") as unit:
-            unit.reserve_undoable_numbers("test", 1, 1)
+        act_on(app, 1)
         app.close_without_backup()
         store = Store.open(target)
         store.close()
@@ -208,3 +214,83 @@ def test_a_login_that_may_not_create_the_database_is_told_so(server: str, small:
     execute_on(server.format(name="postgres"), f"CREATE ROLE {login} LOGIN")
     with pytest.raises(UserError, match="administrateur"):
         copy_tables(str(small), url.replace("postgres@", f"{login}@"))
+
+
+def test_an_encrypted_file_keeps_its_key_in_a_file_and_warns_of_a_server(
+    run: Any, small: Path, url: str, clock: FixedClock
+) -> None:
+    key, file = EncryptionKey.generate(), small.with_stem("copy")
+    change_file_key(small, key, now=clock.now(), actor="Marie", workstation="here")
+    assert run("copy", small, file).err == ""
+    assert read_file_key(file) == key
+    assert b"Les Amis" not in file.read_bytes()
+    assert dump_file(file) == dump_file(small)
+    copied = run("copy", file, url)
+    assert (copied.code, "ne protège ni le serveur" in copied.err) == (0, True)
+
+
+def act_on(app: Application, number: int) -> None:
+    with app.store.write("") as unit:
+        unit.reserve_undoable_numbers("test", number, number)
+
+
+def test_a_server_is_backed_up_once_a_day_if_it_changed(
+    small: Path, url: str, clock: FixedClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    copy_tables(str(small), url)
+    monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "colleague"))
+    monkeypatch.setattr("secretariat.application.backup_manager._IDLE_DELAY_S", 0.0)
+    store, rested = Store.open(url, clock=clock), threading.Event()
+    store.run_when_idle(0.01, rested.set)
+    app = Application(store)
+    assert rested.wait(60), "the first one follows the opening, without any action"
+    store.stop_background_checkpoints()
+    manager = app.backup_manager
+    (first,) = manager.list_local()
+    assert first.path.parent == find_backup_folder(small)
+    assert dump_file(first.path) == dump_file(small)
+
+    clock.instant += timedelta(days=1)
+    manager.back_up_if_due()
+    assert manager.list_local() == [first]
+    act_on(app, 1)
+    (stick := tmp_path / "stick").mkdir()
+    manager.set_mirror(stick)
+    manager.back_up_if_due()
+    act_on(app, 2)
+    clock.instant += timedelta(hours=1)
+    manager.back_up_if_due()
+    assert len(manager.list_local()) == len(manager.list_mirrored()) == 2
+    assert manager.status().mirrored_at == manager.status().created_at == clock.now() - timedelta(hours=1)
+    app.close()
+
+
+def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) -> None:
+    engine = create_server_engine(url)
+    execute_on(server.format(name="postgres"), f"CREATE DATABASE {engine.url.database}")
+    with engine.begin() as connection:
+        migrate.run_migrations(connection, "0030")
+        connection.exec_driver_sql("INSERT INTO counter VALUES ('PAI-2027', 12)")
+    backups_root().parent.mkdir(parents=True, exist_ok=True)
+    backups_root().write_text("not a folder")
+    with pytest.raises(InfrastructureError, match="pas été mise à jour"):
+        Store.open(url)
+    assert migrate.read_current_revision(engine) == "0030"
+
+    backups_root().unlink()
+    Store.open(url).close()
+    assert migrate.read_current_revision(engine) == migrate.get_head_revision()
+    engine.dispose()
+    (file,) = backups_root().glob("*/*.secretariat")
+    assert read_backup(file).is_before_upgrade
+    tables = dump_file(file)
+    assert (tables["alembic_version"], tables["counter"]) == ([("0030",)], [("PAI-2027", 12)])
+
+
+def test_check_says_what_it_cannot_see_on_a_server_and_finds_a_lost_column(run: Any, small: Path, url: str) -> None:
+    copy_tables(str(small), url)
+    checked = run("--db", url, "check")
+    assert (checked.code, "un autre programme" in checked.out) == (0, True)
+    execute_on(url, "ALTER TABLE hour_rate DROP COLUMN amount")
+    checked = run("--db", url, "check")
+    assert (checked.code, "hour_rate" in checked.err) == (1, True)

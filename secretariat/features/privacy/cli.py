@@ -137,7 +137,7 @@ def anonymise_people(context: CommandContext, arguments: Any) -> None:
     if plan.obstacles:
         echo_error("\n".join(plan.obstacles))
         raise CommandFailedError
-    parts = describe_erasure_plan(plan, app.backup_manager.backup_dates())
+    parts = describe_erasure_plan(plan, app.backup_manager.backup_dates(), is_server=app.store.is_server)
     if plan.documents:
         title = _("Documents that go too") if arguments.documents else _("Documents that stay, and bear the name")
         parts.append((title, list(plan.documents)))

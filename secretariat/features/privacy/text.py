@@ -31,17 +31,19 @@ def format_request_state(request: DataRequestRow, today: date) -> str:
     return _("To answer by {date}", date=format_short_date(request.due_on))
 
 
-def describe_erasure_plan(plan: ErasurePlan, backups: Sequence[date] | None) -> list[tuple[str, list[str]]]:
+def describe_erasure_plan(
+    plan: ErasurePlan, backups: Sequence[date], *, is_server: bool
+) -> list[tuple[str, list[str]]]:
     """Describe the effects of an erasure as (heading, sentences) sections.
 
-    ``backups`` are the dates of the existing backups, or None for a server database.
+    ``backups`` are the dates of the backups that this computer made.
     """
     parts = (
         (_("Erased for good"), list(_describe_erased_data(plan))),
         (_("Kept without the name"), [_("Sums, dates and attendance: the accounts and the figures do not change.")]),
         (_("Kept with the name, as the law requires"), list(plan.by_law)),
         (_("Left as it is"), list(plan.shared)),
-        (_("Outside this file"), list(_describe_external_copies(backups))),
+        (_("Outside this file"), list(_describe_external_copies(backups, is_server))),
     )
     return [(title, sentences) for title, sentences in parts if sentences]
 
@@ -60,10 +62,10 @@ def _describe_erased_data(plan: ErasurePlan) -> Iterator[str]:
     yield _("The history is cleaned too: what was done to these records can no longer be undone.")
 
 
-def _describe_external_copies(backups: Sequence[date] | None) -> Iterator[str]:
-    if backups is None:
-        yield _("The server’s own backups keep these data until its administrator renews them.")
-    elif backups:
+def _describe_external_copies(backups: Sequence[date], is_server: bool) -> Iterator[str]:
+    if is_server:
+        yield _("The backups on the other computers, and those of the server’s administrator, keep these data.")
+    if backups:
         yield ngettext(
             "{count} backup, of {date}, still holds these data.",
             "{count} backups, the oldest of {date}, still hold these data.",

@@ -251,22 +251,20 @@ class HomePage(Page):
         week = _("week {number}", number=today.isocalendar().week)
         self.header.set_texts(hello, f"{locale_formatting.format_long_date(today)} · {week}")
 
-    def _show_backup_status(self, backups: BackupStatus | None) -> None:
+    def _show_backup_status(self, backups: BackupStatus) -> None:
         """Show the date and the last backup in the header, and remind the user if no copy is kept elsewhere."""
         if self.context.app is None:
             return
-        today, reminders = self.context.today(), tuple[TodoItem, ...]()
+        today = self.context.today()
         self._show_greeting(today)
-        if backups is not None:
-            self.header.subtitle.setText(f"{self.header.subtitle.text()} · {format_last_backup(backups, today)}")
-            self.header.subtitle.setToolTip(format_backup_status(backups))
+        self.header.subtitle.setText(f"{self.header.subtitle.text()} · {format_last_backup(backups, today)}")
+        self.header.subtitle.setToolTip(format_backup_status(backups))
         store, settings = self.context.app.store, self.context.settings.ui
         first_used_on = _parse_iso_date(
             settings.setdefault("first_used", {}).setdefault(store.target, today.isoformat())
         )
-        if not store.is_server:
-            copied_on = _find_last_copy_date(store.target, self.context.settings, backups)
-            reminders = tuple(iter_backup_todos(copied_on, first_used_on, today))
+        copied_on = _find_last_copy_date(store.target, self.context.settings, backups)
+        reminders = tuple(iter_backup_todos(copied_on, first_used_on, today))
         self._todos.set_items(self._backup_query, reminders)
 
     def _undo(self, entry_id: int) -> None:
@@ -289,19 +287,18 @@ class HomePage(Page):
 
 
 def _load_first_steps(app: Application, settings: Settings) -> list[FirstStep]:
-    """Load the checklist. A demonstration has none, and a server is backed up by its administrator."""
+    """Load the checklist. A demonstration has none."""
     if app.association.detail().is_demonstration:
         return []
     steps = [load(app, settings) for load in FIRST_STEPS.enabled(app.enabled_features)]
-    if not app.store.is_server:
-        steps.append(build_backup_step(_find_last_copy_date(app.store.target, settings, app.backup_manager.status())))
+    steps.append(build_backup_step(_find_last_copy_date(app.store.target, settings, app.backup_manager.status())))
     return steps
 
 
-def _find_last_copy_date(target: str, settings: Settings, backups: BackupStatus | None) -> date | None:
+def _find_last_copy_date(target: str, settings: Settings, backups: BackupStatus) -> date | None:
     """Return the day of the last copy made outside this computer, by hand or in the second backup folder."""
     dates = [_parse_iso_date(settings.ui.get("copies", {}).get(target))]
-    if backups and backups.mirrored_at and not backups.is_on_same_disk:
+    if backups.mirrored_at and not backups.is_on_same_disk:
         dates.append(backups.mirrored_at.date())
     return max(filter(None, dates), default=None)
 

@@ -70,13 +70,13 @@ class ErasureDialog(ModalDialog):
         self.cancel.setFocus()
         app = context.opened
 
-        def load_plan(progress: Progress) -> tuple[ErasurePlan, list[date] | None]:
+        def load_plan(progress: Progress) -> tuple[ErasurePlan, list[date]]:
             return app.privacy.plan_erasure(self._ids, progress), app.backup_manager.backup_dates()
 
         job = act(context, load_plan, on_done=self._show_plan, on_refused=self._show_error, lane="files", owner=self)
         self.rejected.connect(job.cancel)
 
-    def _show_plan(self, result: tuple[ErasurePlan, list[date] | None]) -> None:
+    def _show_plan(self, result: tuple[ErasurePlan, list[date]]) -> None:
         plan, backups = result
         if plan.obstacles:
             self.strip.set_result("warn", _("This cannot be done yet"))
@@ -88,7 +88,7 @@ class ErasureDialog(ModalDialog):
                 _("If you owe an answer, write it first: the address will be gone.") if len(self._ids) == 1 else ""
             )
             self.strip.set_result("warn", _("Nothing undoes this."), reminder)
-            *parts, outside = describe_erasure_plan(plan, backups)
+            *parts, outside = describe_erasure_plan(plan, backups, is_server=self._context.opened.store.is_server)
             self.plan_panel.add(*(_build_section(*section) for section in parts))
             if plan.documents:
                 more = len(plan.documents) - _MAX_LISTED_DOCUMENTS

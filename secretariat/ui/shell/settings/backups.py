@@ -1,4 +1,4 @@
-"""View, restore, copy and mirror the backups of the database file."""
+"""View, restore, copy and mirror the backups of the association."""
 
 from __future__ import annotations
 
@@ -7,11 +7,12 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core import locale_formatting, unsafe_locations
+from secretariat.core import locale_formatting
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
+from secretariat.db.engines_and_file_checks import get_database_name
 from secretariat.ui.backup_status_text import format_backup_time, format_mirror_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
@@ -42,7 +43,13 @@ def _format_backup_time(backup: Backup) -> str:
     when = format_backup_time(backup.created_at)
     if backup.is_damaged:
         return _("{when}, damaged", when=when)
+    if backup.is_before_upgrade:
+        return _("{when}, before an upgrade", when=when)
     return _("{when}, made by hand", when=when) if backup.is_manual else when
+
+
+def _format_member_count(backup: Backup) -> str:
+    return "" if backup.is_before_upgrade else locale_formatting.format_number(backup.member_count)
 
 
 COLUMNS = (
@@ -58,7 +65,7 @@ COLUMNS = (
     TableColumn(
         key="members",
         title=lambda: _("Members"),
-        text=lambda line: locale_formatting.format_number(line.backup.member_count),
+        text=lambda line: _format_member_count(line.backup),
         sort=lambda line: line.backup.member_count,
         kind="number",
         width=110,
@@ -77,10 +84,9 @@ COLUMNS = (
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _BackupsState:
     backups: tuple[Backup, ...]
-    is_server: bool
     member_count: int
     target: str
-    copies: BackupStatus | None
+    copies: BackupStatus
     latest: dict[int, str]  # labels of the latest actions, by journal entry id
 
 
@@ -88,10 +94,16 @@ class BackupsSection(SettingsSection):
     """List the backups, made when idle and on closing, of the last 7 days, 4 weeks and 12 months."""
 
     def __init__(self, context: UiContext, window: Any) -> None:
+        is_server = context.app is not None and context.app.store.is_server
         super().__init__(
             context,
             _("Backups"),
             _(
+                "Once a day, the server is copied to this computer, then read again whole and compared. The last 7 "
+                "days, 4 weeks and 12 months are kept, and all that you make yourself."
+            )
+            if is_server
+            else _(
                 "What changed is copied while you pause and when the file is closed, then read again whole and "
                 "compared. The last 7 days, 4 weeks and 12 months are kept on this computer, and all that you make "
                 "yourself."
@@ -120,14 +132,14 @@ class BackupsSection(SettingsSection):
         self.view_button = button(_("Look at it"), icon="search", on=self.view_backup)
         self.restore_button = button(_("Restore…"), "danger", icon="undo", on=self.restore)
         self.body.add((self.view, 1), self.empty, row(None, self.view_button, self.restore_button))
-        self.server = label(
-            _("This association is on a server, which keeps its own backups: ask the person who looks after it."),
-            "muted",
-            wrap=True,
-        )
-        self.body.add(self.server)
+        if is_server:
+            self.restore_button.hide()
+            advice = _(
+                "A backup never replaces a server where others work. To go back to one, ask the server’s "
+                "administrator to restore it into a new database (see the help)."
+            )
+            self.body.add(label(advice, "muted", wrap=True))
         self.body.content.addStretch(0)
-        self.server.hide()
         self.empty.hide()
         self._update_buttons()
 
@@ -137,13 +149,10 @@ class BackupsSection(SettingsSection):
     def _show(self, state: _BackupsState) -> None:
         self._state = state
         self.model.replace([BackupLine(id=str(backup.path), backup=backup) for backup in state.backups])
-        for widget in (self.now_button, self.copy_button, self.view_button, self.restore_button, self.copy_status):
-            widget.setVisible(not state.is_server)
         self.view.setVisible(bool(state.backups))
         content = self.body.content
         content.setStretch(content.count() - 1, 0 if state.backups else 1)  # without a table, the rest stays at the top
-        self.empty.setVisible(not state.backups and not state.is_server)
-        self.server.setVisible(state.is_server)
+        self.empty.setVisible(not state.backups)
         self._show_copy_status(state)
         if state.backups and self.view.current_row() is None:
             self.view.select_id(str(state.backups[0].path))
@@ -151,9 +160,9 @@ class BackupsSection(SettingsSection):
 
     def _show_copy_status(self, state: _BackupsState) -> None:
         day = self.context.settings.ui.get("copies", {}).get(state.target)
-        mirror = state.copies.mirror if state.copies is not None else None
+        mirror = state.copies.mirror
         self.stop_button.setVisible(mirror is not None)
-        if state.copies is not None and mirror is not None:
+        if mirror is not None:
             is_mirrored = state.copies.is_mirror_available and state.copies.mirrored_at is not None
             tone, title = (
                 ("info", _("Backups also go to a second place"))
@@ -163,8 +172,6 @@ class BackupsSection(SettingsSection):
             if state.copies.is_on_same_disk:
                 tone, title = "warn", _(_SAME_DISK)
             self.copy_status.set_result(tone, title, format_mirror_status(state.copies))
-        elif state.is_server:
-            self.copy_status.set_result("info", "")
         elif day:
             self.copy_status.set_result(
                 "info",
@@ -203,7 +210,7 @@ class BackupsSection(SettingsSection):
         if state is None or app is None:
             return
         today = self.context.to_local_time(app.clock.now()).date()
-        name = f"{Path(state.target).stem}-{today.isoformat()}{ASSOCIATION_SUFFIX}"
+        name = f"{get_database_name(state.target)}-{today.isoformat()}{ASSOCIATION_SUFFIX}"
         target = self.context.ask_save(
             self, _("Copy elsewhere"), name, [(_("Secrétariat files"), f"*{ASSOCIATION_SUFFIX}")]
         )
@@ -211,7 +218,7 @@ class BackupsSection(SettingsSection):
             return
 
         def done(_result: object) -> None:
-            if unsafe_locations.is_on_same_disk(target, Path(state.target)):
+            if app.backup_manager.is_on_same_disk(target):
                 self.context.notify(_(_SAME_DISK), kind="warning", written=target)
                 return
             settings = self.context.settings
@@ -269,7 +276,6 @@ class BackupsSection(SettingsSection):
 def _load_state(app: Application, _progress: Progress | None = None) -> _BackupsState:
     return _BackupsState(
         backups=tuple(app.backups() or app.backup_manager.list_mirrored()),
-        is_server=app.store.is_server,
         member_count=app.overview.counts().members,
         target=app.store.target,
         latest={entry.id: entry.sentence for entry in app.history(limit=5)},
