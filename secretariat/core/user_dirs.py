@@ -88,6 +88,11 @@ def versions_root() -> Path:
     return (_home() or Path(_dirs().user_data_dir)) / "versions"
 
 
+def shared_root() -> Path:
+    """Return the folder that holds, per shared association, its link and possibly its local file."""
+    return (_home() or Path(_dirs().user_data_dir)) / "shared"
+
+
 def documents_folder() -> Path:
     """Return the user's documents folder, the default for « Save as »."""
     return Path(_dirs().user_documents_dir)

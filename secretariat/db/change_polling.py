@@ -38,7 +38,7 @@ def load_changes_since(session: Session, last_seen: int, seen_ids: set[int]) -> 
             is_undoable=row.is_undoable,
         )
         for row in rows
-        if row.id not in seen_ids
+        if row.id not in seen_ids and row.kind != "merged"
     ]
     return changes, max(last_seen, rows[-1].id if rows else 0)
 

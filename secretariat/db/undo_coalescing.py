@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, update
 from sqlalchemy.orm import Session
 
 from secretariat.db.change_journal import RowChange, journal_change, journal_entry, load_row_changes
@@ -18,7 +18,8 @@ def coalesce_with_last_entry(
     """Merge an autosave into the previous journal entry, so that both are undone in one step.
 
     Does nothing unless the newest entry has the same message and workstation, updates only the same row, and lies in
-    the same five-minute slot. Mutates ``change`` and deletes the previous entry.
+    the same five-minute slot. Mutates ``change`` and empties the previous entry, which is not deleted because copies of
+    the file are compared by their entries.
     """
     last = session.execute(select(journal_entry).order_by(journal_entry.c.id.desc()).limit(1)).first()
     if last is None or (last.message, last.seat, last.kind, last.is_undoable) != (message, workstation, "do", True):
@@ -32,7 +33,8 @@ def coalesce_with_last_entry(
         return
     change.before, change.after = change.before | last_changes[0].before, last_changes[0].after | change.after
     session.execute(delete(journal_change).where(journal_change.c.entry_id == last.id))
-    session.execute(delete(journal_entry).where(journal_entry.c.id == last.id))
+    emptied = {"kind": "merged", "message": "", "message_values": "{}", "is_undoable": False}
+    session.execute(update(journal_entry).where(journal_entry.c.id == last.id).values(emptied))
 
 
 def _compute_time_slot(instant: datetime) -> float:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from PySide6.QtCore import QObject, QTimer
 from shiboken6 import isValid
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from secretariat.ui.shell.database_recovery import AlteredFileBanner
     from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 
+T = TypeVar("T")
 _RARE_LIST_SUFFIXES = frozenset((".tsv", ".tab", ".xml", ".xlsm"))
 
 
@@ -130,6 +131,43 @@ class AssociationOpener(QObject):
         return act(
             self._window.context, work, on_done=self._on_opened, on_refused=on_error, title=_("Opening"), owner=self
         )
+
+    def reopen(
+        self,
+        between: Callable[[Path], T] | None = None,
+        *,
+        on_done: Callable[[T], object] | None = None,
+        title: str = "",
+        takes_over: bool = False,
+    ) -> None:
+        """Close the association, call ``between`` with its closed file in the worker, and open it again.
+
+        ``on_done`` gets the result once the association is shown. If ``between`` fails, its error is shown instead.
+        """
+        window, app = self._window, self._window.context.app
+        target = app.store.target
+        window.leave_association()
+        self._clear_file_warning()
+
+        def work(_progress: Progress) -> T | SecretariatError | None:
+            with suppress(InfrastructureError):  # a backup that failed is due again at the next closing
+                app.close()
+            try:
+                return between(Path(target)) if between else None
+            except SecretariatError as error:
+                return error
+
+        def finish(result: Any) -> None:
+            self._show_welcome_if_failed(target)
+            if isinstance(result, SecretariatError):
+                window.context.notify(str(result), kind="warning")
+            elif on_done is not None and window.context.app is not None:
+                on_done(result)
+
+        def on_closed(result: object) -> None:
+            self.open_target(target, takes_over=takes_over).ended.connect(lambda: finish(result))
+
+        act(window.context, work, on_done=on_closed, title=title or _("Opening"), owner=self)
 
     def _show_welcome_if_failed(self, target: str) -> None:
         """Show the welcome page if nothing is open, and offer the last backup of a missing file."""

@@ -1,0 +1,536 @@
+"""Share an association through a folder, one writer at a time. See decision 071.
+
+Each computer works in a local file. The folder holds one closed copy and the notes that say who is working. Copies are
+compared by their journals, never by dates, because clocks are wrong. SQLite never opens the shared copy.
+"""
+
+from __future__ import annotations
+
+import glob
+import json
+import logging
+import os
+import shutil
+import sqlite3
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import asdict, dataclass, field, replace
+from datetime import datetime
+from enum import Enum, auto
+from pathlib import Path
+from uuid import uuid4
+
+from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
+from secretariat.core.encryption import KeyRequiredError, decrypt_bytes, encrypt_bytes
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.file_names import ensure_folder, safe_file_name
+from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_day_month, format_time
+from secretariat.core.tempfiles import register_temp_path
+from secretariat.core.unsafe_locations import detect_location_risk
+from secretariat.core.user_dirs import shared_root
+from secretariat.db.engines_and_file_checks import SUFFIX, check_file_not_open, create_private_file
+from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, ReadOnlyError, WrongFileError
+from secretariat.db.file_lineage_check import (
+    JournalEntryKey,
+    has_journal_entry,
+    read_association_identity,
+    read_entry_key,
+    read_last_entry_key,
+)
+from secretariat.db.kept_versions import keep_version, read_lacking_actions
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.verified_copy import copy_database, is_intact, move_database_into_place
+
+logger = logging.getLogger("secretariat")
+
+_LINK_FILE = "link.json"
+_MAX_NOTE_SIZE, _MAX_NAME_LENGTH = 4_096, 80
+_UNREACHABLE = N_("The shared folder “{folder}” cannot be reached. Plug in the stick, or check the connection.")
+_NOT_ARRIVED = N_("The latest version of the association has not arrived in the shared folder yet.")
+_OUTDATED = N_("A newer version of the association has arrived in the shared folder.")
+_OTHER_ASSOCIATION = N_("“{name}”, in the shared folder, holds another association.")
+
+
+class FolderUnreachableError(ReadOnlyError):
+    """Raised when the shared folder cannot be read, so that nobody can tell who is working."""
+
+
+class CopyNotArrivedError(ReadOnlyError):
+    """Raised when the folder lacks the copy that someone published, as synchronisation is not finished."""
+
+
+def build_busy_error(name: str, since: datetime, now: datetime | None = None) -> ReadOnlyError:
+    """Say who is working and since when, in this computer's time zone, with the date unless it is today."""
+    since = since.astimezone()
+    time = format_time(since.time())
+    if since.date() == (now or datetime.now()).astimezone().date():
+        return ReadOnlyError(N_("{name} has been working in this file since {time}."), name=name, time=time)
+    message = N_("{name} has been working in this file since {day} at {time}.")
+    return ReadOnlyError(message, name=name, day=format_day_month(since.date()), time=time)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SharingLink:
+    """Tie this computer's file of an association to its shared copy.
+
+    Attributes:
+        is_restored: The user went back to a backup, which must replace the shared copy although it is older.
+        seen_copies: The conflicted copies already examined, as « name size time ».
+    """
+
+    identity: str
+    local_file: str
+    shared_file: str
+    is_active: bool = True
+    is_restored: bool = False
+    seen_copies: list[str] = field(default_factory=list)
+
+    def save(self) -> SharingLink:
+        with write_atomically(ensure_folder(shared_root() / self.identity) / _LINK_FILE) as partial:
+            partial.write_text(json.dumps(asdict(self)), encoding="utf-8")
+        return self
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WorkNote:
+    """Say that someone is working or, with ``last_entry``, that she finished with this journal entry.
+
+    Attributes:
+        takeovers: One more than in the notes that this one overrides.
+    """
+
+    workstation: str
+    name: str
+    since: datetime
+    takeovers: int = 0
+    last_entry: JournalEntryKey | None = None
+
+    @property
+    def rank(self) -> tuple[int, datetime, str]:
+        """Order simultaneous notes in the same way on every computer; the lowest may write."""
+        return -self.takeovers, self.since, self.workstation
+
+
+class _Relation(Enum):
+    """Describe a copy, compared with the local file."""
+
+    OLDER = auto()  # or the same
+    NEWER = auto()
+    DIVERGED = auto()
+
+
+def list_links() -> list[SharingLink]:
+    """Return the links of this computer, including those of associations that it no longer shares."""
+    links = []
+    for file in shared_root().glob(f"*/{_LINK_FILE}"):
+        with suppress(OSError, ValueError, TypeError):
+            links.append(SharingLink(**json.loads(file.read_text(encoding="utf-8"))))
+    return links
+
+
+def get_notes_folder(shared_file: Path) -> Path:
+    """Return the folder of the notes, whose presence marks a file as a shared copy."""
+    return shared_file.with_name(f"{shared_file.stem} (partage)")
+
+
+def find_local_link(file: Path) -> SharingLink | None:
+    """Return the active link whose local file is ``file``, unless another association has taken its place."""
+    for link in list_links():
+        if link.is_active and _is_same_path(link.local_file, file):
+            with suppress(sqlite3.Error, KeyRequiredError):  # a damaged file is still the association's
+                return link if read_association_identity(file) == link.identity else None
+            return link
+    return None
+
+
+def find_link(file: Path) -> SharingLink | None:
+    """Return the link for a local file or a shared copy, which this computer joins if needed; None if not shared.
+
+    Raises ``KeyRequiredError``, and ``InfrastructureError`` for a shared copy that cannot be read yet.
+    """
+    if link := find_local_link(file):
+        return link
+    if not os.path.isdir(get_notes_folder(file)):
+        return next((link for link in list_links() if _is_offline(link, file)), None)
+    known = next((link for link in list_links() if _is_same_path(link.shared_file, file)), None)
+    try:
+        with _download(file) as copy:
+            identity = copy and read_association_identity(copy)
+    except OSError:
+        identity = None
+    if identity:
+        return _save_link(identity, _choose_local_file(identity, file), file)
+    if known is None:
+        raise InfrastructureError(_NOT_ARRIVED)
+    return replace(known, is_active=True).save()
+
+
+def _is_offline(link: SharingLink, file: Path) -> bool:
+    return link.is_active and _is_same_path(link.shared_file, file) and not os.path.exists(file)
+
+
+def is_stray_copy(file: Path) -> bool:
+    """Return whether a file holds an association that this computer shares, but is not one of its two files."""
+    links = [link for link in list_links() if link.is_active]
+    if not links or os.path.isdir(get_notes_folder(file)) or find_local_link(file):
+        return False
+    with suppress(sqlite3.Error, OSError):
+        return read_association_identity(file) in {link.identity for link in links}
+    return False
+
+
+def start_sharing(file: Path, folder: Path) -> SharingLink:
+    """Share a closed file through a folder; the next opening publishes it.
+
+    A file that is in that folder becomes the shared copy. Raises ``WrongFileError`` if the folder has another
+    association under the same name, and ``InfrastructureError``.
+    """
+    identity, shared_file = read_association_identity(file), folder / file.name
+    is_in_folder = _is_same_path(shared_file, file)
+    local_file = file
+    try:
+        if is_in_folder or detect_location_risk(file.resolve()):
+            check_file_not_open(file)  # also leaves WAL mode, so that the file is whole without its log
+            local_file = _choose_local_file(identity, file)
+            if local_file.exists():  # left by an earlier period of sharing
+                keep_version(local_file, file)
+                check_file_not_open(local_file)
+            copy_database(file, local_file)
+        if not is_in_folder and shared_file.exists():
+            with _download(shared_file) as copy:
+                if copy is None or read_association_identity(copy) != identity:
+                    raise WrongFileError(
+                        N_("This folder already has another file named “{name}”. Choose another folder."),
+                        name=file.name,
+                    )
+        if not shared_file.exists():
+            _upload(local_file, shared_file, "")
+        get_notes_folder(shared_file).mkdir(exist_ok=True)
+    except OSError as error:
+        raise build_write_error(error, shared_file) from error
+    return _save_link(identity, local_file, shared_file)
+
+
+def mark_restored(file: Path) -> None:
+    """Record that the user restored a local file, so that opening publishes it instead of replacing it."""
+    if link := find_local_link(file):
+        replace(link, is_restored=True).save()
+
+
+def _choose_local_file(identity: str, shared_file: Path) -> Path:
+    for link in list_links():
+        if link.identity == identity and not _is_same_path(link.local_file, shared_file):
+            with suppress(sqlite3.Error):
+                if read_association_identity(Path(link.local_file)) == identity:
+                    return Path(link.local_file)
+    return ensure_folder(shared_root() / identity) / safe_file_name(f"{shared_file.stem}{SUFFIX}")
+
+
+def _save_link(identity: str, local_file: Path, shared_file: Path) -> SharingLink:
+    known = next((link for link in list_links() if link.identity == identity), None)
+    link = replace(
+        known or SharingLink(identity=identity, local_file="", shared_file=""),
+        local_file=os.path.abspath(local_file),
+        shared_file=os.path.abspath(shared_file),
+        is_active=True,
+    )
+    return link if link == known else link.save()
+
+
+def _is_same_path(first: str | Path, second: str | Path) -> bool:
+    return os.path.normcase(os.path.abspath(first)) == os.path.normcase(os.path.abspath(second))
+
+
+@contextmanager
+def _download(shared_file: Path, folder: Path | None = None) -> Iterator[Path | None]:
+    """Yield a verified temporary copy in a local folder, or None if the file is absent, incomplete or damaged."""
+    copy = register_temp_path(ensure_folder(folder or shared_root()) / f"{uuid4().hex}.partial")
+    try:
+        create_private_file(copy)
+        try:
+            shutil.copyfile(shared_file, copy)
+            with raw_connection(copy) as connection:
+                is_sound = read_last_entry_key(connection) is not None and is_intact(copy)
+        except (FileNotFoundError, sqlite3.DatabaseError, DamagedFileError):
+            is_sound = False
+        yield copy if is_sound else None
+    finally:
+        for ending in ("", "-wal", "-shm"):
+            Path(f"{copy}{ending}").unlink(missing_ok=True)
+
+
+def _upload(local_file: Path, shared_file: Path, expected_signature: str) -> tuple[str, JournalEntryKey | None] | None:
+    """Replace the shared copy atomically, and return its signature and last entry; None if it changed meanwhile."""
+    staged = register_temp_path(shared_file.with_name(f"~{uuid4().hex}.tmp"))  # a name that is not synchronised
+    try:
+        copy_database(local_file, staged)
+        with suppress(OSError):  # a stick has no permissions
+            staged.chmod(shared_file.parent.stat().st_mode & 0o666)
+        with raw_connection(staged) as connection:
+            published = _read_signature(staged), read_last_entry_key(connection)
+        if _read_signature(shared_file) != expected_signature:
+            return None
+        replace_file(staged, shared_file)
+        return published
+    finally:
+        with suppress(OSError):
+            staged.unlink(missing_ok=True)
+
+
+def _read_signature(file: Path) -> str:
+    """Return a text that changes when a file is replaced; empty if there is no file."""
+    try:
+        stat = file.stat()
+    except FileNotFoundError:
+        return ""
+    return f"{stat.st_size} {stat.st_mtime_ns}"
+
+
+class SharedFolder:
+    """Keep one computer's local file in step with the shared copy. Thread-safe.
+
+    Call :meth:`open` before the local file is opened, :meth:`refresh` regularly, and :meth:`close` after closing it.
+
+    Attributes:
+        obstacle: Why this computer should not write at the moment, or None.
+        is_writer: This computer started working at opening, and has not had to stop since.
+        is_outdated: The folder has a version that will replace the local file at its next opening.
+    """
+
+    def __init__(self, link: SharingLink, *, workstation: str, name: str, now: Callable[[], datetime]) -> None:
+        self.link, self.name = link, name
+        self.local_file, self.shared_file = Path(link.local_file), Path(link.shared_file)
+        self.obstacle: ReadOnlyError | None = None
+        self.is_writer = self.is_outdated = False
+        self._workstation, self._now = workstation, now
+        self._notes_folder = get_notes_folder(self.shared_file)
+        self._note: WorkNote | None = None
+        self._signature: str | None = None  # of the shared copy that was last examined
+        self._shared_entry: JournalEntryKey | None = None  # how far that copy follows the local file; None if damaged
+        self._is_publication_due = False
+        self._lock = threading.RLock()
+
+    def open(self, *, takes_over: bool = False) -> None:
+        """Bring the closed local file up to date, publish what it alone has, and start working if nobody else is.
+
+        A local version that has diverged is kept, for ``list_missing_actions``. With ``takes_over``, starts working
+        whatever the obstacle. Raises ``KeyRequiredError``, ``DamagedFileError`` and ``InfrastructureError``.
+        """
+        with self._lock:
+            notes: dict[Path, WorkNote] = {}
+            try:
+                self._receive(is_closed=True)
+                notes = self._read_notes()
+                self.obstacle = self._find_obstacle(notes)
+            except FolderUnreachableError as error:
+                self.obstacle = error
+            except sqlite3.DatabaseError as error:
+                raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=self.local_file.name) from error
+            if not self.local_file.exists():
+                raise InfrastructureError(_NOT_ARRIVED)
+            self._note = next((note for note in notes.values() if note.workstation == self._workstation), None)
+            if takes_over or self.obstacle is None:
+                takeovers = 1 + max((note.takeovers for note in notes.values()), default=0) if self.obstacle else 0
+                self._note = WorkNote(workstation=self._workstation, name="", since=self._now(), takeovers=takeovers)
+                self.is_writer, self.obstacle = True, None
+            with suppress(OSError, InfrastructureError):  # the next refresh tries again
+                self._write_note()
+                for file in notes.keys() - {self._get_note_file()} if self.is_writer else ():
+                    file.unlink(missing_ok=True)
+            if not self.link.is_restored:  # the caller first records the restoring in the journal
+                self.publish()
+
+    def refresh(self) -> None:
+        """Look at the folder again while the local file is open, and publish if that failed earlier.
+
+        A writer goes on when the folder is unreachable, but stops for a newer version or for someone who took over.
+        """
+        with self._lock:
+            try:
+                self._receive(is_closed=False)
+                self.obstacle = self._find_obstacle(self._read_notes())
+                if self.obstacle is not None and self.is_writer:
+                    self.is_writer, self._is_publication_due = False, True
+                if self._is_publication_due:
+                    self._publish()
+                self._write_note()
+            except FolderUnreachableError as error:
+                self.obstacle = error
+            except InfrastructureError as error:  # a full disk, say
+                self.obstacle = FolderUnreachableError(error.message, **error.values)
+            except OSError:
+                self.obstacle = self._build_unreachable_error()
+
+    def publish(self) -> bool:
+        """Publish the local file unless the folder has another version, and return whether the folder has it all."""
+        with self._lock:
+            self._is_publication_due = True
+            self.refresh()
+            return self._shared_entry == self._read_local_entry()
+
+    def close(self) -> bool:
+        """Publish, tell the others that this computer has finished, and return whether the folder has everything."""
+        with self._lock:
+            is_published = self.publish()
+            self.is_writer = False
+            with suppress(OSError, InfrastructureError):
+                self._write_note()
+            self._note = None
+            return is_published
+
+    def stop_sharing(self) -> None:
+        """Make the local file an ordinary one from its next opening. The others go on sharing."""
+        self.link = replace(self.link, is_active=False).save()
+
+    def _build_unreachable_error(self) -> FolderUnreachableError:
+        return FolderUnreachableError(_UNREACHABLE, folder=self.shared_file.parent.name or self.shared_file.anchor)
+
+    def _read_local_entry(self) -> JournalEntryKey | None:
+        with raw_connection(self.local_file) as connection:
+            return read_last_entry_key(connection)
+
+    def _receive(self, *, is_closed: bool) -> None:
+        """Take what the folder has and the local file lacks or, if that file is open, set ``is_outdated``."""
+        try:
+            if not self._notes_folder.is_dir():
+                raise self._build_unreachable_error()
+            if not self.is_outdated:
+                self._receive_shared_copy(is_closed=is_closed)
+            for file in sorted(self.shared_file.parent.glob(f"{glob.escape(self.shared_file.stem)}?*{SUFFIX}")):
+                if self.local_file.exists() and not (self.is_outdated or self.link.is_restored):
+                    self._receive_conflicted_copy(file, is_closed=is_closed)
+        except OSError as error:
+            raise self._build_unreachable_error() from error
+        except KeyRequiredError:
+            if is_closed:
+                raise
+            self.is_outdated = True  # someone made a new key
+
+    def _receive_shared_copy(self, *, is_closed: bool) -> None:
+        signature = _read_signature(self.shared_file)
+        if signature == self._signature:
+            return
+        with _download(self.shared_file, self.local_file.parent) as copy:
+            last_entry = None
+            if copy is not None:
+                if read_association_identity(copy) != self.link.identity:
+                    raise FolderUnreachableError(_OTHER_ASSOCIATION, name=self.shared_file.name)
+                with raw_connection(copy) as connection:
+                    last_entry = read_last_entry_key(connection)
+                relation = self._compare(copy)
+                if relation is not _Relation.OLDER and not (self.link.is_restored and self.local_file.exists()):
+                    self._take(copy, relation, is_closed=is_closed)
+                    last_entry = self._read_local_entry() if relation is _Relation.NEWER else last_entry
+        self._signature, self._shared_entry = signature, last_entry
+
+    def _receive_conflicted_copy(self, file: Path, *, is_closed: bool) -> None:
+        """Take a copy that continues the local file, and keep one that has diverged from it."""
+        signature = f"{file.name} {_read_signature(file)}"
+        if signature in self.link.seen_copies:
+            return
+        with suppress(KeyRequiredError), _download(file, self.local_file.parent) as copy:
+            if copy is not None and read_association_identity(copy) == self.link.identity:
+                relation = self._compare(copy)
+                if relation is _Relation.NEWER:
+                    self._take(copy, relation, is_closed=is_closed)
+                elif relation is _Relation.DIVERGED:
+                    keep_version(copy, self.local_file, origin=file.stem)
+        if not self.is_outdated:
+            self.link = replace(self.link, seen_copies=[*self.link.seen_copies, signature]).save()
+
+    def _compare(self, copy: Path) -> _Relation:
+        if not self.local_file.exists():
+            return _Relation.NEWER
+        with raw_connection(self.local_file) as local, raw_connection(copy) as other:
+            if has_journal_entry(local, read_last_entry_key(other)):
+                return _Relation.OLDER
+            if has_journal_entry(other, read_last_entry_key(local)):
+                return _Relation.NEWER
+            only_here, only_there = read_lacking_actions(self.local_file, other), read_lacking_actions(copy, local)
+        # What the program did by itself at opening must not displace someone's work.
+        is_automatic = not any(action.message for action in only_there)
+        return _Relation.OLDER if is_automatic and any(action.message for action in only_here) else _Relation.DIVERGED
+
+    def _take(self, copy: Path, relation: _Relation, *, is_closed: bool) -> None:
+        """Put a downloaded copy in the place of the local file, or note that this needs reopening."""
+        if not is_closed:
+            self.is_outdated = True
+            return
+        if relation is _Relation.DIVERGED:
+            keep_version(self.local_file, copy)
+        else:
+            # Without WAL mode the file would be taken for a restored backup, and its queued mail held back.
+            with raw_connection(copy, mode="rw") as connection:
+                connection.execute("PRAGMA journal_mode=WAL")
+        with copy.open("rb+") as written:
+            os.fsync(written.fileno())
+        if self.local_file.exists():
+            check_file_not_open(self.local_file)
+        move_database_into_place(copy, self.local_file)
+
+    def _publish(self) -> None:
+        # A damaged copy may be someone's new one on its way: only the writer overrules it.
+        may_replace = self.is_writer or (self._shared_entry is not None and not self.link.is_restored)
+        if may_replace and not self.is_outdated and self._shared_entry != self._read_local_entry():
+            published = _upload(self.local_file, self.shared_file, self._signature or "")
+            if published is None:
+                return
+            self._signature, self._shared_entry = published
+            if self.link.is_restored:
+                self.link = replace(self.link, is_restored=False).save()
+        self._is_publication_due = False
+
+    def _read_notes(self) -> dict[Path, WorkNote]:
+        """Read the notes, apart from those that are incomplete or under a former key."""
+        notes = {}
+        for file in self._notes_folder.glob("*.json"):
+            with suppress(OSError, ValueError, TypeError, LookupError, OverflowError, KeyRequiredError):
+                with file.open("rb") as stream:
+                    values = json.loads(decrypt_bytes(stream.read(_MAX_NOTE_SIZE)))
+                entry = values["last_entry"]
+                notes[file] = WorkNote(
+                    workstation=str(values["workstation"]),
+                    name=" ".join(str(values["name"]).split())[:_MAX_NAME_LENGTH],
+                    since=datetime.fromisoformat(values["since"]).astimezone(),
+                    takeovers=int(values["takeovers"]),
+                    last_entry=(int(entry[0]), str(entry[1]), str(entry[2])) if entry else None,
+                )
+        return notes
+
+    def _find_obstacle(self, notes: dict[Path, WorkNote]) -> ReadOnlyError | None:
+        others = [note for note in notes.values() if note.workstation != self._workstation]
+        own_note = self._note if self.is_writer else None
+        first = min((note for note in others if note.last_entry is None), key=lambda note: note.rank, default=None)
+        if first is not None and (own_note is None or first.rank < own_note.rank):
+            return build_busy_error(first.name, first.since, self._now())
+        if self.is_outdated:
+            return ReadOnlyError(_OUTDATED)
+        if own_note is not None:
+            return None
+        if self._shared_entry is None:
+            return CopyNotArrivedError(_NOT_ARRIVED)
+        with raw_connection(self.local_file) as connection:
+            for note in others:
+                # A note is smaller than the copy, so it arrives first.
+                if note.last_entry is not None and read_entry_key(connection, note.last_entry[0]) is None:
+                    message = N_("{name} has finished, but that work has not arrived in the shared folder yet.")
+                    return CopyNotArrivedError(message, name=note.name)
+        return None
+
+    def _get_note_file(self) -> Path:
+        return self._notes_folder / safe_file_name(f"{self._workstation}.json")
+
+    def _write_note(self) -> None:
+        """Write this computer's note, working or finished, if it has changed."""
+        if self._note is None:
+            return
+        file, name = self._get_note_file(), " ".join(self.name.split())[:_MAX_NAME_LENGTH] or "?"
+        note = replace(self._note, name=name, last_entry=None if self.is_writer else self._read_local_entry())
+        # The next writer deletes finished notes, so only a writer restores its own.
+        if note != self._note or (self.is_writer and self._read_notes().get(file) != note):
+            content = json.dumps(asdict(note), default=datetime.isoformat).encode()
+            with write_atomically(file) as partial:
+                partial.write_bytes(encrypt_bytes(content, read_file_key(self.local_file)))
+            self._note = note
