@@ -8,9 +8,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.application import Application
-from secretariat.core.clock import Clock
+from secretariat.core.clock import Clock, SystemClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
+from secretariat.db.engines_and_file_checks import is_server
+from secretariat.db.shared_folder import SharedFolder, find_link
 from secretariat.db.store import Store
 from secretariat.features.meetings.minute_book.queries import record_latest_fingerprint
 from secretariat.features.members.mutations.membership_states import apply_scheduled_states
@@ -30,20 +32,38 @@ def get_actor_name(settings: Settings) -> str:
 
 
 def open_association(
-    target: str | Path, settings: Settings, *, clock: Clock | None = None, read_only: bool = False
+    target: str | Path,
+    settings: Settings,
+    *,
+    clock: Clock | None = None,
+    read_only: bool = False,
+    takes_over: bool = False,
 ) -> Application:
     """Open an association's database file or server. A backup is always opened read-only.
 
-    Errors carry a message meant for the user.
+    A shared copy is not opened itself: this computer's file is brought up to date and opened. It can only be read while
+    someone else is working, unless ``takes_over``. Errors carry a message meant for the user.
     """
     read_only = read_only or is_backup(Path(target))
-    store = Store.open(
-        target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat, read_only=read_only
-    )
+    shared = None if read_only or is_server(target) else _open_shared_folder(Path(target), settings, clock, takes_over)
+    try:
+        store = Store.open(
+            shared.local_file if shared else target,
+            clock=clock,
+            actor=get_actor_name(settings),
+            workstation=settings.seat,
+            read_only=read_only,
+        )
+    except BaseException:
+        if shared is not None:
+            shared.close()
+        raise
     application = _build_application(store, settings)
+    if shared is not None:
+        application.follow_shared_folder(shared)
 
     def catch_up() -> None:
-        other_files = find_other_database_files(store.file) if store.file is not None else None
+        other_files = find_other_database_files(store.file) if store.file is not None and not shared else None
         # a moved or new file keeps sending this workstation's mail
         if store.was_copy or other_files is not None:
             application.outbox.mark_queued_uncertain(except_own=not (store.was_copy or other_files))
@@ -52,6 +72,15 @@ def open_association(
 
     application.users.recognise(settings, catch_up)
     return application
+
+
+def _open_shared_folder(file: Path, settings: Settings, clock: Clock | None, takes_over: bool) -> SharedFolder | None:
+    if (link := find_link(file)) is None:
+        return None
+    now = (clock or SystemClock()).now
+    shared = SharedFolder(link, workstation=settings.seat, name=get_actor_name(settings), now=now)
+    shared.open(takes_over=takes_over)
+    return shared
 
 
 def new_association(target: str | Path, settings: Settings, *, clock: Clock | None = None) -> Application:

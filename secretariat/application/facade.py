@@ -4,19 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 from zoneinfo import ZoneInfo
 
 from secretariat.application.backup_manager import BackupManager
 from secretariat.core.clock import Clock
+from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
 from secretariat.db.change_feed import ChangeFeed
 from secretariat.db.change_journal import HistoryRow, load_journal_history
 from secretariat.db.idempotency import make_idempotent
+from secretariat.db.shared_folder import NotPublishedError, SharedFolder
 from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
 from secretariat.features.association.queries import load_enabled_features, load_member_kind
@@ -65,6 +67,7 @@ if TYPE_CHECKING:
     from secretariat.features.tasks.service import NotesService
 
 S = TypeVar("S")
+_PUBLICATION_DELAY_S = 15.0
 
 # Import all models: opening a file checks every table, and a deletion or an undo may affect any of them.
 for _import_models in MODELS.all():
@@ -88,6 +91,7 @@ class Application:
         self.accounts: Callable[[], Sequence[MailAccount]] = tuple  # the mail accounts of this workstation
         self._services: dict[object, Any] = {}
         self._is_closed = False
+        self.shared_folder: SharedFolder | None = None
         self.users = self.service(UserAccountsService)  # created now, to follow role changes before any screen
 
     def service(self, service_class: Callable[[Store], S]) -> S:
@@ -437,20 +441,49 @@ class Application:
         """
         self.backup_manager.copy_to(target)
 
+    def follow_shared_folder(self, shared: SharedFolder) -> None:
+        """Refuse changes whenever this computer is not the folder's writer, and publish after each pause."""
+        store, self.shared_folder = self.store, shared
+        shared.on_stopped = partial(setattr, store, "read_only_error")
+        store.run_when_idle(_PUBLICATION_DELAY_S, shared.publish)
+        if not shared.is_writer:
+            store.read_only_error = shared.obstacle
+        elif shared.link.is_restored:
+            # Without an entry of its own, the others would take the restored file for a stale one and replace it.
+            with store.write_upkeep(N_("Backup restored")) as unit:
+                unit.is_undoable = False
+                unit.write_journal()
+            shared.publish()
+
     def close(self) -> None:
-        """Stop background work, create a backup if one is due, and close the file."""
+        """Stop background work, create a backup if one is due, close the file and publish it if it is shared.
+
+        Raises ``NotPublishedError`` if changes did not reach the shared folder.
+        """
         if self._is_closed:
             return
         self._stop_background_work()
         try:
             self.backup_manager.back_up_if_due()
         finally:
-            self.store.close()
+            is_published = self._close_file()
+        if self.store.has_written and not is_published:
+            raise NotPublishedError(
+                N_(
+                    "Your latest changes are not in the shared folder, so the others cannot see them. They are kept on"
+                    " this computer: open the association again once the folder can be reached."
+                )
+            )
 
     def close_without_backup(self) -> None:
         """Stop background work and close the file without creating a backup."""
         self._stop_background_work()
+        self._close_file()
+
+    def _close_file(self) -> bool:
+        """Close the file, and return false if it is shared and the folder lacks some of it."""
         self.store.close()
+        return self.shared_folder is None or self.shared_folder.close()
 
     def _stop_background_work(self) -> None:
         """Stop the work in other threads and wait for it to end."""

@@ -155,7 +155,10 @@ def _close(context: CommandContext) -> None:
     try:
         context.close()
     except SecretariatError as error:
-        echo_error(_("No backup could be made on closing. {reason}", reason=error))
+        from secretariat.db.shared_folder import NotPublishedError
+
+        is_about_backup = not isinstance(error, NotPublishedError)
+        echo_error(_("No backup could be made on closing. {reason}", reason=error) if is_about_backup else str(error))
 
 
 UNEXPECTED_ERROR_MESSAGE = N_(

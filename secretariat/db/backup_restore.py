@@ -19,6 +19,7 @@ from secretariat.db.engines_and_file_checks import check_database_file, check_fi
 from secretariat.db.errors import WrongFileError
 from secretariat.db.file_lineage_check import are_different_associations
 from secretariat.db.raw_sqlite import read_file_key
+from secretariat.db.shared_folder import mark_restored
 from secretariat.db.verified_copy import (
     DamagedSourceError,
     check_different_files,
@@ -39,7 +40,9 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     staged = register_temp_path(target.with_name(f"{target.stem}.restored.partial"))
     try:
         stage_backup(source, staged, read_file_key(target))
-        return swap_database_file(staged, target, BEFORE_RESTORING, now)
+        replaced = swap_database_file(staged, target, BEFORE_RESTORING, now)
+        mark_restored(target)
+        return replaced
     finally:
         with contextlib.suppress(OSError):
             staged.unlink(missing_ok=True)

@@ -53,6 +53,14 @@ _OUTDATED = N_("A newer version of the association has arrived in the shared fol
 _OTHER_ASSOCIATION = N_("“{name}”, in the shared folder, holds another association.")
 
 
+class NotPublishedError(InfrastructureError):
+    """Raised at closing when changes made here are not in the shared folder."""
+
+
+class FileInUseError(ReadOnlyError):
+    """Raised when someone is working on another computer."""
+
+
 class FolderUnreachableError(ReadOnlyError):
     """Raised when the shared folder cannot be read, so that nobody can tell who is working."""
 
@@ -61,14 +69,14 @@ class CopyNotArrivedError(ReadOnlyError):
     """Raised when the folder lacks the copy that someone published, as synchronisation is not finished."""
 
 
-def build_busy_error(name: str, since: datetime, now: datetime | None = None) -> ReadOnlyError:
+def build_busy_error(name: str, since: datetime, now: datetime | None = None) -> FileInUseError:
     """Say who is working and since when, in this computer's time zone, with the date unless it is today."""
     since = since.astimezone()
     time = format_time(since.time())
     if since.date() == (now or datetime.now()).astimezone().date():
-        return ReadOnlyError(N_("{name} has been working in this file since {time}."), name=name, time=time)
+        return FileInUseError(N_("{name} has been working in this file since {time}."), name=name, time=time)
     message = N_("{name} has been working in this file since {day} at {time}.")
-    return ReadOnlyError(message, name=name, day=format_day_month(since.date()), time=time)
+    return FileInUseError(message, name=name, day=format_day_month(since.date()), time=time)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -296,6 +304,7 @@ class SharedFolder:
     Attributes:
         obstacle: Why this computer should not write at the moment, or None.
         is_writer: This computer started working at opening, and has not had to stop since.
+        on_stopped: Called with the obstacle when a writer has to stop, before her last changes are published.
         is_outdated: The folder has a version that will replace the local file at its next opening.
     """
 
@@ -304,12 +313,13 @@ class SharedFolder:
         self.local_file, self.shared_file = Path(link.local_file), Path(link.shared_file)
         self.obstacle: ReadOnlyError | None = None
         self.is_writer = self.is_outdated = False
+        self.on_stopped: Callable[[ReadOnlyError], object] = lambda _obstacle: None
         self._workstation, self._now = workstation, now
         self._notes_folder = get_notes_folder(self.shared_file)
         self._note: WorkNote | None = None
         self._signature: str | None = None  # of the shared copy that was last examined
         self._shared_entry: JournalEntryKey | None = None  # how far that copy follows the local file; None if damaged
-        self._is_publication_due = False
+        self._is_publication_due = self._is_closed = False
         self._lock = threading.RLock()
 
     def open(self, *, takes_over: bool = False) -> None:
@@ -321,7 +331,7 @@ class SharedFolder:
         with self._lock:
             notes: dict[Path, WorkNote] = {}
             try:
-                self._receive(is_closed=True)
+                self._receive(can_replace=True)
                 notes = self._read_notes()
                 self.obstacle = self._find_obstacle(notes)
             except FolderUnreachableError as error:
@@ -348,11 +358,14 @@ class SharedFolder:
         A writer goes on when the folder is unreachable, but stops for a newer version or for someone who took over.
         """
         with self._lock:
+            if self._is_closed:
+                return
             try:
-                self._receive(is_closed=False)
+                self._receive(can_replace=False)
                 self.obstacle = self._find_obstacle(self._read_notes())
                 if self.obstacle is not None and self.is_writer:
                     self.is_writer, self._is_publication_due = False, True
+                    self.on_stopped(self.obstacle)
                 if self._is_publication_due:
                     self._publish()
                 self._write_note()
@@ -362,22 +375,24 @@ class SharedFolder:
                 self.obstacle = FolderUnreachableError(error.message, **error.values)
             except OSError:
                 self.obstacle = self._build_unreachable_error()
+            except sqlite3.Error as error:  # the store reports a local file that is damaged or gone
+                logger.warning("the shared folder was not refreshed: %s", type(error).__name__)
 
-    def publish(self) -> bool:
-        """Publish the local file unless the folder has another version, and return whether the folder has it all."""
+    def publish(self) -> None:
+        """Publish the local file now, unless the folder has another version, or else at a later refresh."""
         with self._lock:
             self._is_publication_due = True
             self.refresh()
-            return self._shared_entry == self._read_local_entry()
 
     def close(self) -> bool:
         """Publish, tell the others that this computer has finished, and return whether the folder has everything."""
         with self._lock:
-            is_published = self.publish()
-            self.is_writer = False
-            with suppress(OSError, InfrastructureError):
+            self.publish()
+            is_published = self.is_writer = False
+            with suppress(OSError, InfrastructureError, sqlite3.Error):
+                is_published = self._shared_entry == self._read_local_entry()
                 self._write_note()
-            self._note = None
+            self._note, self._is_closed = None, True
             return is_published
 
     def stop_sharing(self) -> None:
@@ -391,24 +406,24 @@ class SharedFolder:
         with raw_connection(self.local_file) as connection:
             return read_last_entry_key(connection)
 
-    def _receive(self, *, is_closed: bool) -> None:
+    def _receive(self, *, can_replace: bool) -> None:
         """Take what the folder has and the local file lacks or, if that file is open, set ``is_outdated``."""
         try:
             if not self._notes_folder.is_dir():
                 raise self._build_unreachable_error()
             if not self.is_outdated:
-                self._receive_shared_copy(is_closed=is_closed)
+                self._receive_shared_copy(can_replace=can_replace)
             for file in sorted(self.shared_file.parent.glob(f"{glob.escape(self.shared_file.stem)}?*{SUFFIX}")):
                 if self.local_file.exists() and not (self.is_outdated or self.link.is_restored):
-                    self._receive_conflicted_copy(file, is_closed=is_closed)
+                    self._receive_conflicted_copy(file, can_replace=can_replace)
         except OSError as error:
             raise self._build_unreachable_error() from error
         except KeyRequiredError:
-            if is_closed:
+            if can_replace:
                 raise
             self.is_outdated = True  # someone made a new key
 
-    def _receive_shared_copy(self, *, is_closed: bool) -> None:
+    def _receive_shared_copy(self, *, can_replace: bool) -> None:
         signature = _read_signature(self.shared_file)
         if signature == self._signature:
             return
@@ -421,11 +436,11 @@ class SharedFolder:
                     last_entry = read_last_entry_key(connection)
                 relation = self._compare(copy)
                 if relation is not _Relation.OLDER and not (self.link.is_restored and self.local_file.exists()):
-                    self._take(copy, relation, is_closed=is_closed)
+                    self._take(copy, relation, can_replace=can_replace)
                     last_entry = self._read_local_entry() if relation is _Relation.NEWER else last_entry
         self._signature, self._shared_entry = signature, last_entry
 
-    def _receive_conflicted_copy(self, file: Path, *, is_closed: bool) -> None:
+    def _receive_conflicted_copy(self, file: Path, *, can_replace: bool) -> None:
         """Take a copy that continues the local file, and keep one that has diverged from it."""
         signature = f"{file.name} {_read_signature(file)}"
         if signature in self.link.seen_copies:
@@ -434,7 +449,7 @@ class SharedFolder:
             if copy is not None and read_association_identity(copy) == self.link.identity:
                 relation = self._compare(copy)
                 if relation is _Relation.NEWER:
-                    self._take(copy, relation, is_closed=is_closed)
+                    self._take(copy, relation, can_replace=can_replace)
                 elif relation is _Relation.DIVERGED:
                     keep_version(copy, self.local_file, origin=file.stem)
         if not self.is_outdated:
@@ -453,9 +468,9 @@ class SharedFolder:
         is_automatic = not any(action.message for action in only_there)
         return _Relation.OLDER if is_automatic and any(action.message for action in only_here) else _Relation.DIVERGED
 
-    def _take(self, copy: Path, relation: _Relation, *, is_closed: bool) -> None:
+    def _take(self, copy: Path, relation: _Relation, *, can_replace: bool) -> None:
         """Put a downloaded copy in the place of the local file, or note that this needs reopening."""
-        if not is_closed:
+        if not can_replace:
             self.is_outdated = True
             return
         if relation is _Relation.DIVERGED:

@@ -32,6 +32,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.shell.database_recovery import report_missing_file
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog, NewAssociationRequest
+from secretariat.ui.shell.sharing import SharingDialog
 from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 from secretariat.ui.shell.welcome_page import WelcomePage
 from tests.helpers.discovery import (
@@ -166,23 +167,24 @@ def test_the_warning_goes_with_its_association(window: MainWindow, in_dropbox: P
     assert warned(window) is not None, "it was not answered"
 
 
-def test_a_file_can_be_put_on_the_disk_with_its_drafts(window: MainWindow, in_dropbox: Path, home: Path) -> None:
-    before = in_dropbox.read_bytes()
+def test_a_file_in_a_synchronised_folder_is_shared_through_it_with_its_drafts(
+    window: MainWindow, in_dropbox: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
     window.context.drafts.save("member:new", {"name": "Brouillon et Fils"})
     typed = _tagline(window, " du marais")
-    window.context.ask_save = lambda *_args: home / "amis.secretariat"
     safer = warned(window)
     assert safer is not None
-    safer.move_button.click()
+    safer.share_button.click()
     settle(window)
-    assert window.context.app is not None
-    assert window.context.app.store.file == home / "amis.secretariat"
+    local_file = window.context.opened.store.file
+    assert in_dropbox.parent not in local_file.parents
     assert window.context.drafts.get("member:new") == {"name": "Brouillon et Fils"}
     assert typed.endswith(" du marais")
     assert _tagline(window) == typed
-    assert window.settings.recent_files == [str(home / "amis.secretariat")]
-    assert in_dropbox.read_bytes() == before
-    assert warned(window) is None
+    assert window.settings.recent_files == [str(local_file)]
+    assert sorted(path.name for path in in_dropbox.parent.iterdir()) == ["Été des amis (partage)", in_dropbox.name]
+    assert not window.opening._file_warning.isVisible()
 
 
 def _tagline(window: MainWindow, typed: str = "") -> str:
@@ -197,17 +199,6 @@ def _tagline(window: MainWindow, typed: str = "") -> str:
     dialog.close()
     settle(window)
     return shown
-
-
-def test_a_disk_that_refuses_the_file_leaves_it_open_where_it_was(window: MainWindow, in_dropbox: Path) -> None:
-    window.context.ask_save = lambda *_args: in_dropbox.parent / "rien" / "amis.secretariat"
-    safer = warned(window)
-    assert safer is not None
-    safer.move_button.click()
-    settle(window)
-    assert window.context.app is not None
-    assert window.context.app.store.file == in_dropbox
-    assert window.overlay.notice.isVisible()
 
 
 def test_what_the_assistant_has_warned_of_is_not_said_again(

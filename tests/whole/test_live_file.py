@@ -27,6 +27,7 @@ import secretariat.db.backup
 import secretariat.db.backup_restore
 import secretariat.db.checksum
 import secretariat.db.engines_and_file_checks
+import secretariat.db.shared_folder
 import secretariat.db.verified_copy
 import secretariat.features.accounting.documents
 import secretariat.features.accounting.service
@@ -63,7 +64,6 @@ import secretariat.ui.dialogs.file_chooser
 import secretariat.ui.form_drafts
 import secretariat.ui.pdf_preview_and_printing
 import secretariat.ui.shell.help_and_about_dialogs
-import secretariat.ui.shell.unsafe_database_location_banner
 import secretariat.ui.theme
 from secretariat.application import Application
 from secretariat.core.atomic_write import write_atomically
@@ -125,7 +125,7 @@ OPENERS = {
     secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
-    secretariat.ui.shell.unsafe_database_location_banner: "the drafts of the seat",
+    secretariat.db.shared_folder: "the shared copy, which SQLite never opens, its notes and a new copy",
     secretariat.core.resources: "the icons of the program",
     secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
     secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",

@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.ui.background_jobs import Job
     from secretariat.ui.shell.database_recovery import AlteredFileBanner
+    from secretariat.ui.shell.sharing import ReadOnlyBanner
     from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 
 T = TypeVar("T")
@@ -50,6 +51,14 @@ class _FileIsCopyError(UserError):
     """Raised for a backup or copy of an association used on this computer, which opens read-only."""
 
 
+class _StrayCopyError(UserError):
+    """Raised for a third file of an association that this computer shares, such as a conflicted copy."""
+
+
+class _AlreadyOpenError(UserError):
+    """Raised for the shared association that is open, whose file must be closed to be brought up to date."""
+
+
 class AssociationOpener(QObject):
     """Open, create, restore and close associations on behalf of a window."""
 
@@ -61,7 +70,7 @@ class AssociationOpener(QObject):
         self.open_with = open_association
         self.new_with = new_association
         self._main: AssociationOpener | None = None
-        self._file_warning: UnsafeLocationBanner | AlteredFileBanner | None = None
+        self._file_warning: UnsafeLocationBanner | AlteredFileBanner | ReadOnlyBanner | None = None
 
     def delegate_to(self, main: AssociationOpener) -> None:
         """Make this read-only window pass all open and create requests to the main window's opener."""
@@ -85,21 +94,35 @@ class AssociationOpener(QObject):
             job = self.open_target(target) if fill is None else self._create_demonstration(Path(target), fill)
             job.ended.connect(lambda: self._show_welcome_if_failed(target))
 
-    def open_target(self, target: str) -> Job:
-        """Open a database file or server URL. The current association stays open until the new one is ready."""
+    def open_target(self, target: str, *, takes_over: bool = False) -> Job:
+        """Open a database file or server URL. The current association stays open until the new one is ready.
+
+        With ``takes_over``, it can be changed even if someone is working on another computer.
+        """
         if main := self._close_if_viewer():
             return main.open_target(target)
         settings = self._window.settings
         self._window.overlay.notice.dismiss()
+        current, is_joining = self._window.context.app, False
+        open_with = partial(self.open_with, takes_over=True) if takes_over else self.open_with
 
         def work(_progress: Progress) -> OpenedAssociation:
+            nonlocal target, is_joining
             from secretariat.db.backup import find_original_database, is_backup
             from secretariat.db.errors import DamagedFileError, WrongPasswordError
+            from secretariat.db.shared_folder import find_link, is_stray_copy
 
-            if (original := find_original_database(Path(target), settings.recent_files)) or is_backup(Path(target)):
+            if link := find_link(Path(target)):
+                is_joining = target != link.local_file and not os.path.exists(link.local_file)
+                target = link.local_file
+                if current is not None and current.store.target == target:
+                    raise _AlreadyOpenError("")
+            elif is_stray_copy(Path(target)):
+                raise _StrayCopyError("")
+            elif (original := find_original_database(Path(target), settings.recent_files)) or is_backup(Path(target)):
                 raise _FileIsCopyError(str(original or ""))
             try:
-                return load_association_summary(self.open_with(target, settings))
+                return load_association_summary(open_with(target, settings))
             except WrongPasswordError as error:
                 raise _PasswordRequiredError(error.message) from error
             except (DamagedFileError, ReopenRequiredError) as error:
@@ -109,28 +132,43 @@ class AssociationOpener(QObject):
                     raise UserError(UNRECOVERABLE_MESSAGE, name=Path(target).name) from error
                 raise _RepairableFileError(error.message, **error.values) from error
 
+        def on_done(opened: OpenedAssociation) -> None:
+            self._on_opened(opened)
+            if is_joining and not self._window.is_closing:
+                from secretariat.ui.shell.sharing import welcome_to_shared_association
+
+                welcome_to_shared_association(self._window)
+
         def on_error(error: UserError) -> None:
-            from secretariat.ui.dialogs.confirmation_and_password import ask_password
+            self._on_open_refused(target, error)
 
-            if isinstance(error, _RepairableFileError):
-                from secretariat.ui.shell.database_recovery import offer_repair
+        return act(self._window.context, work, on_done=on_done, on_refused=on_error, title=_("Opening"), owner=self)
 
-                offer_repair(self._window, Path(target))
-            elif isinstance(error, _FileIsCopyError):
-                if self._window.context.app is None and error.message:
-                    self.open_target(error.message)
-                copy = Path(target)
-                banner_text = _("“{name}” is a copy of your association, to be read only", name=copy.name)
-                self.open_read_only_copy(copy, banner_text, is_usable=True)
-            elif not isinstance(error, _PasswordRequiredError):
-                self._show_error(error)
-            elif password := ask_password(self._window, target, str(error)):
-                save_password(target, password)
-                self.open_target(target)
+    def _on_open_refused(self, target: str, error: UserError) -> None:
+        """Offer what the reason calls for: a repair, a look at a copy, a password."""
+        from secretariat.ui.dialogs.confirmation_and_password import ask_password
 
-        return act(
-            self._window.context, work, on_done=self._on_opened, on_refused=on_error, title=_("Opening"), owner=self
-        )
+        if isinstance(error, _RepairableFileError):
+            from secretariat.ui.shell.database_recovery import offer_repair
+
+            offer_repair(self._window, Path(target))
+        elif isinstance(error, _AlreadyOpenError):
+            self.reopen()
+        elif isinstance(error, _StrayCopyError):
+            self._show_welcome_if_failed("")
+            text = _("“{name}” is another copy of your shared association, to be read only", name=Path(target).name)
+            self.open_read_only_copy(Path(target), text)
+        elif isinstance(error, _FileIsCopyError):
+            if self._window.context.app is None and error.message:
+                self.open_target(error.message)
+            copy = Path(target)
+            banner_text = _("“{name}” is a copy of your association, to be read only", name=copy.name)
+            self.open_read_only_copy(copy, banner_text, is_usable=True)
+        elif not isinstance(error, _PasswordRequiredError):
+            self._show_error(error)
+        elif password := ask_password(self._window, target, str(error)):
+            save_password(target, password)
+            self.open_target(target)
 
     def reopen(
         self,
@@ -142,7 +180,8 @@ class AssociationOpener(QObject):
     ) -> None:
         """Close the association, call ``between`` with its closed file in the worker, and open it again.
 
-        ``on_done`` gets the result once the association is shown. If ``between`` fails, its error is shown instead.
+        If ``between`` returns a path, that file is opened instead. ``on_done`` gets the result once the association is
+        shown; if ``between`` fails, its error is shown instead.
         """
         window, app = self._window, self._window.context.app
         target = app.store.target
@@ -165,7 +204,8 @@ class AssociationOpener(QObject):
                 on_done(result)
 
         def on_closed(result: object) -> None:
-            self.open_target(target, takes_over=takes_over).ended.connect(lambda: finish(result))
+            new_target = str(result) if isinstance(result, Path) else target
+            self.open_target(new_target, takes_over=takes_over).ended.connect(lambda: finish(result))
 
         act(window.context, work, on_done=on_closed, title=title or _("Opening"), owner=self)
 
@@ -390,13 +430,14 @@ class AssociationOpener(QObject):
             return None
 
         def on_closed(fault: InfrastructureError | None) -> None:
-            if fault is None or window.context.ask(
-                window,
-                _("The backup could not be made"),
-                str(fault),
-                verb=_("Close without a backup"),
-                safe=_("Go back"),
-            ):
+            from secretariat.db.shared_folder import NotPublishedError
+
+            title, verb = (
+                (_("Your changes are not shared yet"), _("Close anyway"))
+                if isinstance(fault, NotPublishedError)
+                else (_("The backup could not be made"), _("Close without a backup"))
+            )
+            if fault is None or window.context.ask(window, title, str(fault), verb=verb, safe=_("Go back")):
                 # Deferred until this job has ended, because closing the window waits for all jobs.
                 QTimer.singleShot(0, then)
                 return
@@ -418,12 +459,16 @@ class AssociationOpener(QObject):
         self._show_file_warning(opened)
 
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
-        """Warn that the file was altered, or (once) that it is in a synchronised or network folder."""
+        """Say that the file was altered, can only be read, or (once) is in a synchronised or network folder."""
         self._clear_file_warning()
         if opened.app.store.is_altered:
             from secretariat.ui.shell.database_recovery import AlteredFileBanner
 
             self._file_warning = AlteredFileBanner(self._window)
+        elif opened.app.shared_folder is not None or opened.app.store.read_only_error is not None:
+            from secretariat.ui.shell.sharing import ReadOnlyBanner
+
+            self._file_warning = ReadOnlyBanner(self._window)
         elif opened.location_warning:
             from secretariat.ui.shell.unsafe_database_location_banner import (
                 UnsafeLocationBanner,

@@ -44,6 +44,7 @@ PAGES = (
     ("pledges", N_("Charters"), "sign"),
     ("settings", N_("Settings and statutes"), "settings"),
     ("roles", N_("Users and roles"), "usercheck"),
+    ("sharing", N_("Working together"), "people"),
     ("backups", N_("Backups"), "download"),
     ("keys", N_("Keys"), "key"),
 )

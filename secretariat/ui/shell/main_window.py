@@ -301,6 +301,11 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         open_help(self, self.context, self._specs.get(self.page_key))
 
+    def show_sharing(self) -> None:
+        from secretariat.ui.shell.sharing import show_sharing
+
+        show_sharing(self)
+
     def show_about(self) -> None:
         from secretariat.ui.shell.help_and_about_dialogs import open_about
 
@@ -330,6 +335,12 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             anytime("choose_file", _("&Open…"), self.choose_file, ("Ctrl+O",), _("file another")),
             self.menus.recent,
             None,
+            MenuAction(
+                "show_sharing",
+                _("S&hare through a folder…"),
+                self.show_sharing,
+                keywords=_("onedrive dropbox nextcloud network stick together several computers synchronise"),
+            ),
             *self._list_feature_actions(Menu.FILE),
             MenuAction(
                 "export_list",

@@ -1,60 +1,39 @@
-"""Warn when the database file is in a synchronised or network folder, and offer to move it."""
+"""Warn when the database file is in a synchronised or network folder, and offer to share it safely."""
 
 from __future__ import annotations
 
-import shutil
-from contextlib import suppress
 from pathlib import Path, PurePath
 from typing import Any
 
 from PySide6.QtCore import QObject
 
-from secretariat.core.errors import InfrastructureError, UserError
-from secretariat.core.file_names import ASSOCIATION_SUFFIX, ensure_folder
+from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _
-from secretariat.core.progress import Progress
-from secretariat.core.unsafe_locations import LocationRisk, detect_location_risk
+from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import documents_folder
-from secretariat.ui.actions import act
-from secretariat.ui.form_drafts import drafts_file
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 
 def format_new_file_warning(file: PurePath) -> str:
     """Return why a location (synchronised or network) is risky for a new database file, or ""."""
-    match detect_location_risk(file):
-        case LocationRisk.SYNCHRONISED:
-            return _(
-                "This folder is synchronised: two computers must never open the file at the same time. A folder of "
-                "this computer is safer; use “Copy elsewhere” for the synchronised one."
-            )
-        case LocationRisk.NETWORK:
-            return _(
-                "This folder is on the network: the file can be damaged when the connection breaks. Prefer a folder "
-                "of this computer, or a PostgreSQL server to work together."
-            )
-        case None:
-            return ""
+    if detect_location_risk(file) is None:
+        return ""
+    return _(
+        "A file can be damaged in a synchronised or network folder. Choose a folder of this computer; File ▸ Share "
+        "through a folder then lets you work together."
+    )
 
 
 def format_opened_file_warning(file: PurePath) -> str:
     """Return the warning for a database opened from a synchronised or network folder, or ""."""
-    match detect_location_risk(file):
-        case LocationRisk.SYNCHRONISED:
-            return _(
-                "“{name}” lies in a synchronised folder, where it can be damaged: put it on this computer’s disk, and "
-                "let that folder keep the backups.",
-                name=file.name,
-            )
-        case LocationRisk.NETWORK:
-            return _(
-                "“{name}” lies on the network, where it can be damaged: put it on this computer’s disk, and let the "
-                "network keep the backups.",
-                name=file.name,
-            )
-        case None:
-            return ""
+    if detect_location_risk(file) is None:
+        return ""
+    return _(
+        "“{name}” is in a synchronised or network folder, where it can be damaged. Secrétariat can work on this "
+        "computer and keep an up-to-date copy in that folder.",
+        name=file.name,
+    )
 
 
 def get_default_database_folder() -> Path:
@@ -79,16 +58,16 @@ def dismiss_location_warning(settings: Any, target: str) -> None:
 
 
 class UnsafeLocationBanner(QObject):
-    """Show a banner that offers to move the open file to the local disk or to leave it."""
+    """Show a banner that offers to share the open file through its folder, or to leave it."""
 
     def __init__(self, window: Any, message: str) -> None:
         self.strip = ResultStrip("warn", message)
         super().__init__(self.strip)
         self._window = window
         self._target: str = window.context.app.store.target
-        self.move_button = button(_("Put it on the disk…"), "secondary", compact=True, on=self.move_file)
+        self.share_button = button(_("Share through this folder"), "primary", compact=True, on=self.share)
         self.stay_button = button(_("Leave it there"), "ghost", compact=True, on=self.keep_location)
-        self.strip.add_action(self.move_button)
+        self.strip.add_action(self.share_button)
         self.strip.add_action(self.stay_button)
         window.show_banner(self.strip)
 
@@ -102,39 +81,8 @@ class UnsafeLocationBanner(QObject):
         self.strip.hide()
         self.strip.deleteLater()
 
-    def move_file(self) -> None:
-        """Ask for a destination, close the database, copy it there and open the copy."""
-        window, old = self._window, Path(self._target)
-        app = window.context.app
-        kinds = [(_("Secrétariat files"), f"*{ASSOCIATION_SUFFIX}")]
-        new: Path | None = window.context.ask_save(window, _("Put the association on the disk"), old.name, kinds)
-        if new is None or app is None or new == old:
-            return
-        window.leave_association()
+    def share(self) -> None:
+        """Leave a closed copy in this folder, and work in a file on this computer's disk."""
+        from secretariat.ui.shell.sharing import share_through
 
-        def work(_progress: Progress) -> InfrastructureError | UserError | None:
-            from secretariat.db.backup import export_database_copy
-
-            try:
-                app.close()
-                export_database_copy(old, new)
-            except (InfrastructureError, UserError) as error:
-                return error
-            with suppress(OSError, InfrastructureError):
-                ensure_folder(drafts_file(str(new)).parent)
-                shutil.copyfile(drafts_file(str(old)), drafts_file(str(new)))
-            return None
-
-        def on_done(error: InfrastructureError | UserError | None) -> None:
-            if error is not None:
-                window.open_target(str(old))
-                window.context.notify(str(error), kind="warning")
-                return
-            recent = window.settings.recent_files
-            window.settings.recent_files = [path for path in recent if path != str(old)]
-            window.open_target(str(new))
-            window.context.notify(
-                _("You now work in “{folder}”; the former file stays as a copy", folder=new.parent.name)
-            )
-
-        act(window.context, work, on_done=on_done, title=_("Moving the association"), owner=window)
+        share_through(self._window, Path(self._target).parent)
