@@ -37,7 +37,9 @@ from secretariat.db.verified_copy import is_intact
 
 NAME = "Club.secretariat"
 STEPS = 36
-_SCHEMA = [str(CreateTable(table).compile(dialect=sqlite.dialect())) for table in (journal_entry, journal_change, counter)]
+_SCHEMA = [
+    str(CreateTable(table).compile(dialect=sqlite.dialect())) for table in (journal_entry, journal_change, counter)
+]
 _FILE_EVENTS = {"open", "os.rename", "os.remove", "os.chmod", "os.mkdir", "sqlite3.connect", "shutil.copyfile"}
 _INSERT_ENTRY = (
     "INSERT INTO journal_entry (at, actor, seat, kind, message, message_values, is_undoable)"
@@ -272,7 +274,11 @@ class History:
         for computer in self.computers:
             computer.activate()
             assert computer.local_file is not None
-            for file in (computer.local_file, *computer.folder.glob("*.secretariat"), *list_version_files(computer.local_file)):
+            for file in (
+                computer.local_file,
+                *computer.folder.glob("*.secretariat"),
+                *list_version_files(computer.local_file),
+            ):
                 assert is_intact(file), f"{file} is damaged"
             assert _read_items(computer.local_file) == current, f"{computer.name} has another version"
             lost = computer.acknowledged - current
