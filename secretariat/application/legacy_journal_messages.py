@@ -22,6 +22,8 @@ RETIRED_MESSAGES = (
     N_("Resolution {number}: unanimous"),
     N_("Resolution “{title}” moved"),
     N_("Resolution “{title}” removed"),
+    N_("States recorded ahead take effect"),
+    N_("The {year} dues are now owed"),
     N_("{count} events created or named"),
     N_("{count} events named"),
 )

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from secretariat.cli.console import echo_error
 from secretariat.core.credentials import save_password
 from secretariat.core.errors import InfrastructureError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
@@ -65,6 +66,8 @@ class CommandContext:
                 self._opened.append(self.opener(self.target, self.settings))
             if self.user:
                 self._opened[0].users.identify(self.user, remember=False)
+            for sentence in self._opened[0].take_upgrade_notice():
+                echo_error(sentence)  # standard output may be JSON
         return self._opened[0]
 
     def check_administration(self, file: Path) -> None:

@@ -58,6 +58,9 @@ counter = Table(
     Column("next", Integer, nullable=False),
 )
 
+ENDED_BY_UPGRADE = '["upgrade", {}]'
+"""The ``counter`` of an entry that could be undone until a migration."""
+
 _COMPRESSION_THRESHOLD = 512
 
 

@@ -83,11 +83,11 @@ def _check_expected_columns(connection: Connection, name: str | None) -> None:
         raise WrongFileError(_TRIAL_VERSION_MESSAGE, name=name)
 
 
-def migrate(engine: Engine, before: Callable[[], None] | None = None, *, name: str = "") -> None:
+def migrate(engine: Engine, before: Callable[[], Path | None] | None = None, *, name: str = "") -> None:
     """Run the pending migrations in one exclusive transaction.
 
-    ``before`` is called in it if any are pending. If ``name`` is given (not for a new file), raises
-    ``WrongFileError`` when the result lacks expected columns.
+    ``before`` is called in it if any are pending, and returns the copy that it made. If ``name`` is given (not for a
+    new file), raises ``WrongFileError`` when the result lacks expected columns.
     """
     if engine.dialect.name == "sqlite":
         with engine.connect() as connection:
@@ -99,10 +99,8 @@ def migrate(engine: Engine, before: Callable[[], None] | None = None, *, name: s
                 with connection.execution_options(secretariat_write=True).begin():
                     if read_revision(connection) == get_head_revision():
                         return  # another window has already migrated it
-                    if before is not None:
-                        before()
                     sequences = read_sequences(connection)
-                    run_migrations(connection)
+                    _run_and_note_migrations(connection, before)
                     _restore_sequences(connection, sequences)
                     if connection.exec_driver_sql("PRAGMA foreign_key_check").first() is not None:
                         raise InfrastructureError(N_("The upgrade was stopped: the file was left as it was."))
@@ -113,9 +111,16 @@ def migrate(engine: Engine, before: Callable[[], None] | None = None, *, name: s
     else:
         with engine.begin() as connection:
             lock_server_schema(connection)
-            if before is not None and read_revision(connection) != get_head_revision():
-                before()
-            run_migrations(connection)
+            if read_revision(connection) != get_head_revision():
+                _run_and_note_migrations(connection, before)
+
+
+def _run_and_note_migrations(connection: Connection, before: Callable[[], Path | None] | None) -> None:
+    from secretariat.db.upgrade_notes import noting_upgrade
+
+    copy = before() if before is not None else None
+    with noting_upgrade(connection, read_revision(connection), copy):
+        run_migrations(connection)
 
 
 def run_migrations(connection: Connection, revision: str = "head") -> None:
@@ -171,8 +176,13 @@ def upgrade(engine: Engine, file: Path) -> None:
     while backup.exists():
         backup = file.with_name(f"{file.stem}-avant-{get_head_revision()}-{number}{file.suffix}")
         number += 1
+
+    def copy_file() -> Path:
+        copy_database(file, backup, is_checked=False)
+        return backup.absolute()
+
     try:
-        migrate(engine, lambda: copy_database(file, backup, is_checked=False), name=file.name)
+        migrate(engine, copy_file, name=file.name)
     except WrongFileError:  # otherwise every attempt would leave a copy of the unchanged file
         backup.unlink(missing_ok=True)
         raise

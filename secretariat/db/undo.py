@@ -14,6 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.db.bulk_insert import columns_to_json_rows
 from secretariat.db.change_journal import (
+    ENDED_BY_UPGRADE,
     RowChange,
     counter,
     from_journal_value,
@@ -73,16 +74,19 @@ class UndoLog:
 
     def next_undo(self) -> int | None:
         """Return the id of the journal entry that Ctrl+Z would undo, or None."""
+        row = self._find_last_action()
+        return row.id if row is not None and row.is_undoable else None
+
+    def _find_last_action(self) -> Any:
         entry = journal_entry
         query = (
-            select(entry.c.id, entry.c.is_undoable)
+            select(entry.c.id, entry.c.is_undoable, entry.c.counter)
             .where(entry.c.seat == self._store.workstation, entry.c.kind == "do", entry.c.undone_by.is_(None))
             .order_by(entry.c.id.desc())
             .limit(1)
         )
         with self._store.read() as unit:
-            row = unit.session.execute(query).first()
-        return row.id if row is not None and row.is_undoable else None
+            return unit.session.execute(query).first()
 
     def next_redo(self) -> int | None:
         """Return the id of the last undone entry, or None if this workstation has acted since."""
@@ -109,12 +113,14 @@ class UndoLog:
         """
         target_id = entry_id or self.next_undo()
         if target_id is None:
+            _check_not_ended_by_upgrade(self._find_last_action())
             raise NothingToUndoError(N_("There is nothing to undo."))
         with self._store.write("") as unit:
             row = _load_entry(unit.session, target_id)
             if row.undone_by is not None or row.kind != "do":
                 raise NothingToUndoError(N_("This action has been undone already."))
             if not row.is_undoable:
+                _check_not_ended_by_upgrade(row)
                 raise NothingToUndoError(N_("This action cannot be undone."))
             unit.kind, unit.undoes = "undo", target_id
             unit.message, unit.values = row.message, json.loads(row.message_values)
@@ -153,11 +159,24 @@ class UndoLog:
             return _(unit.message, **unit.values)
 
 
+def revert_entry(unit: WriteUnit, entry_id: int) -> None:
+    """Make a unit undo an entry that users cannot undo. Raises ``UserError`` if a later action depends on it."""
+    unit.kind, unit.undoes = "undo", entry_id
+    _check_no_later_changes(unit.session, entry_id, after=entry_id)
+    _replay(unit, reversed(load_row_changes(unit.session, entry_id)), backwards=True)
+    _set_undone(unit, entry_id, undone=True)
+
+
 def _load_entry(session: Session, entry_id: int) -> Any:
     row = session.execute(select(journal_entry).where(journal_entry.c.id == entry_id)).first()
     if row is None:
         raise NothingToUndoError(N_("This action is not in the history of this file."))
     return row
+
+
+def _check_not_ended_by_upgrade(row: Any) -> None:
+    if row is not None and row.counter == ENDED_BY_UPGRADE:
+        raise NothingToUndoError(N_("This action dates from before the upgrade. It can no longer be undone."))
 
 
 def _set_undone(unit: WriteUnit, entry_id: int, *, undone: bool) -> None:
@@ -190,6 +209,8 @@ def _check_no_later_changes(session: Session, entry_id: int, *, after: int) -> N
         .limit(1)
     )
     if (row := session.execute(later).first()) is not None:
+        if not row.message:  # the program changed it by itself
+            raise UndoConflictError(N_("This action cannot be undone."))
         raise UndoConflictError(_CHANGED_SINCE, later=_(row.message, **json.loads(row.message_values)))
 
 

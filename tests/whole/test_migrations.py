@@ -164,13 +164,15 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
     store = Store.open(file)
     store.close()
     after = _contents(file)
-    assert dict(after.pop("sqlite_sequence")) == dict(before.pop("sqlite_sequence"))
+    assert dict(after.pop("sqlite_sequence")) == dict(before.pop("sqlite_sequence")) | {"conversion_note": 1}
     assert after.pop("alembic_version") == [("9999",)]
     monkeypatch.undo()
     assert before.pop("alembic_version") == [(get_head_revision(),)]
     assert [column[-1] for column in after.pop("category")] == [""] * len(before.pop("category"))
-    assert after == before
     copy = next(tmp_path.glob("old-avant-9999*"))
+    assert before.pop("conversion_note") == []
+    assert [str(copy) in note for note in after.pop("conversion_note")] == [True]
+    assert after == before
     assert _contents(copy)["alembic_version"] == [(get_head_revision(),)]
 
 

@@ -48,10 +48,16 @@ def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
         connection.commit()
     app = Application(Store.open(file, workstation="s"))
     try:
+        with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
+            app.undo()
+        copy, minutes = app.take_upgrade_notice()
+        assert copy.endswith(str(next(tmp_path.glob("old-avant-*"))))
+        assert "brouillons" in minutes
+        assert app.take_upgrade_notice() == []
         app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
         draft, signed, approved = MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.APPROVED
         assert [app.minute_book.approval(meeting_id).state for meeting_id in (1, 2, 3)] == [draft, draft, approved]
-        with pytest.raises(NothingToUndoError):
+        with pytest.raises(NothingToUndoError, match="date d’avant la mise à jour"):
             app.undo(1)
         for meeting_id in (1, 2):
             app.minute_book.sign(meeting_id)

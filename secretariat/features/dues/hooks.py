@@ -35,6 +35,7 @@ from secretariat.features.members.hookspecs import (
     BEFORE_DELETION,
     CATCH_UP,
     LISTED_PAYMENTS,
+    REVERT_PREMATURE,
     WRITE_OFF_DEBTS,
     ListedPayments,
 )
@@ -97,6 +98,13 @@ def _open_current_year(store: Store) -> None:
     from secretariat.features.dues.service.automatic_dues import open_current_year
 
     open_current_year(store)
+
+
+@REVERT_PREMATURE.implement(FEATURE)
+def _withdraw_premature_dues(unit: WriteUnit, _changes: object) -> None:
+    from secretariat.features.dues.service.automatic_dues import withdraw_premature_dues
+
+    withdraw_premature_dues(unit)
 
 
 @BEFORE_DELETION.implement(FEATURE)

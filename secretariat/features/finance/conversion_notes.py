@@ -1,4 +1,4 @@
-"""Tell the user what an upgrade did where the earlier books disagreed."""
+"""Tell the user what an upgrade changed, and what it did where the earlier books disagreed."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.db.store import Store
 from secretariat.features.association.queries import load_currency
 from secretariat.features.finance.models import ConversionNote
 
@@ -47,10 +48,34 @@ _SENTENCES = {
     ),
 }
 """Sentences by the codes that migrations store; they may use ``subject``, ``date`` and ``amount``."""
+_UPGRADE_SENTENCES = {
+    "upgrade_copy": N_("Your data was upgraded for this version. A copy made just before is kept: {subject}"),
+    "upgrade_minutes": N_("Minutes that were submitted or approved, but not signed, are drafts again."),
+    "upgrade_actions": N_("The actions of your objectives are now tasks."),
+    "upgrade_charters": N_("The dates “Charter signed on” are now in the page “Charters”."),
+    "upgrade_book": N_("Payments are now transactions of your accounts."),
+}
+"""Sentences by the codes of ``db/upgrade_notes.py``. They are said once, at the opening."""
+
+
+def take_upgrade_notice(store: Store) -> list[str]:
+    """Return the sentences about the last upgrade and mark them as read; empty if they were said already."""
+    if store.is_read_only:
+        return []
+    is_wanted = ~ConversionNote.is_read & ConversionNote.code.in_(_UPGRADE_SENTENCES)
+    with store.read() as reading:
+        if reading.session.scalar(select(ConversionNote.id).where(is_wanted).limit(1)) is None:
+            return []
+    with store.write_upkeep("") as unit:
+        unit.is_undoable, unit.workstation = False, ""
+        notes = unit.session.scalars(select(ConversionNote).where(is_wanted).order_by(ConversionNote.id)).all()
+        for note in notes:
+            note.is_read = True
+        return [_(_UPGRADE_SENTENCES[note.code], subject=note.subject) for note in notes]
 
 
 def load_conversion_notes(session: Session) -> list[str]:
-    """Load the translated sentences that the user has not read yet, oldest first."""
+    """Load the sentences about the accounts that the user has not read yet, oldest first."""
     currency = load_currency(session)
     return [
         _(
@@ -60,4 +85,5 @@ def load_conversion_notes(session: Session) -> list[str]:
             amount=format_money(note.amount, currency),
         )
         for note in session.scalars(select(ConversionNote).where(~ConversionNote.is_read).order_by(ConversionNote.id))
+        if note.code in _SENTENCES
     ]

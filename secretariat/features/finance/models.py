@@ -322,7 +322,7 @@ class Split(Record):
 
 
 class ConversionNote(Record):
-    """Store what an upgrade did where the earlier books disagreed; ``code`` selects the sentence shown to the user."""
+    """Store what an upgrade changed, for example in the books; ``code`` selects the sentence shown to the user."""
 
     __tablename__ = "conversion_note"
 

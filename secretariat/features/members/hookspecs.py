@@ -13,6 +13,7 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
+    from secretariat.db.change_journal import RowChange
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.members.importing.rows import Difference, ListedPaymentsSummary, RateAnswer
@@ -24,6 +25,9 @@ WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
 
 BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
 """Remove the rows that the program created by itself for the parties with these ids, which are about to be deleted."""
+
+REVERT_PREMATURE: Hook[Callable[[WriteUnit, Sequence[RowChange]], None]] = Hook()
+"""Take back what can be of these changes, which a clock that was ahead caused and later actions depend on."""
 
 CATCH_UP: Hook[Callable[[Store], None]] = Hook()
 """Apply what has come due since the file was last used, after the scheduled states. Write only if there is a need."""

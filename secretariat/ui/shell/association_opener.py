@@ -457,6 +457,10 @@ class AssociationOpener(QObject):
             act(window.context, lambda _progress: _close_previous(previous), owner=self)
         window.show_opened(opened)
         self._show_file_warning(opened)
+        if opened.upgrade_notice:
+            from secretariat.ui.shell.upgrade_banner import show_upgrade_banner
+
+            show_upgrade_banner(window, opened.upgrade_notice)
 
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
         """Say that the file was altered, can only be read, or (once) is in a synchronised or network folder."""

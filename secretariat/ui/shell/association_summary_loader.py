@@ -27,6 +27,7 @@ class OpenedAssociation:
     member_kind: MemberKind
     is_demonstration: bool
     location_warning: str = ""
+    upgrade_notice: tuple[str, ...] = ()  # only in the first summary after an upgrade
 
 
 def load_association_summary(app: Application) -> OpenedAssociation:
@@ -44,6 +45,7 @@ def load_association_summary(app: Application) -> OpenedAssociation:
         member_kind=detail.member_kind,
         is_demonstration=detail.is_demonstration,
         location_warning=format_file_location_warning(app.store.file),
+        upgrade_notice=tuple(app.take_upgrade_notice()),
     )
 
 

@@ -304,3 +304,41 @@ def test_the_forecast_counts_a_household_rate_once(app: Application, rates: dict
     scale = app.dues.scale_detail().scales[0]
     detail = app.dues.simulate_scale(SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines))
     assert detail.forecast.total.after == 105
+
+
+def test_clock_set_right_again_takes_back_next_years_dues(
+    app: Application, rates: dict[str, int], clock: FixedClock
+) -> None:
+    """REL-10"""
+    anne = add_person(app, "Anne Roy", joined_on=date(2015, 1, 1))
+    app.dues.record_payment(
+        RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, method=PaymentMethod.CASH, keep_credit=True)
+    )
+    now = clock.instant
+    turn_year(app, clock)
+    assert debts(app) == {"Anne Roy": 30}
+    clock.instant = now
+    app.members.apply_scheduled_states()
+    assert app.dues.debts(date(2028, 1, 1)) == ()
+    add_person(app, "Paul Fabre", joined_on=app.today)
+    turn_year(app, clock)
+    assert sorted((due.names, due.balance) for due in app.dues.debts()) == [
+        ("Anne Roy", 30),
+        ("Paul Fabre", 40),
+        ("Paul Fabre", 40),
+    ]
+
+
+def test_year_opened_under_a_wrong_clock_keeps_only_its_paid_dues_until_it_starts(
+    app: Application, rates: dict[str, int], clock: FixedClock
+) -> None:
+    anne, now = add_person(app, "Anne Roy", joined_on=date(2015, 1, 1)), clock.instant
+    mark_paid(app, anne, add_person(app, "Luc Morel", joined_on=date(2015, 1, 1)))
+    turn_year(app, clock)
+    mark_paid(app, anne)
+    clock.instant = now
+    app.members.apply_scheduled_states()
+    assert app.dues.debts(date(2028, 1, 1)) == ()
+    mark_paid(app, add_person(app, "Paul Fabre", joined_on=app.today))
+    turn_year(app, clock)
+    assert debts(app) == {"Luc Morel": 40, "Paul Fabre": 40}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
 from zoneinfo import ZoneInfo
@@ -15,6 +16,7 @@ from secretariat.core.date_parsing_and_holidays import InvalidDateError
 from secretariat.features.dues.commands import CallDues, SaveScale
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.features.members.commands import AddMember, BulkChange, ChangeState, SaveCategory
+from secretariat.features.members.models import Membership
 from secretariat.features.members.rules import PartyKind, State, list_next_states
 from secretariat.features.members.rules.errors import WrongStateError
 
@@ -138,3 +140,53 @@ def test_a_person_dies_and_an_organisation_is_dissolved(app: Application, member
     leave(app, member, state=State.DISSOLVED, since=TODAY)
     assert state_of(app, member) is State.DECEASED
     assert next(row for row in app.overview.rows() if row.id == member).status.value == "deceased"
+
+
+def visit(app: Application, clock: FixedClock, year: int, month: int, day: int) -> None:
+    """Do what opening the file does on a date."""
+    clock.instant = datetime(year, month, day, 9, tzinfo=ZoneInfo("Europe/Paris"))
+    app.members.apply_scheduled_states()
+
+
+def test_clock_set_right_again_gives_the_membership_back(app: Application, member: int, clock: FixedClock) -> None:
+    """REL-10"""
+    leave(app, member)
+    before, history = app.members.member(member).membership, app.history()
+    visit(app, clock, 2028, 6, 1)
+    assert state_of(app, member) is State.RESIGNED
+    visit(app, clock, 2027, 6, 2)
+    after = app.members.member(member).membership
+    assert before is not None
+    assert after is not None
+    assert replace(after, version=before.version) == before
+    assert app.history() == history
+    changes: list[object] = []
+    app.changes.subscribe(changes.append)
+    visit(app, clock, 2027, 12, 30)
+    assert (state_of(app, member), changes) == (State.ACTIVE, [])
+    app.undo()
+    app.redo()
+    visit(app, clock, 2027, 12, 31)
+    assert state_of(app, member) is State.RESIGNED
+
+
+def test_membership_changed_under_the_wrong_clock_is_given_back_too(
+    app: Application, member: int, clock: FixedClock
+) -> None:
+    other = app.members.save_category(SaveCategory(name="Bienfaiteur"))
+    leave(app, member)
+    visit(app, clock, 2028, 6, 1)
+    with app.store.write("Changed") as unit:
+        unit.session.query(Membership).one().category_id = other
+    visit(app, clock, 2027, 6, 2)
+    membership = app.members.member(member).membership
+    assert membership is not None
+    assert (membership.state, membership.left_on, membership.category_id) == (State.ACTIVE, LAST_DAY, other)
+    assert membership.scheduled_state is not None
+
+
+def test_clock_that_is_behind_brings_nobody_back(app: Application, member: int, clock: FixedClock) -> None:
+    leave(app, member)
+    visit(app, clock, 2028, 1, 3)
+    visit(app, clock, 2021, 1, 1)
+    assert state_of(app, member) is State.RESIGNED

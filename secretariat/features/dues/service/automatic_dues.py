@@ -12,7 +12,8 @@ from sqlalchemy import Select, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import _
+from secretariat.db.calendar_entries import write_calendar_entry
 from secretariat.db.statement_cache import alias, load_records_by
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
@@ -101,11 +102,21 @@ def open_current_year(store: Store) -> None:
         campaign = _find_running_campaign(unit.session, today)
         if campaign is not None and (campaign.origin is DuesOrigin.AUTOMATIC or campaign.closed_on is not None):
             return
-        period = load_period(unit.session, today)
-    with store.write_upkeep(N_("The {year} dues are now owed"), year=period.label) as unit:
-        # Belonging to no workstation, the entry does not stand between the user and the undo of earlier actions.
-        unit.is_undoable, unit.workstation = False, ""
+    with write_calendar_entry(store) as unit:
         sync_automatic_dues(unit)
+
+
+def withdraw_premature_dues(unit: WriteUnit) -> None:
+    """Leave of a year that a wrong clock opened only the dues that were used, until it really starts."""
+    session = unit.session
+    is_early = (Campaign.origin == DuesOrigin.AUTOMATIC, Campaign.starts_on > load_today(unit))
+    for campaign in session.scalars(select(Campaign).where(*is_early)).all():
+        campaign.origin = DuesOrigin.PAYMENT
+        is_changed = exists().where(ReceivableAdjustment.receivable_id == Due.id, ~ReceivableAdjustment.is_automatic)
+        unused = (Due.origin == DuesOrigin.AUTOMATIC, Due.cancelled_on.is_(None), ~is_changed)
+        for due in session.scalars(select(Due).where(Due.campaign_id == campaign.id, *unused)).all():
+            if not _was_paid_or_invoiced(session, due):
+                _delete(unit, due)
 
 
 def create_dues_to_pay(unit: WriteUnit, party_ids: Collection[int], paid_on: date) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date
 
 from sqlalchemy import select
@@ -10,10 +11,12 @@ from sqlalchemy.orm import Session
 from secretariat.core.date_parsing_and_holidays import check_not_far_future
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.db.calendar_entries import revert_premature_entries, write_calendar_entry
+from secretariat.db.change_journal import RowChange, from_journal_value, to_journal_value
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.features.association.queries import load_time_zone
-from secretariat.features.members.hookspecs import CATCH_UP
+from secretariat.features.association.queries import load_time_zone, load_today
+from secretariat.features.members.hookspecs import CATCH_UP, REVERT_PREMATURE
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind
 from secretariat.features.members.rules.errors import WrongStateError
@@ -75,13 +78,34 @@ def change_membership_state(
 
 
 def apply_scheduled_states(store: Store) -> int:
-    """Apply the state changes whose date has come, then the ``CATCH_UP`` hooks; return the number of changes."""
+    """Apply the state changes whose date has come, then the ``CATCH_UP`` hooks; return the number of changes.
+
+    First takes back what was applied while the clock was ahead.
+    """
     if store.is_read_only:
         return 0
+    if remaining := revert_premature_entries(store):
+        with write_calendar_entry(store) as unit:
+            for revert in (_restore_memberships, *REVERT_PREMATURE.all()):
+                revert(unit, remaining)
     count = _apply_due_states(store)
     for catch_up in CATCH_UP.all():
         catch_up(store)
     return count
+
+
+def _restore_memberships(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
+    """Take back states applied too early, in the fields that nobody has changed since."""
+    today = load_today(unit)
+    for change in changes:
+        if change.table != Membership.__tablename__ or not change.before or not change.after:
+            continue
+        membership = unit.session.get(Membership, change.first_id)
+        if membership is None or (membership.state_since or today) <= today:
+            continue
+        for name in change.before.keys() - {"version"}:
+            if to_journal_value(getattr(membership, name)) == change.after[name]:
+                setattr(membership, name, from_journal_value(Membership.__table__.c[name], change.before[name]))
 
 
 def _apply_due_states(store: Store) -> int:
@@ -89,8 +113,7 @@ def _apply_due_states(store: Store) -> int:
         today = store.clock.today(load_time_zone(unit.session))
         if not _load_due_state_ids(unit.session, today):
             return 0
-    with store.write_upkeep(N_("States recorded ahead take effect")) as unit:
-        unit.is_undoable = False
+    with write_calendar_entry(store) as unit:
         due = _load_due_state_ids(unit.session, today)
         for state_id in due:
             row = unit.get(MembershipState, state_id)
