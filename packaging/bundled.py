@@ -56,7 +56,7 @@ class Report:
         target.mkdir(parents=True)
         shutil.copy(self._root / "LICENSE", target / "Secretariat.txt")
         texts = self._root / "packaging" / "licences"
-        for name in ("Qt-and-PySide6.txt", "LGPL-3.0.txt", "GPL-3.0.txt", "Apache-2.0.txt"):
+        for name in ("Qt-and-PySide6.txt", "LGPL-3.0.txt", "GPL-3.0.txt", "Apache-2.0.txt", "SQLCipher.txt"):
             shutil.copy(texts / name, target)
         missing = []
         for dist in self._dists:
