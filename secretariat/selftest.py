@@ -211,6 +211,30 @@ def _check_migration(state: dict[str, Any]) -> str:
     return f"{revisions[0]} to {revisions[-1]}"
 
 
+def _check_encryption(state: dict[str, Any]) -> str:
+    """Encrypt the file of the migration check, then open and copy it; this loads SQLCipher and ``cryptography``."""
+    from datetime import UTC, datetime
+
+    from secretariat.core.encryption import EncryptionKey, decrypt_bytes, encrypt_bytes
+    from secretariat.db.file_encryption import change_file_key
+    from secretariat.db.raw_sqlite import raw_connection
+    from secretariat.db.store import Store
+    from secretariat.db.verified_copy import copy_database
+
+    key, file, copy = EncryptionKey.generate(), state["folder"] / "ancien.secretariat", state["folder"] / "protégé"
+    change_file_key(file, key, now=datetime.now(UTC), actor="", workstation="")
+    store = Store.open(file)
+    try:
+        assert (store.key, store.check_integrity()) == (key, "ok")
+        copy_database(file, copy)
+    finally:
+        store.close()
+    assert b"CREATE TABLE" not in copy.read_bytes()
+    assert decrypt_bytes(encrypt_bytes(b"draft", key)) == b"draft"
+    with raw_connection(copy) as connection:
+        return f"SQLCipher {connection.execute('PRAGMA cipher_version').fetchone()[0]}"
+
+
 def _check_demo(state: dict[str, Any]) -> str:
     from secretariat.bootstrap import new_association, open_association
     from secretariat.core.workstation_settings import load_settings
@@ -312,6 +336,7 @@ CHECKS: tuple[tuple[str, Check], ...] = (
     ("resources", _check_resources),
     ("libraries", _check_libraries),
     ("migration", _check_migration),
+    ("encryption", _check_encryption),
     ("demonstration", _check_demo),
     ("import and undo", _check_import_and_undo),
     ("lists", _check_member_exports),

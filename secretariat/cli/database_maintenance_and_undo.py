@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from datetime import datetime
 from functools import partial
 from pathlib import Path
@@ -10,12 +11,13 @@ from typing import TYPE_CHECKING, Any
 from secretariat.cli.command_context import CommandContext, add_command, check_output_path, parse_positive_int
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.clock import SystemClock
-from secretariat.core.errors import UserError
+from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_number, format_short_date, format_time
 from secretariat.core.member_kind import MemberKind
 
 if TYPE_CHECKING:
+    from secretariat.core.encryption import EncryptionKey
     from secretariat.db.table_copy import CopyReport
     from secretariat.features.dues.rules.rates import Rate
 
@@ -90,6 +92,10 @@ def add_commands(commands: Any) -> None:
 
     repair = add_command(commands, "repair", repair_database, _("save what a damaged file still holds"))
     repair.add_argument("file", metavar="FILE")
+
+    encrypt = add_command(commands, "encrypt", encrypt_database, _("encrypt the file under a new key, and print it"))
+    encrypt.add_argument("--keep-backups", action="store_true", help=_("leave the older backups as they are"))
+    add_command(commands, "decrypt", decrypt_database, _("remove the protection of the file and of its backups"))
 
     history = add_command(commands, "history", show_history, _("the latest actions"), has_json=True)
     history.add_argument("--limit", type=parse_positive_int, default=20)
@@ -318,6 +324,68 @@ def repair_database(_context: CommandContext, arguments: Any) -> None:
     echo(_("Lines read that no backup confirms (a letter or a figure may have changed): {count}", count=unsure))
     if repaired.kept is not None:
         echo(_("The replaced file was kept: {file}", file=repaired.kept.name))
+
+
+def encrypt_database(context: CommandContext, arguments: Any) -> None:
+    """Encrypt the file under a new key. The key is the last line of stdout, and is out before anything changes."""
+    from secretariat.core.encryption import EncryptionKey
+
+    file, key = _close_for_key_change(context), EncryptionKey.generate()
+    echo(
+        _(
+            "Print this key and keep it away from the computer. If you lose it, the data is lost: nobody can recover"
+            " it. Commands read it from SECRETARIAT_KEY."
+        )
+    )
+    sys.stdout.write(f"{key.text}\n")  # unlike echo(), fails if there is nowhere to show the key
+    sys.stdout.flush()
+    try:
+        _change_key(context, file, key)
+    except SecretariatError:
+        echo_error(_("The file was not changed: the key above is not used."))
+        raise
+    echo_error(_("The file is encrypted with this key."))
+    _convert_copies(context, file, is_skipped=arguments.keep_backups)
+
+
+def decrypt_database(context: CommandContext, _arguments: Any) -> None:
+    """Turn the file and its backups back into plain SQLite files."""
+    file = _close_for_key_change(context)
+    _change_key(context, file, None)
+    echo(_("The file is not protected: anyone who has it can read it."))
+    _convert_copies(context, file, is_skipped=False)
+
+
+def _close_for_key_change(context: CommandContext) -> Path:
+    """Check that the user may change the key of the association's file, then close the file and return its path."""
+    from secretariat.core.roles import Permission
+
+    store = context.app.store
+    if store.file is None:
+        raise UserError(N_("Only a file can be encrypted. A server is protected by its logins."))
+    store.check_permission(Permission.ADMINISTRATION)
+    context.app.close_without_backup()
+    return store.file
+
+
+def _change_key(context: CommandContext, file: Path, key: EncryptionKey | None) -> None:
+    from secretariat.db.file_encryption import change_file_key
+
+    store = context.app.store
+    context.close()
+    change_file_key(file, key, now=store.clock.now(), actor=store.actor, workstation=store.workstation)
+
+
+def _convert_copies(context: CommandContext, file: Path, *, is_skipped: bool) -> None:
+    """Put the older copies under the file's key unless skipped, and name on stderr those that are not."""
+    from secretariat.db.file_encryption import list_outdated_copies, reencrypt_copies
+
+    context.app.backup_manager.create_backup()
+    if not is_skipped:
+        echo_error(_("Older backups converted: {count}", count=len(reencrypt_copies(file))))
+    for copy in list_outdated_copies(file):
+        echo_error(_("Left as it was: {file}", file=copy))
+    echo_error(_("Copies that you made yourself elsewhere are not changed."))
 
 
 def show_history(context: CommandContext, arguments: Any) -> None:

@@ -105,32 +105,28 @@ def has_keys() -> bool:
 
 
 def find_key(identifier: bytes) -> EncryptionKey:
-    """Return a registered key or that of ``SECRETARIAT_KEY``. Raises ``KeyRequiredError`` if neither matches."""
+    """Return a registered key or that of ``SECRETARIAT_KEY``. Raises ``KeyRequiredError`` if neither matches.
+
+    The identifier may be slightly damaged: a flipped bit in a file must not pass for another key.
+    """
     if identifier not in _keys and (text := os.environ.get(KEY_VARIABLE)):
         register_key(EncryptionKey.parse(text))
-    if identifier not in _keys:
-        raise KeyRequiredError(identifier)
-    return _keys[identifier]
+    for key in tuple(_keys.values()):
+        if matches_identifier(identifier, key.identifier):
+            return key
+    raise KeyRequiredError(IDENTIFIER_PREFIX + identifier[len(IDENTIFIER_PREFIX) :])
 
 
 def is_encrypted_header(header: bytes) -> bool:
     """Return whether the first bytes of a file are the identifier of a key, even a slightly damaged one."""
-    return len(header) >= IDENTIFIER_SIZE and _is_close(header, IDENTIFIER_PREFIX)
+    return len(header) >= IDENTIFIER_SIZE and matches_identifier(header, IDENTIFIER_PREFIX)
 
 
-def find_key_of_header(header: bytes) -> EncryptionKey:
-    """Do as :func:`find_key` for the first bytes of a file, so that a flipped bit does not pass for another key."""
-    try:
-        return find_key(IDENTIFIER_PREFIX + header[len(IDENTIFIER_PREFIX) : IDENTIFIER_SIZE])
-    except KeyRequiredError:
-        for key in tuple(_keys.values()):
-            if _is_close(header, key.identifier):
-                return key
-        raise
-
-
-def _is_close(header: bytes, expected: bytes) -> bool:
-    return sum(byte != other for byte, other in zip(header, expected, strict=False)) <= _MAX_DAMAGED_BYTES
+def matches_identifier(header: bytes, expected: bytes) -> bool:
+    """Return whether ``header`` starts with ``expected``, but for two damaged bytes at most."""
+    return (
+        sum(byte == other for byte, other in zip(header, expected, strict=False)) >= len(expected) - _MAX_DAMAGED_BYTES
+    )
 
 
 def encrypt_bytes(content: bytes, key: EncryptionKey | None) -> bytes:

@@ -20,6 +20,7 @@ from secretariat.core.encryption import (
     decrypt_bytes,
     encrypt_bytes,
     find_key,
+    matches_identifier,
     register_key,
 )
 from secretariat.core.errors import UserError
@@ -103,7 +104,7 @@ def unlock_with_key(key: EncryptionKey) -> None:
 
 def opens_key(key: EncryptionKey, identifier: bytes) -> bool:
     """Return whether ``key`` is the one named by ``identifier``, or replaced that one on this computer."""
-    return any(known.identifier == identifier for known in _list_with_older_keys(key))
+    return any(matches_identifier(identifier, known.identifier) for known in _list_with_older_keys(key))
 
 
 def _list_with_older_keys(key: EncryptionKey) -> list[EncryptionKey]:

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from secretariat.core.encryption import EncryptionKey, find_key_of_header
+from secretariat.core.encryption import EncryptionKey, find_key
 from secretariat.core.lock_preserving_file_reads import PROBE_LOCK, check_not_device, read_encrypted_header
 
 BUSY_MS = 8_000
@@ -20,7 +20,7 @@ BUSY_MS = 8_000
 def read_file_key(file: Path) -> EncryptionKey | None:
     """Return the key of a database, even an open one; None if it is plain or missing. Raises ``KeyRequiredError``."""
     header = read_encrypted_header(file)
-    return None if header is None else find_key_of_header(header)
+    return None if header is None else find_key(header)
 
 
 def connect_to_file(
@@ -33,7 +33,7 @@ def connect_to_file(
         header = read_encrypted_header(file) if new_key is None else new_key.identifier
         if header is None:
             return sqlite3.connect(uri, **options)
-        key = new_key or find_key_of_header(header)
+        key = new_key or find_key(header)
         from secretariat.db.sqlcipher_connection import EncryptedConnection
 
         return EncryptedConnection(uri, **options).unlock(file, header, key)

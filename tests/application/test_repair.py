@@ -25,7 +25,7 @@ from secretariat.db.repair import can_be_repaired, repair_file
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import DamagedSourceError, copy_database
 from secretariat.features.members.models import Category
-from tests.helpers.encrypted_files import encrypt_file, read_clear_pages
+from tests.helpers.encrypted_files import FILE_KINDS, copy_as, read_clear_pages
 
 NOW = datetime(2027, 6, 1, 12)
 ROWS = 3_000
@@ -35,13 +35,11 @@ PAGE = 4_096
 plain_only = pytest.mark.parametrize("file", ["plain"], indirect=True)
 
 
-@pytest.fixture(params=["plain", "encrypted"])
+@pytest.fixture(params=FILE_KINDS)
 def file(empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> Path:
     """Create a file with three thousand categories."""
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
-    copy = Path(shutil.copy(empty_file, tmp_path / "amis.secretariat"))
-    if request.param == "encrypted":
-        encrypt_file(copy)
+    copy = copy_as(empty_file, tmp_path / "amis.secretariat", request.param)
     _add(copy, *(f"Catégorie {index}" for index in range(ROWS)))
     return copy
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -12,6 +13,7 @@ from secretariat.db.file_encryption import change_file_key
 from secretariat.db.raw_sqlite import read_file_key
 
 PAGE_SIZE, _RESERVED = 4_096, 80
+FILE_KINDS = ("plain", "encrypted")
 
 
 def encrypt_file(file: Path) -> EncryptionKey:
@@ -19,6 +21,14 @@ def encrypt_file(file: Path) -> EncryptionKey:
     key = EncryptionKey.generate()
     change_file_key(file, key, now=datetime(2027, 1, 1, tzinfo=UTC), actor="Marie", workstation="PC")
     return key
+
+
+def copy_as(source: Path, target: Path, kind: str) -> Path:
+    """Copy a closed plain file, and encrypt the copy for the kind "encrypted"."""
+    shutil.copy(source, target)
+    if kind == "encrypted":
+        encrypt_file(target)
+    return target
 
 
 def read_clear_pages(file: Path) -> bytes:

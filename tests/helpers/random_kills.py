@@ -25,6 +25,8 @@ from sqlalchemy.engine import Engine
 from secretariat.application import Application
 from secretariat.core import sandbox
 from secretariat.core.clock import FixedClock
+from secretariat.core.encryption import register_key
+from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.store import Store
 from tests.helpers.sql_cache import share_compiled_statements
 from tests.helpers.tables import dump_tables
@@ -54,6 +56,8 @@ def kill_during(steps: Sequence[Step], model: Path, times: int, look: Step = _ta
     stages hit.
     """
     with ProcessPoolExecutor(1, PROCESSES) as pool:
+        if key := read_file_key(model):
+            pool.submit(register_key, key).result()
         return pool.submit(_run_kill_rounds, steps, model, times, look).result()
 
 

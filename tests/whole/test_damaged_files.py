@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import random
-import shutil
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -17,17 +16,18 @@ from secretariat.core.errors import SecretariatError
 from secretariat.db.backup import make_backup
 from secretariat.db.store import Store
 from secretariat.features.association.commands import SetTemplate
+from tests.helpers.encrypted_files import FILE_KINDS, copy_as
 from tests.helpers.stress_rounds import long_timeout, rounds
 
 DAYS = rounds(20, 400)
 pytestmark = [pytest.mark.slow, long_timeout]
 
 
-@pytest.fixture
-def file(demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+@pytest.fixture(params=FILE_KINDS)
+def file(demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> Path:
     """Copy the demo association and use a separate settings folder."""
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "seat"))
-    return Path(shutil.copy(demonstration, tmp_path / "amis.secretariat"))
+    return copy_as(demonstration, tmp_path / "amis.secretariat", request.param)
 
 
 def _flip(content: bytearray, chance: random.Random) -> None:
@@ -96,6 +96,7 @@ def test_the_journal_of_another_day_beside_a_file_is_told(file: Path, tmp_path: 
         file.write_bytes(today)
 
 
+@pytest.mark.parametrize("file", ["plain"], indirect=True)  # a damaged encrypted file does not open
 def test_no_number_of_days_with_a_damaged_file_costs_the_last_good_copy(file: Path) -> None:
     clock = FixedClock(datetime(2027, 1, 1, 18).astimezone())
     good = make_backup(file, now=datetime(2026, 12, 31, 18), member_count=184)

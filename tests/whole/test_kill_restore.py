@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import random
-import shutil
 from datetime import datetime
 from pathlib import Path
 from time import monotonic
@@ -11,9 +10,12 @@ from time import monotonic
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.encryption import EncryptionKey, register_key
 from secretariat.db.backup_restore import restore_backup
+from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.store import Store
 from secretariat.features.association.commands import SetTemplate
+from tests.helpers.encrypted_files import FILE_KINDS, copy_as
 from tests.helpers.stress_rounds import long_timeout, rounds
 from tests.helpers.writer_process import PROCESSES
 
@@ -37,8 +39,9 @@ def _read(file: Path) -> str:
 
 def _restore(backup: Path, file: Path, seconds: float) -> float:
     """Restore in a process of its own and end that by force after so long; how long it took."""
+    keys = [key for key in map(read_file_key, (backup, file)) if key is not None]
     ours, theirs = PROCESSES.Pipe()
-    process = PROCESSES.Process(target=_work, args=(backup, file, theirs), daemon=True)
+    process = PROCESSES.Process(target=_work, args=(backup, file, keys, theirs), daemon=True)
     process.start()
     assert ours.recv() == "begun"
     begun = monotonic()
@@ -49,17 +52,22 @@ def _restore(backup: Path, file: Path, seconds: float) -> float:
     return took
 
 
-def _work(backup: Path, file: Path, line: object) -> None:
+def _work(backup: Path, file: Path, keys: list[EncryptionKey], line: object) -> None:
+    for key in keys:
+        register_key(key)
     line.send("begun")  # type: ignore[attr-defined]
     restore_backup(backup, file, now=datetime(2027, 6, 1))
     line.send("done")  # type: ignore[attr-defined]
 
 
-def test_a_restore_broken_off_at_any_moment_leaves_a_file_that_opens(demonstration: Path, tmp_path: Path) -> None:
+@pytest.mark.parametrize("kind", FILE_KINDS)
+def test_a_restore_broken_off_at_any_moment_leaves_a_file_that_opens(
+    demonstration: Path, tmp_path: Path, kind: str
+) -> None:
     chance, left = random.Random(9), {"today": 0, "yesterday": 0}
     file, backup = tmp_path / "amis.secretariat", tmp_path / "yesterday.secretariat"
     for copy, text in ((file, "today"), (backup, "yesterday")):
-        shutil.copy(demonstration, copy)
+        copy_as(demonstration, copy, kind)  # each under its own key
         _write(copy, text)
     today = file.read_bytes()
     whole = _restore(backup, file, 60)

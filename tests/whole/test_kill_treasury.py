@@ -21,6 +21,7 @@ from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import CancelPayment, RecordPayment
 from secretariat.features.finance.commands import SaveTransaction, SplitDraft
 from secretariat.features.finance.rules import AccountKind, PaymentMethod, PaymentReversal
+from tests.helpers.encrypted_files import encrypt_file
 from tests.helpers.random_kills import kill_during, open_with_fixed_clock
 from tests.helpers.services.accounting_sample import YEAR
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines, statement
@@ -141,6 +142,11 @@ def test_a_batch_is_accepted_with_all_its_payments_and_matches_or_not_at_all(mod
 
 def test_each_deposit_slip_is_whole_and_no_number_is_missing(model: Path) -> None:
     print("slips:", kill_during([_type, _deposit_slip, _unslip, _deposit_slip], model, KILLED))
+
+
+def test_payments_and_slips_in_an_encrypted_file_are_whole(model: Path) -> None:
+    encrypt_file(model)
+    print("encrypted:", kill_during([_accept, _type, _deposit_slip], model, KILLED))
 
 
 def test_an_expense_and_a_bounce_are_there_with_all_their_splits_or_not_at_all(model: Path) -> None:

@@ -19,7 +19,7 @@ from secretariat.db.change_journal import RowChange
 from secretariat.db.errors import WrongFileError
 from secretariat.db.migrate import get_head_revision, get_migrations_folder, list_revisions, needs_migration
 from secretariat.db.model_base import Base, Record
-from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.features.association.rules import MeetingKind
@@ -30,6 +30,7 @@ from secretariat.features.mail.rules import MessageState
 from secretariat.features.meetings.models import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Channel, PartyKind
+from tests.helpers.encrypted_files import FILE_KINDS, copy_as, encrypt_file
 from tests.helpers.revisions import FORMER_TABLES, create_at_revision
 from tests.helpers.whole.migrations import _insert
 
@@ -148,11 +149,12 @@ def test_the_tables_are_the_same_on_a_server(server: str) -> None:
     store.close()
 
 
+@pytest.mark.parametrize("kind", FILE_KINDS)
 def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
-    demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, kind: str
 ) -> None:
     file = tmp_path / "old.secretariat"
-    shutil.copy(demonstration, file)
+    copy_as(demonstration, file, kind)
     folder = tmp_path / "migrations"
     shutil.copytree(get_migrations_folder(), folder)
     (folder / "versions" / "9999_next.py").write_text(_next(), encoding="utf-8")
@@ -174,13 +176,15 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
     assert [str(copy) in note for note in after.pop("conversion_note")] == [True]
     assert after == before
     assert _contents(copy)["alembic_version"] == [(get_head_revision(),)]
+    assert read_file_key(copy) == store.key
 
 
+@pytest.mark.parametrize("kind", FILE_KINDS)
 def test_a_failed_upgrade_leaves_the_file_as_it_was(
-    demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, kind: str
 ) -> None:
     file = tmp_path / "old.secretariat"
-    shutil.copy(demonstration, file)
+    copy_as(demonstration, file, kind)
     folder = tmp_path / "migrations"
     shutil.copytree(get_migrations_folder(), folder)
     broken = _next() + '    raise RuntimeError("after the change")\n'
@@ -192,8 +196,9 @@ def test_a_failed_upgrade_leaves_the_file_as_it_was(
     assert _contents(file) == before
 
 
+@pytest.mark.parametrize("kind", FILE_KINDS)
 def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
-    demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, kind: str
 ) -> None:
     file = tmp_path / "first.secretariat"
     create_at_revision("0001", file, tmp_path, monkeypatch)
@@ -217,6 +222,8 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
         connection.execute("UPDATE main.meeting SET minutes_state = 'signed' WHERE minutes_state = 'approved'")
         connection.execute("PRAGMA user_version = 0")  # the first version sealed nothing
         connection.commit()
+    if kind == "encrypted":
+        encrypt_file(file)
     before = _contents(file)
     before["meeting"] = [tuple("approved" if cell == "signed" else cell for cell in row) for row in before["meeting"]]
     monkeypatch.undo()
