@@ -21,6 +21,7 @@ from secretariat.core.workstation_settings import Settings
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.encryption import KeyRequiredError
     from secretariat.core.progress import Progress
 
 
@@ -104,6 +105,17 @@ class CommandContext:
         """Close everything that the command opened, latest first."""
         while self._opened:
             self._opened.pop().close()
+
+
+def unlock_on_terminal(error: KeyRequiredError) -> bool:
+    """Take a missing key from the keyring or ask for its password, and return True; False without a terminal."""
+    from secretariat.core import key_storage
+
+    if sys.stdin is None or not sys.stdin.isatty() or not key_storage.has_password(error.identifier):
+        return False
+    if not key_storage.unlock_with_keyring(error.identifier):
+        key_storage.unlock_with_password(error.identifier, getpass.getpass(_("Your password") + " "))
+    return True
 
 
 def add_command_group(commands: Any, name: str, help_text: str) -> Any:

@@ -13,8 +13,9 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat import __version__
 from secretariat.cli import database_maintenance_and_undo
-from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError
+from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError, unlock_on_terminal
 from secretariat.cli.console import echo_error
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import OperationCancelledError, SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.registry import find_feature
@@ -115,8 +116,7 @@ def run(
         parser.print_usage(sys.stderr)
         return CommandResult(code=2)
     try:
-        _check_feature_enabled(context, arguments.run)
-        arguments.run(context, arguments)
+        _run_command(context, arguments)
     except NoDatabaseGivenError as error:
         echo_error(str(error))
         return CommandResult(code=2)
@@ -137,6 +137,21 @@ def run(
     finally:
         _close(context)
     return CommandResult(code=0, open_target=context.open_target, fill_target=context.fill_target)
+
+
+def _run_command(context: CommandContext, arguments: Any) -> None:
+    """Run a command, and again whenever it stopped at a protected file whose key the terminal could provide."""
+    unlocked: set[bytes] = set()
+    while True:
+        try:
+            _check_feature_enabled(context, arguments.run)
+            arguments.run(context, arguments)
+        except KeyRequiredError as error:
+            if error.identifier in unlocked or not unlock_on_terminal(error):
+                raise
+            unlocked.add(error.identifier)
+        else:
+            return
 
 
 def _check_feature_enabled(context: CommandContext, handler: Callable[..., object]) -> None:

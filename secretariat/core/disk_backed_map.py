@@ -10,6 +10,7 @@ from tempfile import TemporaryFile
 from threading import Lock
 from typing import TypeVar
 
+from secretariat.core.encryption import EncryptionKey, decrypt_bytes, encrypt_bytes, has_keys
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 
@@ -19,6 +20,7 @@ T = TypeVar("T")
 class DiskBackedMap(Mapping[int, T]):
     """Map integers to values pickled on disk. Reads return copies, so changed values must be stored again.
 
+    While a protected association is open, they are encrypted with a key that is never stored.
     Raises ``InfrastructureError`` if the disk is full.
     """
 
@@ -26,10 +28,11 @@ class DiskBackedMap(Mapping[int, T]):
         self._file = TemporaryFile(buffering=0)  # noqa: SIM115  # it lives as long as the values
         weakref.finalize(self, self._file.close)
         self._lock = Lock()
+        self._key = EncryptionKey.generate() if has_keys() else None
         self._extents: dict[int, tuple[int, int]] = {}
 
     def __setitem__(self, key: int, value: T) -> None:
-        data = pickle.dumps(value, pickle.HIGHEST_PROTOCOL)
+        data = encrypt_bytes(pickle.dumps(value, pickle.HIGHEST_PROTOCOL), self._key)
         with self._lock:
             offset, written = self._file.seek(0, os.SEEK_END), 0
             try:
@@ -46,7 +49,7 @@ class DiskBackedMap(Mapping[int, T]):
         with self._lock:
             self._file.seek(offset)
             data = self._file.read(size)
-        value: T = pickle.loads(data)  # safe: only this object writes to the file
+        value: T = pickle.loads(decrypt_bytes(data, self._key))  # safe: only this object writes to the file
         return value
 
     def __contains__(self, key: object) -> bool:

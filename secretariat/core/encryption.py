@@ -56,7 +56,7 @@ class EncryptionKey:
     @classmethod
     def parse(cls, text: str) -> EncryptionKey:
         """Read a key as printed, whatever its case and separators. Raises ``UserError`` for a typing mistake."""
-        symbols = re.sub(r"[\W_]", "", text).upper().translate(_LOOKALIKES)
+        symbols = normalize_key_text(text)
         if len(symbols) == _KEY_LENGTH and set(symbols) <= set(_ALPHABET):
             number = sum(_ALPHABET.index(symbol) << 5 * place for place, symbol in enumerate(reversed(symbols)))
             key = cls((number >> _CHECK_BITS).to_bytes(_SECRET_SIZE))
@@ -84,6 +84,11 @@ class EncryptionKey:
 
     def _derive(self, purpose: bytes) -> bytes:
         return hmac.digest(self.secret, purpose, hashlib.sha256)
+
+
+def normalize_key_text(text: str) -> str:
+    """Return the symbols of a key or of a part of it, whatever the case, separators and lookalike letters typed."""
+    return re.sub(r"[\W_]", "", text).upper().translate(_LOOKALIKES)
 
 
 _keys: dict[bytes, EncryptionKey] = {}

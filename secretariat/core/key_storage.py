@@ -32,6 +32,7 @@ MIN_PASSWORD_LENGTH = 10
 _SCRYPT_COST = 2**17  # OWASP's advice: 128 MB and a few tenths of a second
 _SALT_SIZE, _NONCE_SIZE = 16, 12
 _KEYRING_SERVICE = "secretariat:key"
+_NO_KEYRING = N_("This computer has no safe place to remember a password. Untick the box to continue.")
 
 _Entry = dict[str, Any]
 
@@ -134,17 +135,21 @@ def set_key_remembered(key: EncryptionKey, is_remembered: bool) -> None:
             keyring.delete_password(_KEYRING_SERVICE, holder.hex())
         return
     try:
-        backend = keyring.get_keyring()
-        # A chain of backends writes to its first. Those below priority 1 keep secrets in plain files, or nowhere.
-        backend = next(iter(getattr(backend, "backends", ())), backend)
-        if backend.priority < 1:
-            raise LookupError(backend.name)
-        backend.set_password(_KEYRING_SERVICE, holder.hex(), find_key(holder).text)
-    except Exception as error:
-        raise UserError(
-            N_("This computer has no safe place to remember a password. Untick the box to continue.")
-        ) from error
+        find_keyring().set_password(_KEYRING_SERVICE, holder.hex(), find_key(holder).text)
+    except Exception as error:  # each backend has its own errors
+        raise UserError(_NO_KEYRING) from error
     _update_entry(holder, is_remembered=True)
+
+
+def find_keyring() -> Any:
+    """Return the system's keyring. Raises ``UserError`` if there is none, or only one that writes a plain file."""
+    import keyring
+
+    backend = keyring.get_keyring()
+    backend = next(iter(getattr(backend, "backends", ())), backend)  # a chain of backends writes to its first
+    if backend.priority < 1 or type(backend).__module__.startswith("keyrings.alt"):
+        raise UserError(_NO_KEYRING)
+    return backend
 
 
 def retire_older_keys(key: EncryptionKey, association: str) -> None:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import faulthandler
 import logging
+from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
@@ -34,6 +36,37 @@ class _LazyFileHandler(logging.Handler):
         super().close()
 
 
+class _PrivateFormatter(logging.Formatter):
+    """Leave out values and the messages of exceptions while a protected association is open, as they may quote it."""
+
+    def format(self, record: logging.LogRecord) -> str:
+        from secretariat.core.encryption import has_keys
+
+        if has_keys():
+            error = record.exc_info[1] if record.exc_info else None
+            hidden: dict[str, Any] = {"args": None, "exc_info": None, "exc_text": _format_locations(error)}
+            record = logging.makeLogRecord(vars(record) | hidden)
+        return super().format(record)
+
+
+def _format_locations(error: BaseException | None) -> str:
+    """Format the traceback and the type of an exception and of its causes, latest first."""
+    import traceback
+
+    chain: list[BaseException] = []
+    while error is not None and error not in chain:
+        chain.append(error)
+        error = error.__cause__ or error.__context__
+    return "\n".join("".join(traceback.format_tb(cause.__traceback__)) + type(cause).__name__ for cause in chain)
+
+
+def clear_logs() -> None:
+    """Empty the log files, whose old errors may quote an association that is now protected."""
+    for file in logs_folder().glob("secretariat.log*"):
+        with suppress(OSError):
+            file.write_bytes(b"")  # Windows cannot delete the file that the handler has open
+
+
 def start_logging() -> None:
     """Log to a rotating file and enable the crash log; without a writable folder, discard the records."""
     root = logging.getLogger("secretariat")
@@ -46,5 +79,5 @@ def start_logging() -> None:
         faulthandler.enable(open(folder / "crash.log", "a", encoding="utf-8"))  # noqa: SIM115 (kept open for the crash)
     except (OSError, InfrastructureError):
         handler = logging.NullHandler()
-    handler.setFormatter(logging.Formatter("%(asctime)s %(levelname)s %(name)s %(message)s"))
+    handler.setFormatter(_PrivateFormatter("%(asctime)s %(levelname)s %(name)s %(message)s"))
     root.addHandler(handler)

@@ -10,6 +10,7 @@ import os
 import shutil
 import sys
 import threading
+from collections.abc import Iterator
 from pathlib import Path
 from uuid import uuid4
 
@@ -38,6 +39,15 @@ def ensure_private_temp_folder(name: str) -> Path:
     with contextlib.suppress(OSError):
         folder.chmod(0o700)
     return folder
+
+
+@contextlib.contextmanager
+def make_temp_folder() -> Iterator[Path]:
+    """Yield a private folder that is deleted after the block, or by the next process if this one is killed."""
+    from tempfile import TemporaryDirectory
+
+    with TemporaryDirectory(prefix="secretariat-") as folder:
+        yield register_temp_path(Path(folder))
 
 
 def remove_stale_temp_files() -> None:

@@ -8,12 +8,12 @@ from functools import lru_cache
 from io import BytesIO
 from itertools import chain
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from threading import Lock
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox, transform_in_sandbox
+from secretariat.core.tempfiles import make_temp_folder
 from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 
 A4 = (595.276, 841.89)
@@ -57,8 +57,8 @@ def write_with_enclosures(
     if not any(enclosures):
         write(target, record_pages)
         return
-    with TemporaryDirectory(prefix="secretariat-") as folder:
-        file = Path(folder) / "letters.pdf"
+    with make_temp_folder() as folder:
+        file = folder / "letters.pdf"
         write(file, record_pages)
         insert_enclosures(file, pages, enclosures, on_recto=on_recto)
         with open_pdf_output(target) as output, file.open("rb") as content:

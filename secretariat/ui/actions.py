@@ -10,6 +10,7 @@ from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 from shiboken6 import isValid
 
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, ReopenRequiredError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
@@ -90,6 +91,9 @@ class _RetryableAction:
             self._end_submission()
             if self._on_refused is not None and self._has_listener():
                 self._on_refused(error)
+            elif isinstance(error, KeyRequiredError):
+                if self._context.ask_key(error):
+                    self.start()
             else:
                 self._context.notify(str(error), kind="refused")
         elif isinstance(error, InfrastructureError):
@@ -122,7 +126,8 @@ def act(
     An ``InfrastructureError`` is shown with a retry button; an unexpected error goes to ``sys.excepthook``.
 
     Args:
-        on_refused: Receives a ``UserError``, which is otherwise shown in the notice bar.
+        on_refused: Receives a ``UserError``, which is otherwise shown in the notice bar. Without it, a missing key
+            is asked for and the work runs again.
         lane: Thread pool to use.
         title: Shown with the progress of a long action.
         owner: The callbacks are skipped once this object is destroyed.

@@ -19,6 +19,7 @@ from secretariat.ui.theme import Theme
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.encryption import KeyRequiredError
 
 T = TypeVar("T")
 
@@ -107,6 +108,7 @@ class UiContext:
     ask_open: Callable[..., Path | None] = _ask_open
     ask_save: Callable[..., Path | None] = _ask_save
     ask: Callable[..., bool] = _ask
+    ask_key: Callable[[KeyRequiredError], bool] = lambda _error: False
     go_to: Callable[[Route], None] = lambda _route: None
     _shared: dict[object, Any] = field(default_factory=dict, init=False, repr=False)
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from secretariat.core.atomic_write import replace_file
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, decrypt_bytes, encrypt_bytes
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import drafts_folder
@@ -26,13 +27,16 @@ class FormDrafts:
         self._drafts = dict(initial or {})
         self._persist = persist
 
-    def use_file(self, file: Path) -> None:
-        """Load the drafts from a file and save all later changes to it.
+    def use_file(self, file: Path, key: EncryptionKey | None = None) -> None:
+        """Load the drafts from a file and save all later changes to it, encrypted if there is a key.
 
-        Each association has its own file, so that drafts are neither lost nor mixed.
+        Each association has its own file, so that drafts are neither lost nor mixed. It is rewritten at once, as
+        the association's key may have changed.
         """
         self._drafts = _read(file)
-        self._persist = lambda drafts: _write(file, drafts)
+        self._persist = lambda drafts: _write(file, drafts, key)
+        if self._drafts:
+            self._persist_all()
 
     def get(self, name: str) -> Draft | None:
         """Return a copy of the named draft, or None."""
@@ -70,14 +74,14 @@ def drafts_file(target: str) -> Path:
 
 def _read(file: Path) -> dict[str, Draft]:
     try:
-        data = json.loads(file.read_text(encoding="utf-8"))
-    except (OSError, ValueError):
+        data = json.loads(decrypt_bytes(file.read_bytes()))
+    except (OSError, ValueError, KeyRequiredError):
         return {}
     drafts = data.items() if isinstance(data, dict) else ()
     return {str(name): draft for name, draft in drafts if isinstance(draft, dict)}
 
 
-def _write(file: Path, drafts: dict[str, Draft]) -> None:
+def _write(file: Path, drafts: dict[str, Draft], key: EncryptionKey | None) -> None:
     # Ignore failures: the input is still on the screen.
     with suppress(OSError, InfrastructureError):
         if not drafts:
@@ -86,5 +90,5 @@ def _write(file: Path, drafts: dict[str, Draft]) -> None:
         ensure_folder(file.parent)
         partial = file.with_suffix(".new")
         partial.touch(mode=0o600)
-        partial.write_text(json.dumps(drafts, ensure_ascii=False), encoding="utf-8")
+        partial.write_bytes(encrypt_bytes(json.dumps(drafts, ensure_ascii=False).encode(), key))
         replace_file(partial, file)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
 from PySide6.QtCore import QObject, QRectF, QSize, QSizeF
@@ -19,6 +18,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.untrusted_files import write_untrusted_file
+from secretariat.core.tempfiles import make_temp_folder
 from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
@@ -94,8 +94,8 @@ def preview_print(
     window = find_parent_window(owner)
 
     def write(progress: Progress) -> bytes:
-        with TemporaryDirectory() as folder:
-            target = Path(folder) / "print.pdf"
+        with make_temp_folder() as folder:
+            target = folder / "print.pdf"
             work(target, progress)
             return target.read_bytes()
 

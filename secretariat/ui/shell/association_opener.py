@@ -14,6 +14,7 @@ from shiboken6 import isValid
 
 from secretariat.core.atomic_write import build_write_error
 from secretariat.core.credentials import save_password
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import InfrastructureError, ReopenRequiredError, SecretariatError, UserError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX, MEMBER_LIST_PATTERNS
 from secretariat.core.i18n import _
@@ -148,7 +149,10 @@ class AssociationOpener(QObject):
         """Offer what the reason calls for: a repair, a look at a copy, a password."""
         from secretariat.ui.dialogs.confirmation_and_password import ask_password
 
-        if isinstance(error, _RepairableFileError):
+        if isinstance(error, KeyRequiredError):
+            if self._window.ask_key(error, Path(target).name):
+                self.open_target(target)
+        elif isinstance(error, _RepairableFileError):
             from secretariat.ui.shell.database_recovery import offer_repair
 
             offer_repair(self._window, Path(target))
@@ -346,7 +350,13 @@ class AssociationOpener(QObject):
 
             open_backup_viewer(self._window, opened, banner_text, file if is_usable else None)
 
-        act(self._window.context, work, on_done=on_done, on_refused=self._show_error, title=_("Opening"), owner=self)
+        def on_error(error: UserError) -> None:
+            if not isinstance(error, KeyRequiredError):
+                self._show_error(error)
+            elif self._window.ask_key(error, file.name):
+                self.open_read_only_copy(file, banner_text, is_usable=is_usable)
+
+        act(self._window.context, work, on_done=on_done, on_refused=on_error, title=_("Opening"), owner=self)
 
     def restore(self, backup: Path) -> None:
         """Replace the open database file with a backup, then reopen it."""
@@ -355,6 +365,10 @@ class AssociationOpener(QObject):
         if app is None or app.store.file is None or app.store.is_read_only:
             return
         file = app.store.file
+        from secretariat.ui.shell.unlock import unlock_file
+
+        if not unlock_file(window, backup):
+            return
 
         def work(_progress: Progress) -> Path | SecretariatError:
             from secretariat.db.backup_restore import restore_backup, stage_backup
@@ -461,6 +475,10 @@ class AssociationOpener(QObject):
             from secretariat.ui.shell.upgrade_banner import show_upgrade_banner
 
             show_upgrade_banner(window, opened.upgrade_notice)
+        if opened.app.store.key is not None:
+            from secretariat.ui.shell.protection import follow_opened_key
+
+            follow_opened_key(window)
 
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
         """Say that the file was altered, can only be read, or (once) is in a synchronised or network folder."""

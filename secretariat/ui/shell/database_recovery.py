@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject
 
 from secretariat.core import locale_formatting
+from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import SecretariatError
 from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import _, ngettext
@@ -36,10 +37,10 @@ def offer_repair(window: Any, file: Path) -> None:
     if is_open:
         window.leave_association()
 
-    def work(_progress: Progress) -> RepairResult | SecretariatError:
+    def work(_progress: Progress, is_retry: bool = False) -> RepairResult | SecretariatError:
         from secretariat.db.repair import repair_file
 
-        if is_open:
+        if is_open and not is_retry:
             app.close_without_backup()
         try:
             return repair_file(file, now=window.context.to_local_time(datetime.now(UTC)))
@@ -47,6 +48,9 @@ def offer_repair(window: Any, file: Path) -> None:
             return error
 
     def on_done(repaired: RepairResult | SecretariatError) -> None:
+        if isinstance(repaired, KeyRequiredError) and window.ask_key(repaired, file.name):
+            act(window.context, partial(work, is_retry=True), on_done=on_done, title=_("Repairing"), owner=window)
+            return
         if isinstance(repaired, SecretariatError):
             message, is_certain = str(repaired), False
         else:

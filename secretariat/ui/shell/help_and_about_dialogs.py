@@ -46,6 +46,7 @@ PAGES = (
     ("roles", N_("Users and roles"), "usercheck"),
     ("sharing", N_("Working together"), "people"),
     ("backups", N_("Backups"), "download"),
+    ("password", N_("Password"), "lock"),
     ("keys", N_("Keys"), "key"),
 )
 _FEATURE_PASSAGE = re.compile(r"<!-- (\w+) -->\n?(.*?)<!-- /\1 -->", re.DOTALL)

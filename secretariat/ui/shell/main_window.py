@@ -28,6 +28,7 @@ from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_
 
 if TYPE_CHECKING:
     from secretariat.application import Application
+    from secretariat.core.encryption import KeyRequiredError
     from secretariat.core.errors import UserError
     from secretariat.core.routes import Route
     from secretariat.hookspecs.window import Menu, SearchHost
@@ -89,7 +90,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         from secretariat.ui.shell.association_opener import AssociationOpener
 
         self.context = make_context(self, self.theme, None, self.settings)
-        self.context.go_to = self.go_to
+        self.context.go_to, self.context.ask_key = self.go_to, self.ask_key
         self.opening = AssociationOpener(self, *self._openers)
         self.setAcceptDrops(True)
         self._watch = QTimer(self)
@@ -175,7 +176,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             # it concerns the previous file, but its action would affect this one
             self.overlay.notice.dismiss()
         self.context.app = app
-        self.context.drafts.use_file(drafts_file(app.store.target))
+        self.context.drafts.use_file(drafts_file(app.store.target), app.store.key)
         app.changes.subscribe(self.context.feed.post)
         self._destroy_pages()
         self.header.show()
@@ -235,7 +236,25 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.opening.create_association()
 
     def close_association(self) -> None:
-        self.opening.close_current(then=self.show_welcome)
+        self.opening.close_current(then=self._lock_and_show_welcome)
+
+    def _lock_and_show_welcome(self) -> None:
+        from secretariat.core.encryption import forget_keys
+
+        if not self.looks:  # a backup that is still shown needs its key
+            forget_keys()
+        self.show_welcome()
+
+    def ask_key(self, error: KeyRequiredError, name: str = "") -> bool:
+        """Ask for the password or the recovery sheet, and return whether the key is now known."""
+        from secretariat.ui.shell.unlock import ask_key
+
+        return ask_key(self, error, name)
+
+    def show_protection(self) -> None:
+        from secretariat.ui.shell.protection import show_protection
+
+        show_protection(self)
 
     # Routes and dialogs
 
@@ -340,6 +359,12 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 _("S&hare through a folder…"),
                 self.show_sharing,
                 keywords=_("onedrive dropbox nextcloud network stick together several computers synchronise"),
+            ),
+            MenuAction(
+                "show_protection",
+                _("Protect &with a password…"),
+                self.show_protection,
+                keywords=_("encrypt change key recovery sheet security theft"),
             ),
             *self._list_feature_actions(Menu.FILE),
             MenuAction(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QSize
@@ -13,6 +14,7 @@ from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_ke
 from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
+from secretariat.db.raw_sqlite import read_file_key
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
@@ -175,7 +177,7 @@ class UnlockDialog(KeyStepsDialog):
         self.begin_step()
         self.add_password("password", _("Your password"))
         self.add_remember_box()
-        self.forgotten_button = button(_("Forgotten password"), "ghost", compact=True, on=self._on_forgotten)
+        self.forgotten_button = button(_("Forgotten password"), "link", on=self._on_forgotten)
         self.add_buttons(self.forgotten_button)
         self.show_step(_("Open"), self._check_password)
 
@@ -222,3 +224,12 @@ def ask_key(window: Any, error: KeyRequiredError, name: str = "") -> bool:
     Shows no dialog if the system keyring has the key. ``name`` is that of the file, if known.
     """
     return key_storage.unlock_with_keyring(error.identifier) or UnlockDialog(window, error.identifier, name).run()
+
+
+def unlock_file(window: Any, file: Path) -> bool:
+    """Ask for the key of a file if it is missing, before work that cannot simply be tried again; False if cancelled."""
+    try:
+        read_file_key(file)
+    except KeyRequiredError as error:
+        return ask_key(window, error, file.name)
+    return True

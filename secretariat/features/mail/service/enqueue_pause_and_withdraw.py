@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-import pickle
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
-from tempfile import TemporaryFile
-from typing import IO, Any
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import ColumnElement, case, func, select, update
 
+from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
@@ -70,26 +69,25 @@ class EnqueueActions(OutboxBase):
         Messages are first spooled to a temporary file, so that generating them neither fills the memory nor holds the
         write lock.
         """
-        with TemporaryFile() as spool:
-            count = _spool_messages(command, spool, progress)
-            spool.seek(0)
-            with self._store.write(N_("“{title}” given to the outbox"), title=command.title) as unit:
-                held_until = unit.now + timedelta(seconds=command.held_s)
-                mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
-                mailing.created_by, mailing.seat, mailing.written_in = (
-                    unit.actor,
-                    unit.workstation,
-                    self._get_file_identity(),
-                )
-                unit.add(mailing)
-                for kind in find_mailing_kinds(mailing.kind):
-                    kind.on_queued(unit, mailing, command.stamp)
-                for start in range(0, count, _INSERT_BATCH_SIZE):
-                    block = [pickle.load(spool) for _index in range(start, min(count, start + _INSERT_BATCH_SIZE))]
-                    _insert_messages(unit, mailing.id, block)
-                _withdraw_superseded(unit, mailing)
-                unit.set_undo_handler(WITHDRAW_ACTION, id=mailing.id)
-                return mailing.id
+        spool = _spool_messages(command, progress)
+        count = len(spool)
+        with self._store.write(N_("“{title}” given to the outbox"), title=command.title) as unit:
+            held_until = unit.now + timedelta(seconds=command.held_s)
+            mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
+            mailing.created_by, mailing.seat, mailing.written_in = (
+                unit.actor,
+                unit.workstation,
+                self._get_file_identity(),
+            )
+            unit.add(mailing)
+            for kind in find_mailing_kinds(mailing.kind):
+                kind.on_queued(unit, mailing, command.stamp)
+            for start in range(0, count, _INSERT_BATCH_SIZE):
+                block = [spool[index] for index in range(start, min(count, start + _INSERT_BATCH_SIZE))]
+                _insert_messages(unit, mailing.id, block)
+            _withdraw_superseded(unit, mailing)
+            unit.set_undo_handler(WITHDRAW_ACTION, id=mailing.id)
+            return mailing.id
 
     def withdraw(self, mailing_id: int) -> str:
         """Undo the queueing of a mailing and return the label of the undone action.
@@ -226,9 +224,9 @@ def guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
         )
 
 
-def _spool_messages(command: QueueMailing, spool: IO[bytes], progress: Progress | None) -> int:
-    """Write the packed messages to a temporary file and return their count."""
-    packer, count, reply = BlobPacker(), 0, ""
+def _spool_messages(command: QueueMailing, progress: Progress | None) -> DiskBackedMap[Any]:
+    """Write the packed messages to a temporary file, numbered from 0."""
+    packer, spool, reply = BlobPacker(), DiskBackedMap[Any](), ""
     can_send = False
     for message in command.messages:
         reply = _predict_rejection(message)
@@ -238,15 +236,14 @@ def _spool_messages(command: QueueMailing, spool: IO[bytes], progress: Progress 
             _pack_parts(member_message, packer, new_pieces, with_files=reply != TOO_LARGE_REPLY)
             for member_message in (message, *message.also_for)
         ]
-        pickle.dump((_build_rows(message, command.sender, reply), files, new_pieces), spool)
-        count += 1
+        spool[len(spool)] = _build_rows(message, command.sender, reply), files, new_pieces
         if progress is not None:
-            progress.update(count, 0, _("Writing the messages"))
-    if not count:
+            progress.update(len(spool), 0, _("Writing the messages"))
+    if not spool:
         raise NothingToSendError(N_("Choose at least one person."))
     if not can_send:
         raise NothingToSendError(N_("Nothing can leave: {reason}."), reason=_(classify_bounce(reply).label).lower())
-    return count
+    return spool
 
 
 def _predict_rejection(message: OutgoingMessage) -> str:

@@ -415,12 +415,18 @@ class MailComposerPage(BaseComposerPage):
         self.show_senders()
         self.refresh_summary()
 
+    @cached_property
+    def _signer_state(self) -> dict[str, Any]:
+        """Return where chosen signatories are kept: in the settings, but in memory for a protected association."""
+        state: dict[str, Any] = self.context.settings.ui if self.context.opened.store.key is None else {}
+        return state
+
     def apply_saved_signer(self, text: Correspondence) -> Correspondence:
         """Return the text with the signatory last chosen for its kind at this workstation, and show that choice.
 
         The choice made for a quick message holds for that message only.
         """
-        saved_name = self.context.settings.ui.get(_SIGNERS, {}).get(text.kind, "")
+        saved_name = self._signer_state.get(_SIGNERS, {}).get(text.kind, "")
         name = self._quick_signer if text.is_quick_message else saved_name
         self.options.show_signers(text.list_signer_choices(), name)
         return text.with_sole_signer(name)
@@ -431,7 +437,7 @@ class MailComposerPage(BaseComposerPage):
             self._quick_signer = name
             self.reload()
         elif self.correspondence is not None:
-            settings.ui[_SIGNERS] = {**settings.ui.get(_SIGNERS, {}), self.correspondence.kind: name}
+            self._signer_state.setdefault(_SIGNERS, {})[self.correspondence.kind] = name
             settings.save()
             self.reload()
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -507,8 +508,13 @@ class ComposerSendActions(QObject):
                 held_s=SEND_DELAY_S,
                 progress=progress,
             )
+            content = b""
+            if pages is not None:
+                content = pages.read_bytes()
+                with suppress(OSError):  # the preview works from memory, and the letters carry addresses
+                    pages.unlink()
             drafts = app.draft_files.write(mailing_id, folder, progress) if folder is not None else []
-            return drafts, mailing_id, pages.read_bytes() if pages is not None else b""
+            return drafts, mailing_id, content
 
         def on_done(result: tuple[list[Path], int, bytes]) -> None:
             self._on_queued(text.mailing_title, emails, letters, *result)
