@@ -10,6 +10,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
+from secretariat.core.encryption import EncryptionKey
 from secretariat.core.routes import MembersImportRoute, StatutesRoute
 from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
 from secretariat.features.dues.commands import RecordPayment
@@ -79,7 +80,9 @@ from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.shell.help_and_about_dialogs import AboutDialog, HelpDialog
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
+from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
 from secretariat.ui.shell.settings.dialog import SettingsDialog
+from secretariat.ui.shell.unlock import UnlockDialog
 from tests.helpers.discovery import (
     UI,
     find_subclasses,
@@ -224,6 +227,9 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         lambda window: ConfirmationDialog(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")
     ),
     PasswordDialog: opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
+    UnlockDialog: opened_by(lambda window: UnlockDialog(window, bytes(16), "club.secretariat")),
+    NewKeyDialog: lambda window: window.show_protection(),
+    ProtectionDialog: opened_by(lambda window: ProtectionDialog(window, EncryptionKey.generate())),
     BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
     SettingsDialog: lambda window: window.show_settings(),
     ErasureDialog: lambda window: open_erasure_dialog(

@@ -98,7 +98,7 @@ class NewKeyDialog(KeyStepsDialog):
         self.key_label = label(self._key.text, "title")
         self.key_label.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.form.add_widget(self.key_label)
-        self.print_button = button(_("Print the sheet…"), icon="printer", on=self._print_sheet)
+        self.print_button = button(_("Print the recovery sheet…"), icon="printer", on=self._print_sheet)
         self.save_button = button(_("Save as…"), icon="download", on=self._save_sheet)
         self.add_buttons(self.print_button, self.save_button)
         advice = _(

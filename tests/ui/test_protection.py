@@ -1,0 +1,309 @@
+"""Protecting an association with a password, and opening it afterwards, in the real window."""
+
+from __future__ import annotations
+
+import getpass
+import shutil
+import sys
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pypdfium2
+import pytest
+from PySide6.QtWidgets import QLabel
+from pytestqt.qtbot import QtBot
+from sqlalchemy import select
+
+from secretariat.core import key_storage
+from secretariat.core.encryption import EncryptionKey, forget_keys
+from secretariat.core.i18n import N_
+from secretariat.core.user_dirs import keys_folder, logs_folder
+from secretariat.db.backup import list_backups, make_backup
+from secretariat.db.backup_mirror import set_backup_mirror, sync_backup_mirror
+from secretariat.db.errors import ReadOnlyError
+from secretariat.features.association.models import Association
+from secretariat.features.members.models import Party
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
+from secretariat.ui.shell.unlock import KeyStepsDialog, UnlockDialog
+from tests.helpers.cli.runner import Run
+from tests.helpers.protection import PASSWORD, find_readable_files, quick_passwords  # noqa: F401
+from tests.helpers.ui.members_sample import type_in
+from tests.helpers.ui.windows import settle
+
+pytestmark = pytest.mark.usefixtures("quick_passwords")
+OTHER_PASSWORD = "un autre mot de passe"
+Script = Callable[[UnlockDialog], object]
+
+
+@pytest.fixture
+def unlocking(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> list[Script]:
+    """Return a list of what the user does in each of the next unlock dialogs; one dialog more fails the test."""
+    scripts: list[Script] = []
+
+    def run(dialog: UnlockDialog) -> int:
+        dialog.show()
+        scripts.pop(0)(dialog)
+        assert not dialog.isVisible()
+        return dialog.result()
+
+    monkeypatch.setattr(UnlockDialog, "exec", run)
+    window.context.ask = lambda *_question, **_options: True
+    return scripts
+
+
+def fill(dialog: KeyStepsDialog, qtbot: QtBot, **values: str) -> None:
+    """Fill the fields of a step, press its main button and wait for its job."""
+    for name, text in values.items():
+        control: Any = dialog.form.fields[name].control
+        control.setText(text)
+    dialog.submit()
+    qtbot.waitUntil(lambda: not dialog._is_busy)
+
+
+def find_dialog(window: MainWindow, kind: type[KeyStepsDialog]) -> Any:
+    return next(dialog for dialog in window.findChildren(kind) if dialog.isVisible())
+
+
+def make_key(window: MainWindow, qtbot: QtBot, password: str = PASSWORD) -> EncryptionKey:
+    """Go through the three steps of the open dialog, copying the key by hand."""
+    dialog = find_dialog(window, NewKeyDialog)
+    fill(dialog, qtbot, password=password, again=password)
+    text = dialog.key_label.text()
+    fill(dialog, qtbot)
+    fill(dialog, qtbot, key=text.lower().replace("-", " "))
+    settle(window)
+    assert window.context.opened.store.key == EncryptionKey.parse(text)
+    return EncryptionKey.parse(text)
+
+
+def protect(window: MainWindow, qtbot: QtBot) -> EncryptionKey:
+    window.menus.actions["show_protection"].trigger()
+    return make_key(window, qtbot)
+
+
+def close(window: MainWindow, qtbot: QtBot) -> Path:
+    file = window.context.opened.store.file
+    window.close_association()
+    settle(window)
+    qtbot.waitUntil(lambda: "welcome" in window._pages)
+    assert file is not None
+    return file
+
+
+def type_new_member(window: MainWindow, qtbot: QtBot, name: str) -> None:
+    window.show_tab("members")
+    settle(window)
+    window.new_record()
+    settle(window)
+    page: Any = window.page("members")
+    type_in(page, "name", name, qtbot)
+    window._save_drafts()
+
+
+@pytest.mark.smoke
+@pytest.mark.usefixtures("unlocking")
+def test_no_file_holds_a_name_address_or_iban_after_encryption(
+    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for folder in (home / "temp", home / "stick", logs_folder()):
+        folder.mkdir(parents=True, exist_ok=True)
+    monkeypatch.setattr(tempfile, "tempdir", str(home / "temp"))
+    app, file = opened.context.opened, home / "demo.secretariat"
+    with app.store.read() as unit:
+        parties = unit.session.execute(select(Party.name, Party.street, Party.email, Party.iban)).all()
+        iban = unit.session.scalar(select(Association.iban))
+    assert iban
+    # The settings hold the name of this computer's own user.
+    secrets = {text for party in parties for text in party if len(text) > 8} - {opened.settings.actor}
+    secrets |= {iban, "Brasserie du canal", "Fromagerie du port"}
+    set_backup_mirror(file, home / "stick")
+    make_backup(file, now=app.clock.now(), member_count=40, is_manual=True)
+    sync_backup_mirror(file)
+    (logs_folder() / "secretariat.log").write_text(f"ValueError: {iban}")
+    opened.settings.ui["signers"] = {"reminder": parties[0].name}
+    opened.settings.save()
+    type_new_member(opened, qtbot, "Brasserie du canal")
+    readable = find_readable_files(home, secrets)
+    for place in ("demo.secretariat", "stick/", "seat/backups/", "seat/drafts/", "seat/logs/", "seat/settings.toml"):
+        assert any(path.startswith(place) for path in readable), place
+
+    key = protect(opened, qtbot)
+    secrets |= {key.text, key.secret.hex(), PASSWORD}
+    assert find_readable_files(home, secrets) == set()
+    assert "Brasserie du canal" in str([opened.context.drafts.get(name) for name in opened.context.drafts.names()])
+    type_new_member(opened, qtbot, "Fromagerie du port")
+    assert list((home / "seat" / "drafts").iterdir())
+    assert find_readable_files(home, secrets) == set()
+    close(opened, qtbot)
+    assert list((home / "stick").rglob("*.secretariat"))
+    assert find_readable_files(home, secrets) == set()
+
+
+def test_nothing_is_stored_or_encrypted_until_the_sheet_is_typed_back(
+    opened: MainWindow, home: Path, qtbot: QtBot
+) -> None:
+    opened.show_protection()
+    dialog = find_dialog(opened, NewKeyDialog)
+    fill(dialog, qtbot, password="court", again="autre")
+    assert dialog.form.invalid_keys() == ("password", "again")
+    dialog.remember_box.setChecked(True)
+    fill(dialog, qtbot, password=PASSWORD, again=PASSWORD)
+    assert "Décochez" in dialog.problem.text()  # tests have no keyring
+    dialog.remember_box.setChecked(False)
+    fill(dialog, qtbot)
+    text = dialog.key_label.text()
+    opened.context.ask_save = lambda *_arguments: home / "fiche.pdf"
+    dialog.save_button.click()
+    settle(opened)
+    with pypdfium2.PdfDocument(home / "fiche.pdf") as sheet:
+        (printed,) = (page.get_textpage().get_text_range() for page in sheet)
+    assert text in printed
+    assert opened.context.opened.association.detail().name in printed
+    fill(dialog, qtbot)
+    assert not [shown for shown in dialog.findChildren(QLabel) if shown.isVisible() and text in shown.text()]
+    fill(dialog, qtbot, first=text[:4], last="UUUU")
+    assert dialog.form.invalid_keys() == ("last",)
+    dialog.reject()
+    settle(opened)
+    assert opened.context.opened.store.key is None
+    assert not keys_folder().exists()
+
+
+def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgotten_password(
+    opened: MainWindow, unlocking: list[Script], qtbot: QtBot
+) -> None:
+    key = protect(opened, qtbot)
+    file = close(opened, qtbot)
+    before = {path: path.read_bytes() for path in (file, *keys_folder().iterdir())}
+
+    def fail(dialog: UnlockDialog) -> None:
+        fill(dialog, qtbot, password=OTHER_PASSWORD)
+        assert "n’est pas le bon" in dialog.problem.text()
+        dialog.forgotten_button.click()
+        fill(dialog, qtbot, key=key.text[:-2])
+        assert "faute de frappe" in dialog.problem.text()
+        fill(dialog, qtbot, key=EncryptionKey.generate().text)
+        assert "n’ouvre pas ce fichier" in dialog.problem.text()
+        dialog.reject()
+
+    unlocking.append(fail)
+    opened.opening.open_at_startup(None)
+    settle(opened)
+    assert (unlocking, opened.context.app) == ([], None)
+    assert opened.stack.currentWidget() is opened._pages["welcome"]
+    assert {path: path.read_bytes() for path in before} == before
+
+    def recover(dialog: UnlockDialog) -> None:
+        dialog.forgotten_button.click()
+        fill(dialog, qtbot, key=key.text)
+        fill(dialog, qtbot, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
+
+    for script in (recover, lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD)):
+        unlocking.append(script)
+        opened.open_target(str(file))
+        settle(opened)
+        assert (unlocking, opened.context.opened.store.key) == ([], key)
+        close(opened, qtbot)
+
+
+def test_another_computer_asks_for_the_sheet_and_offers_once_to_protect_its_backups(
+    opened: MainWindow, unlocking: list[Script], qtbot: QtBot
+) -> None:
+    questions: list[str] = []
+    opened.context.ask = lambda _parent, title, *_text, **_options: bool(questions.append(title))
+    make_backup(Path(opened.context.opened.store.target), now=opened.context.opened.clock.now(), member_count=40)
+    key = protect(opened, qtbot)
+    file = close(opened, qtbot)
+    shutil.rmtree(keys_folder())
+    questions.clear()
+
+    def use_sheet(dialog: UnlockDialog) -> None:
+        fill(dialog, qtbot, key=key.text)
+        fill(dialog, qtbot, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
+
+    for script in (use_sheet, lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD)):
+        unlocking.append(script)
+        opened.open_target(str(file))
+        settle(opened)
+        close(opened, qtbot)
+    assert (unlocking, len(questions)) == ([], 1)
+
+
+def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backup(
+    opened: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot
+) -> None:
+    former = protect(opened, qtbot)
+    app = opened.context.opened
+    backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40).path
+    kept = Path(shutil.copy(backup, home / "ancienne.secretariat"))
+    opened.show_protection()
+    find_dialog(opened, ProtectionDialog).new_key_button.click()
+    key = make_key(opened, qtbot, OTHER_PASSWORD)
+    file = close(opened, qtbot)
+    assert key != former
+    assert {backup.path.read_bytes()[:16] for backup in list_backups(file)} == {key.identifier}
+    unlocking.append(lambda dialog: fill(dialog, qtbot, password=OTHER_PASSWORD))
+    opened.open_target(str(file))
+    settle(opened)
+    opened.opening.restore(kept)
+    settle(opened)
+    assert list(home.glob("demo-avant-restauration-*"))
+    assert opened.context.opened.store.key == key
+
+
+def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
+    opened: MainWindow, unlocking: list[Script], qtbot: QtBot
+) -> None:
+    protect(opened, qtbot)
+    backup = list_backups(Path(opened.context.opened.store.target))
+    file = close(opened, qtbot)
+    backup = backup or list_backups(file)
+    unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
+    opened.opening.open_read_only_copy(backup[0].path, "Copie")
+    settle(opened)
+    (viewer,) = opened.looks
+    assert (unlocking, viewer.context.opened.store.is_read_only) == ([], True)
+    viewer.close()
+    qtbot.waitUntil(lambda: not opened.looks)
+
+
+@pytest.mark.usefixtures("unlocking")
+def test_a_read_only_user_changes_only_her_password_and_an_administrator_removes_the_protection(
+    opened: MainWindow, qtbot: QtBot
+) -> None:
+    opened.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
+    opened.show_protection()
+    assert not opened.findChildren(NewKeyDialog)
+    opened.context.opened.store.read_only_error = None
+    key = protect(opened, qtbot)
+    opened.context.opened.store.read_only_error = ReadOnlyError(N_("Read only"))
+    opened.show_protection()
+    dialog = find_dialog(opened, ProtectionDialog)
+    assert (dialog.new_key_button.isEnabled(), dialog.remove_button.isEnabled()) == (False, False)
+    dialog.password_button.click()
+    fill(dialog, qtbot, current=OTHER_PASSWORD, password=OTHER_PASSWORD, again=OTHER_PASSWORD)
+    assert dialog.problem.isVisible()
+    fill(dialog, qtbot, current=PASSWORD)
+    key_storage.unlock_with_password(key.identifier, OTHER_PASSWORD)
+    opened.context.opened.store.read_only_error = None
+    opened.show_protection()
+    find_dialog(opened, ProtectionDialog).remove_button.click()
+    settle(opened)
+    assert opened.context.opened.store.key is None
+    assert close(opened, qtbot).read_bytes().startswith(b"SQLite format 3")
+
+
+@pytest.mark.usefixtures("unlocking")
+def test_a_command_asks_for_the_password_on_a_terminal_only(
+    opened: MainWindow, run: Run, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    protect(opened, qtbot)
+    file = close(opened, qtbot)
+    for is_terminal, password, code in ((False, PASSWORD, 1), (True, OTHER_PASSWORD, 1), (True, PASSWORD, 0)):
+        forget_keys()
+        monkeypatch.setattr(sys.stdin, "isatty", lambda is_terminal=is_terminal: is_terminal)
+        monkeypatch.setattr(getpass, "getpass", lambda _prompt, password=password: password)
+        assert run("--db", file, "members", "list").code == code
