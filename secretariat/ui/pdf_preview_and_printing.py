@@ -17,8 +17,8 @@ from secretariat.core.errors import InfrastructureError, OperationCancelledError
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
-from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.core.tempfiles import make_temp_folder
+from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job

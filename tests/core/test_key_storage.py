@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import logging
-import os
 import subprocess
 import sys
 from collections.abc import Iterator
-from pathlib import Path
 
 import keyring
 import pytest

@@ -57,6 +57,7 @@ from secretariat.ui.shell.settings.user_name_language_and_theme import Workstati
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
+from secretariat.ui.shell.unlock import KeyStepsDialog
 from tests.helpers.discovery import (
     UI,
     find_calls,
@@ -83,6 +84,8 @@ ELSEWHERE = {
     PeriodField.ask_date_range: "test_accountant.py: chooses what is shown, and records nothing",
     MailAccountDialog._build_form: "test_mail_account.py: kept by this computer, in no association",
     DraftsFolderForm: "test_composer_drafts.py: kept by this computer, in no association",
+    KeyStepsDialog: "test_protection.py: passwords, which are never kept as a draft",
+    KeyStepsDialog.begin_step: "test_protection.py: the same",
     ExtractDialog: "below: gives a paper, and records nothing",
     LabelSheetDialog: "below: gives a paper, and records nothing",
     OfficeElectionForm: "test_office_election_dialog.py: it needs a meeting that was held and is not signed",

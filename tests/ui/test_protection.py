@@ -258,11 +258,10 @@ def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
     opened: MainWindow, unlocking: list[Script], qtbot: QtBot
 ) -> None:
     protect(opened, qtbot)
-    backup = list_backups(Path(opened.context.opened.store.target))
-    file = close(opened, qtbot)
-    backup = backup or list_backups(file)
+    backup = list_backups(Path(opened.context.opened.store.target))[0]
+    close(opened, qtbot)
     unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
-    opened.opening.open_read_only_copy(backup[0].path, "Copie")
+    opened.opening.open_read_only_copy(backup.path, "Copie")
     settle(opened)
     (viewer,) = opened.looks
     assert (unlocking, viewer.context.opened.store.is_read_only) == ([], True)

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import random
 import shutil
-from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -256,10 +253,12 @@ def _change_key(window: Any, key: EncryptionKey | None, message: str) -> None:
     for viewer in list(window.looks):
         viewer.close()
 
-    def change(_progress: Progress) -> None:
-        change_file_key(store.file, key, now=now, actor=store.actor, workstation=store.workstation)
+    def change(file: Path) -> None:
+        change_file_key(file, key, now=now, actor=store.actor, workstation=store.workstation)
 
-    window.opening.reopen(between=change)
+    window.opening.reopen(
+        change, on_done=lambda _result: window.context.notify(message), title=_("Changing the protection")
+    )
 
 
 def follow_opened_key(window: Any) -> None:
@@ -307,7 +306,9 @@ def _offer_to_encrypt_copies(window: Any, file: Path, copies: list[Path]) -> Non
 
     def on_done(remaining: list[Path]) -> None:
         if remaining:
-            message = _("“{name}” could not be protected. Delete this copy if you do not need it.", name=remaining[0].name)
+            message = _(
+                "“{name}” could not be protected. Delete this copy if you do not need it.", name=remaining[0].name
+            )
             context.notify(message, kind="warning", written=remaining[0])
         else:
             context.notify(_("All the backups found are protected by the current key."))
