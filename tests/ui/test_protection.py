@@ -27,6 +27,7 @@ from secretariat.features.association.models import Association
 from secretariat.features.members.models import Party
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
+from secretariat.ui.shell.sharing import SharingDialog, share_through
 from secretariat.ui.shell.unlock import KeyStepsDialog, UnlockDialog
 from tests.helpers.cli.runner import Run
 from tests.helpers.protection import PASSWORD, find_readable_files, quick_passwords  # noqa: F401
@@ -108,10 +109,14 @@ def type_new_member(window: MainWindow, qtbot: QtBot, name: str) -> None:
 def test_no_file_holds_a_name_address_or_iban_after_encryption(
     opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for folder in (home / "temp", home / "stick", logs_folder()):
+    for folder in (home / "temp", home / "stick", home / "shared", logs_folder()):
         folder.mkdir(parents=True, exist_ok=True)
+    monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
     monkeypatch.setattr(tempfile, "tempdir", str(home / "temp"))
-    app, file = opened.context.opened, home / "demo.secretariat"
+    share_through(opened, home / "shared")
+    settle(opened)
+    app = opened.context.opened
+    file = Path(app.store.target)
     with app.store.read() as unit:
         parties = unit.session.execute(select(Party.name, Party.street, Party.email, Party.iban)).all()
         iban = unit.session.scalar(select(Association.iban))
@@ -127,7 +132,7 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     opened.settings.save()
     type_new_member(opened, qtbot, "Brasserie du canal")
     readable = find_readable_files(home, secrets)
-    for place in ("demo.secretariat", "stick/", "seat/backups/", "seat/drafts/", "seat/logs/", "seat/settings.toml"):
+    for place in ("demo.secretariat", "shared/", "stick/", "seat/backups/", "seat/drafts/", "seat/logs/", "seat/settings.toml"):
         assert any(path.startswith(place) for path in readable), place
 
     key = protect(opened, qtbot)
@@ -258,8 +263,7 @@ def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
     opened: MainWindow, unlocking: list[Script], qtbot: QtBot
 ) -> None:
     protect(opened, qtbot)
-    backup = list_backups(Path(opened.context.opened.store.target))[0]
-    close(opened, qtbot)
+    backup = list_backups(close(opened, qtbot))[0]
     unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
     opened.opening.open_read_only_copy(backup.path, "Copie")
     settle(opened)

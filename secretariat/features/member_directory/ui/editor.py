@@ -256,6 +256,8 @@ class MemberEditor(RecordEditor):
         return f"{form.value('first_name')} {form.value('last_name')}".strip() if person else str(form.value("name"))
 
     def _find_duplicates(self) -> None:
+        if self._context.app is None:  # the association was closed during the pause in typing
+            return
         app, form, name = self._app, self.form, self._typed_name()
         siret = str(form.value("siret")) if "siret" in form.fields else ""
         postcode, email = str(form.value("postcode")), str(form.value("email"))
