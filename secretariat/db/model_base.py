@@ -39,7 +39,7 @@ class Record(Base):
 
     A change needs the permission of the model's feature, unless ``__permission__`` or, for an update,
     ``__column_permissions__`` gives another. An action that changes a row may also change rows of the models in its
-    ``__side_effects__``, whatever they need (decision 074).
+    ``__side_effects__``, whatever they need; ``__caused_by__`` says the same from the other side (decision 074).
     """
 
     __abstract__ = True
@@ -49,6 +49,7 @@ class Record(Base):
     __permission__: ClassVar[Permission | None] = None
     __column_permissions__: ClassVar[Mapping[str, Permission]] = {}
     __side_effects__: ClassVar[tuple[type, ...]] = ()
+    __caused_by__: ClassVar[tuple[type, ...]] = ()
 
     id: Mapped[int] = mapped_column(Identifier, primary_key=True, sort_order=-2)
     version: Mapped[int] = mapped_column(default=1, sort_order=-1)

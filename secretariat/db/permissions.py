@@ -48,7 +48,8 @@ def get_declared_permission(model: type[Record]) -> Permission | None:
 
 
 def _is_side_effect(model: type[Record], cause: type[Record]) -> bool:
-    return issubclass(model, cause.__side_effects__) and not issubclass(cause, model.__side_effects__)
+    is_declared = issubclass(model, cause.__side_effects__) or issubclass(cause, model.__caused_by__)
+    return is_declared and not issubclass(cause, model.__side_effects__)
 
 
 def _find_model(change: RowChange) -> type[Record] | None:

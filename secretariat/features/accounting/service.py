@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
+from secretariat.core.roles import Permission
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
 from secretariat.core.i18n import N_
@@ -174,7 +175,7 @@ class AccountingService(PeriodLockActions):
             partial.write_bytes(content)
         digest = hashlib.sha256(content).hexdigest()
         is_last = accounts.last_export is not None and accounts.last_export.digest == digest
-        if not is_last and not self._store.is_read_only:
+        if not is_last and self._store.can_write(Permission.MONEY):
             with self._store.write(
                 N_("File for the accountant made, {span}"), span=format_accounting_period(span)
             ) as write:

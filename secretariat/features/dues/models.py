@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.features.mail.models import Message
+from secretariat.features.members.models import Membership, MembershipState
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType
 from secretariat.db.model_base import Record
@@ -65,6 +67,7 @@ class Campaign(Record):
     """The dues of one membership year, called together."""
 
     __tablename__ = "campaign"
+    __caused_by__ = (Message,)  # whoever posts the calls notes that they were sent
     __extra__ = (UniqueConstraint("year"),)
 
     year: Mapped[int]
@@ -108,6 +111,7 @@ class DueCover(Record):
     """Name another member for whom a household's due counts. Stored, so that past years ignore later moves."""
 
     __tablename__ = "due_cover"
+    __caused_by__ = (Membership, MembershipState)
 
     due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
@@ -117,6 +121,7 @@ class Instalment(Record):
     """Store one instalment of a due's balance, in force from ``agreed_on`` until ``ended_on``."""
 
     __tablename__ = "instalment"
+    __caused_by__ = (Membership, MembershipState)
 
     due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
     due_on: Mapped[date]

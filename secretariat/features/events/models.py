@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from secretariat.core.roles import Permission
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, Record
@@ -19,11 +20,11 @@ from secretariat.db.personal_data import (
 )
 from secretariat.features.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
 from secretariat.features.events.rules.tickets import RegistrationChannel
-from secretariat.features.finance.models import Reallocation, Receivable, ReceivableAdjustment, Split
+from secretariat.features.finance.models import Invoice, Reallocation, Receivable, ReceivableAdjustment, Split
 from secretariat.features.members.models import FOLLOWS_MERGE
 
-# What is owed for the places, and how money already received is shared among them; never a payment.
-_TICKET_DEBTS = (Receivable, ReceivableAdjustment, Reallocation, Split)
+# What is owed for the places, its credit notes, and how money already received is shared; never a payment.
+_TICKET_DEBTS = (Receivable, ReceivableAdjustment, Invoice, Reallocation, Split)
 
 
 class CustomEventKind(Record):
@@ -91,6 +92,7 @@ class Registration(Record):
     """
 
     __tablename__ = "registration"
+    __column_permissions__ = {"receivable_id": Permission.COMMON}  # noqa: RUF012
     __side_effects__ = _TICKET_DEBTS
     __label__ = N_("Registrations")
 

@@ -34,7 +34,7 @@ from secretariat.features.finance.rules import (
     TransactionKind,
 )
 from secretariat.features.finance.rules.invoice_tax import Taxation
-from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE
+from secretariat.features.members.models import FOLLOWS_MERGE, MERGED_BY_OWN_RULE, Membership, MembershipState
 
 
 class Account(Record):
@@ -102,6 +102,7 @@ class Receivable(Record):
     """
 
     __tablename__ = "due"
+    __caused_by__ = (Membership, MembershipState)
     __label__ = N_("Dues")
     __extra__ = (UniqueConstraint("reference"), UniqueConstraint("payment_id"))
     __identity__ = ReceivableKind.OTHER
@@ -172,6 +173,7 @@ class ReceivableAdjustment(Record):
     """Store a dated increase or decrease of a receivable; ``former_headcount`` is set for a headcount correction."""
 
     __tablename__ = "due_line"
+    __caused_by__ = (Membership, MembershipState)
 
     receivable_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
     kind: Mapped[AdjustmentKind] = mapped_column(EnumType(AdjustmentKind))
@@ -189,6 +191,7 @@ class Invoice(Record):
     """
 
     __tablename__ = "invoice"
+    __caused_by__ = (Membership, MembershipState)
     __label__ = N_("Invoices")
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("cancels_id"))
 

@@ -301,7 +301,6 @@ class NonDuplicatePair(Record):
     """Store two similar parties that a user marked as distinct."""
 
     __tablename__ = "not_twins"
-    __permission__ = Permission.SECRETARIAT
 
     one_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)
     other_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=FOLLOWS_MERGE)

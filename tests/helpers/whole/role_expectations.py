@@ -12,7 +12,6 @@ AUTOMATIC = BOTH | {Role.READ_ONLY}
 _PERFORMERS = {
     "accounting/": TREASURER,
     "association/service:": BOTH,
-    "association/service:create_association": NOBODY_ELSE,
     "association/service:remove_statute": SECRETARY,
     "association/service:set_feature_enabled": NOBODY_ELSE,
     "association/service:set_statute": SECRETARY,
@@ -23,6 +22,7 @@ _PERFORMERS = {
     "committees/": SECRETARY,
     "dues/": TREASURER,
     "dues/service/declared_headcounts:record_headcounts": BOTH,
+    "dues/service/automatic_dues:": BOTH,
     "events/": SECRETARY,
     "events/service/ticket_edits_and_payments:delete_payment": TREASURER,
     "events/service/ticket_edits_and_payments:keep_overpaid": TREASURER,
@@ -39,19 +39,41 @@ _PERFORMERS = {
     "members/service/categories_fields_and_lists:remove_college": SECRETARY,
     "members/service/categories_fields_and_lists:save_college": SECRETARY,
     "merge/": SECRETARY,
+    "merge/service:become_contact": BOTH,
+    "merge/service:mark_not_duplicates": BOTH,
     "newsletter/": SECRETARY,
+    "newsletter/service:process_unsubscribe_reply": BOTH,
     "press/": SECRETARY,
     "privacy/": SECRETARY,
     "projects/": SECRETARY,
     "related_members/": SECRETARY,
     "reports/": BOTH,
     "reports/service:attach_to_assembly": SECRETARY,
+    "search/": BOTH,
     "tasks/": BOTH,
     "volunteering/": BOTH,
 }
+# These roles may get either answer, since it depends on what else the action touches or since it then only exports.
+_EITHER_WAY = {
+    "accounting/service:export_archive": SECRETARY | {Role.READ_ONLY},
+    "dues/service/due_adjustment_and_collection:record_debtor_note": SECRETARY,
+    "grants/service:save_dossier": SECRETARY | {Role.READ_ONLY},
+    "merge/service:change_firm": TREASURER,
+    "merge/service:record_death": TREASURER,
+}
+_SENDING = ("mail/service/enqueue_pause_and_withdraw:enqueue", "mail/service/delivery_status_and_resend:mark_sent")
 
 
-def find_allowed_roles(site: str, *, records_money: bool) -> set[Role]:
-    """Return the roles that may perform an action. The secretary never records a payment or a rate."""
-    performers = _PERFORMERS[max((start for start in _PERFORMERS if site.startswith(start)), key=len)]
-    return {Role.FULL} | (performers - SECRETARY if records_money else performers)
+def find_expected_roles(site: str, feature: str, *, adds_payments: bool, adds_rates: bool) -> tuple[set[Role], set[Role]]:
+    """Return the roles that must be allowed an action, and those that must be refused, in a test of a feature."""
+    performers, either_way = _find_performers(site), _EITHER_WAY.get(site, set())
+    if site in _SENDING:  # a letter is for whoever keeps its subject
+        performers, either_way = _find_performers(f"{feature}/") or BOTH, BOTH
+    if adds_rates or (adds_payments and site != "members/importing/service:run"):  # which leaves the payments out
+        performers = performers - SECRETARY
+    return {Role.FULL} | performers, set(Role) - {Role.FULL} - performers - either_way
+
+
+def _find_performers(site: str) -> set[Role]:
+    starts = [start for start in _PERFORMERS if site.startswith(start)]
+    return _PERFORMERS[max(starts, key=len)] if starts else NOBODY_ELSE

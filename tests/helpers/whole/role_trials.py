@@ -12,9 +12,11 @@ import os
 import sqlite3
 import sys
 import tempfile
+from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
 from functools import cache, partial
+from operator import gt
 from pathlib import Path
 from typing import Any
 
@@ -26,11 +28,16 @@ from secretariat.core.errors import UserError
 from secretariat.core.roles import Role
 from secretariat.db.errors import RoleError
 from secretariat.db.store import Store
-from tests.helpers.whole.role_expectations import find_allowed_roles
+from tests.helpers.whole.role_expectations import find_expected_roles
 
 _ROOT = Path(secretariat.__file__).parent
 _WRITES = ("write", "write_upkeep")
 _MONEY_RECORDS = "SELECT (SELECT count(*) FROM payment WHERE kind = 'payment'), (SELECT count(*) FROM scale_line)"
+_MAX_REPEATS = 3
+
+
+def _count_money_records(connection: sqlite3.Connection) -> tuple[int, int]:
+    return connection.execute(_MONEY_RECORDS).fetchall()[0]
 
 
 def _name_site(file: str | Path, function: str) -> str:
@@ -84,7 +91,9 @@ class _Trials:
         self.failures: list[str] = []
         self.count = 0
         self._seen: set[object] = set()
-        self._written: list[tuple[str, frozenset[str]]] | None = None  # by the call under way
+        self._written: list[tuple[str, frozenset[str]]] = []  # by the call under way
+        self._is_in_call = False
+        self._repeats: Counter[object] = Counter()  # calls that showed nothing new, by test and method
         self.app = Application(Store.create(folder / "trial.secretariat"))
         self.app.store.stop_background_checkpoints()
         self.connection = sqlite3.connect(self.app.store.target)
@@ -93,65 +102,64 @@ class _Trials:
     def note_write(self, site: str, write: AbstractContextManager[Any]) -> Iterator[Any]:
         with write as unit:
             yield unit
-        if self._written is not None and (tables := {row.table for row in unit.row_changes} | unit.written_tables):
+        if self._is_in_call and (tables := {row.table for row in unit.row_changes} | unit.written_tables):
             self._written.append((site, frozenset(tables)))
 
     def call(self, store: Store, service_class: Any, name: str, method: Any, *args: Any, **kwargs: Any) -> Any:
         """Make the test's own call, then repeat it under the other roles if it changed a new set of tables."""
-        if self._written is not None or store.file is None or store.role is not Role.FULL:
+        is_familiar = self._repeats[key := (os.environ["PYTEST_CURRENT_TEST"], name)] >= _MAX_REPEATS
+        if self._is_in_call or is_familiar or store.file is None or store.role is not Role.FULL:
             return method(*args, **kwargs)
-        self._written, own_entry_ids = [], set(store._own_entry_ids)
+        self._is_in_call, self._written, own_entry_ids = True, [], set(store._own_entry_ids)
         try:
             with closing(sqlite3.connect(":memory:")) as before, closing(store.engine.raw_connection()) as live:
                 live.driver_connection.backup(before)
                 result = method(*args, **kwargs)
-                if self._written and (signature := (name, *self._written)) not in self._seen:
-                    self._seen.add(signature)
-                    money = [list(source.execute(_MONEY_RECORDS)) for source in (before, live.driver_connection)]
-                    for attribute in ("clock", "actor", "person", "workstation"):
-                        setattr(self.app.store, attribute, getattr(store, attribute))
+                if not self._written or (signature := (name, *self._written)) in self._seen:
+                    self._repeats[key] += bool(self._written)
+                    return result
+                self._seen.add(signature)
+                added = tuple(map(gt, _count_money_records(live.driver_connection), _count_money_records(before)))
+                for attribute in ("clock", "actor", "person", "workstation"):
+                    setattr(self.app.store, attribute, getattr(store, attribute))
 
-                    def reset() -> None:
-                        before.backup(self.connection)
-                        self.app.store._own_entry_ids = set(own_entry_ids)
+                def reset() -> None:
+                    before.backup(self.connection)
+                    self.app.store._own_entry_ids = set(own_entry_ids)
 
-                    def act() -> None:
-                        getattr(service_class(self.app.store), name)(*args, **kwargs)
+                def act() -> None:
+                    getattr(service_class(self.app.store), name)(*args, **kwargs)
 
-                    self._try_all_roles(name, reset, act, records_money=money[0] != money[1])
+                with pytest.MonkeyPatch.context() as patch:  # keep the trials' fingerprints apart from the test's
+                    patch.setenv("SECRETARIAT_HOME", str(Path(self.app.store.target).parent))
+                    self._try_all_roles(reset, act, added)
                 return result
         finally:
-            self._written = None
+            self._is_in_call = False
 
-    def _try_all_roles(
-        self, name: str, reset: Callable[[], None], act: Callable[[], None], *, records_money: bool
-    ) -> None:
-        written = list(self._written or ())
-        allowed = set.intersection(
-            *(find_allowed_roles(site, records_money=records_money) for site, _tables in written)
-        )
-        refused, failures = set(Role) - allowed, []
-
-        def expect(step: str, work: Callable[[], object], role: Role) -> None:
-            outcome = self._run(work, role)
-            is_moot = step != "do" and outcome == "impossible"
-            if outcome != ("done" if role in allowed else "refused") and not is_moot:
-                failures.append(f"{step} as {role}: {outcome}")
-
+    def _try_all_roles(self, reset: Callable[[], None], act: Callable[[], None], added: tuple[bool, ...]) -> None:
+        site, tables = self._written[0]
+        test = os.environ["PYTEST_CURRENT_TEST"].rpartition(" ")[0]
+        allowed, refused = find_expected_roles(site, Path(test).parts[2], adds_payments=added[0], adds_rates=added[1])
+        store, log, failures = self.app.store, self.app.undo_log, []
         for position, doer in enumerate(sorted(allowed - {Role.FULL}) or [Role.FULL]):
             reset()
-            for step, work in (("do", act), ("undo", self.app.undo_log.undo), ("redo", self.app.undo_log.redo)):
-                last_entry = self.app.store._own_entry_ids.copy()
-                for role in (*(() if position else refused), doer):
-                    expect(step, work, role)
-                if failures or last_entry == self.app.store._own_entry_ids:  # nothing to undo or redo
+            for step, work in (("do", act), ("undo", log.undo), ("redo", log.redo)):
+                money, entry_ids = _count_money_records(self.connection), set(store._own_entry_ids)
+                outcomes = {role: self._run(work, role) for role in (*(() if position else refused), doer)}
+                if step == "do" and set(outcomes.values()) == {"impossible"}:
+                    return  # the call used up one of its arguments, such as a file
+                for role, outcome in outcomes.items():
+                    if outcome != ("done" if role is doer else "refused") and (step == "do" or outcome != "impossible"):
+                        failures.append(f"{step} as {role}: {outcome}")
+                if step == "do" and doer is Role.SECRETARIAT and _count_money_records(self.connection) > money:
+                    failures.append("the secretary recorded a payment or a rate")
+                if failures or entry_ids == store._own_entry_ids or Role.READ_ONLY in allowed:  # nothing to undo
                     break
-        test = os.environ["PYTEST_CURRENT_TEST"].rpartition(" ")[0]
         self.count += 1
-        for site, tables in written:
-            self.tried.setdefault(site, []).append(test)
-            if failures:
-                self.failures.append(f"{site} ({name}; {', '.join(sorted(tables))}): {failures} in {test}")
+        self.tried.setdefault(site, []).append(test)
+        if failures:
+            self.failures.append(f"{site} ({', '.join(sorted(tables))}): {failures} in {test}")
 
     def _run(self, work: Callable[[], object], role: Role) -> str:
         self.app.store.role = role

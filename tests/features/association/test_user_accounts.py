@@ -1,0 +1,151 @@
+"""Check who is working, what her role refuses, and that one user always keeps the full role."""
+
+import json
+import shutil
+from collections.abc import Iterator
+from contextlib import closing
+from datetime import UTC, date, datetime
+from pathlib import Path
+
+import pytest
+from sqlalchemy import func, select, update
+
+from secretariat.application import Application
+from secretariat.bootstrap import new_association, open_association
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.roles import Role
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.errors import RoleError, UnknownUserError
+from secretariat.features.association.user_accounts import SaveUserAccount
+from secretariat.features.finance.models import Account, Transaction
+from secretariat.features.members.commands import ChangeState
+from secretariat.features.members.rules import State
+from tests.helpers.cli.runner import Run
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.services.import_files import csv_file
+from tests.helpers.services.tickets_sample import HELLOASSO, build_list_import, prepare_workshop, ticket
+
+
+@pytest.fixture
+def marie(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
+    """Yield a club at Marie's computer, to which she has added Paul as treasurer."""
+    with closing(new_association(tmp_path / "club.secretariat", Settings(actor="Marie"), clock=clock)) as app:
+        create_club(app)
+        app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY))
+        yield app
+
+
+def set_role(app: Application, name: str, role: Role) -> None:
+    user = app.users.find(name)
+    app.users.save(SaveUserAccount(id=user.id, version=user.version, name=name, role=role))
+
+
+def count_transactions(app: Application) -> int:
+    with app.store.read() as unit:
+        return unit.session.scalar(select(func.count(Transaction.id))) or 0
+
+
+def test_first_user_brings_the_present_person_and_undo_removes_both(marie: Application) -> None:
+    assert [(user.name, user.role) for user in marie.users.users] == [("Marie", Role.FULL), ("Paul", Role.MONEY)]
+    with pytest.raises(ValidationError):
+        marie.users.save(SaveUserAccount(name="paul", role=Role.FULL))
+    marie.undo()
+    assert (list(marie.users.users), marie.users.must_ask, marie.store.role) == ([], False, Role.FULL)
+
+
+def test_last_full_user_is_neither_demoted_nor_removed_even_by_undo(marie: Application) -> None:
+    for change in (lambda: set_role(marie, "Marie", Role.MONEY), lambda: marie.users.remove(marie.users.users[0].id)):
+        with pytest.raises(UserError, match="Everything|Tout"):
+            change()
+    set_role(marie, "Paul", Role.FULL)
+    promotion = marie.history()[0].id
+    set_role(marie, "Marie", Role.SECRETARIAT)
+    marie.users.identify("Paul")
+    with pytest.raises(UserError, match="Everything|Tout"):
+        marie.undo(promotion)
+
+
+def test_computer_asks_once_and_remembers_for_any_copy(marie: Application, tmp_path: Path) -> None:
+    settings = Settings(actor="paul")
+    with closing(open_association(marie.store.target, settings)) as paul:
+        assert (paul.users.must_ask, paul.users.suggest_user()) == (True, paul.users.find("Paul"))
+        with pytest.raises(UnknownUserError):
+            add_person(paul, "Anne Roy")
+        paul.users.identify("Paul")
+        add_person(paul, "Anne Roy")
+        assert paul.history()[0].actor == "Paul"
+    marie.close()
+    copy = shutil.copy(marie.store.target, tmp_path / "newer.secretariat")
+    with closing(open_association(copy, settings)) as paul:
+        assert (paul.users.must_ask, paul.store.role) == (False, Role.MONEY)
+
+
+def test_role_change_reaches_another_open_window(marie: Application) -> None:
+    with closing(open_association(marie.store.target, Settings())) as paul:
+        paul.users.identify("Paul")
+        set_role(marie, "Paul", Role.READ_ONLY)
+        paul.store.poll()
+        with pytest.raises(RoleError, match="Marie"):
+            add_person(paul, "Anne Roy")
+        marie.users.remove(marie.users.find("Paul").id)
+        paul.store.poll()
+        assert (paul.users.must_ask, paul.store.is_read_only) == (True, True)
+
+
+@pytest.mark.parametrize("role", list(Role))
+def test_upkeep_at_opening_is_never_refused_and_a_reader_writes_nothing(marie: Application, role: Role) -> None:
+    add_person(marie, "Luc Bon")
+    marie.members.change_state(
+        ChangeState(party_id=add_person(marie, "Anne Roy"), state=State.RESIGNED, since=date(2027, 8, 31))
+    )
+    set_role(marie, "Paul", role)
+    next_season = FixedClock(datetime(2027, 9, 2, 10, tzinfo=UTC))
+    with closing(open_association(marie.store.target, Settings(), clock=next_season)) as paul:
+        assert not paul.store.has_written
+        paul.users.identify("Paul")
+        assert len(marie.store.poll()) == (0 if role is Role.READ_ONLY else 1)
+        assert len(paul.dues.debts()) >= 1
+
+
+def test_statement_that_bypasses_the_journal_is_checked(marie: Application) -> None:
+    marie.store.role = Role.SECRETARIAT
+    with pytest.raises(RoleError), marie.store.write("") as unit:
+        unit.session.execute(update(Account).values(name="Autre"))
+    assert "Autre" not in [account.name for account in marie.finance.accounts()]
+
+
+def test_secretary_imports_members_without_payments_which_a_second_import_adds(
+    marie: Application, tmp_path: Path
+) -> None:
+    rows = [("Nom", "Prénom", "Tarif", "Payé 2026-2027"), ("Morel", "Eva", "Normal", "40")]
+    file = csv_file(tmp_path / "liste.csv", rows)
+    marie.store.role = Role.SECRETARIAT
+    assert "Marie" in marie.imports.import_file(file, dry_run=True).notes[0]
+    assert (marie.imports.import_file(file).to_create, count_transactions(marie)) == (1, 0)
+    marie.store.role = Role.MONEY
+    assert (marie.imports.import_file(file).to_create, count_transactions(marie)) == (0, 1)
+
+
+def test_secretary_imports_tickets_without_payments_which_a_second_import_adds(app: Application) -> None:
+    event, lines = prepare_workshop(app), (HELLOASSO, ticket(1, "Eva Morel", "eva@example.org"))
+    before, app.store.role = count_transactions(app), Role.SECRETARIAT
+    app.tickets.import_participants(build_list_import(event, *lines, records_payments=False))
+    assert (len(app.events.registrations(event)), count_transactions(app)) == (1, before)
+    app.store.role = Role.FULL
+    app.tickets.import_participants(build_list_import(event, *lines))
+    assert (len(app.events.registrations(event)), count_transactions(app)) == (1, before + 1)
+
+
+def test_commands_use_the_remembered_person_or_the_option(run: Run, tmp_path: Path) -> None:
+    file, backup = tmp_path / "a.secretariat", tmp_path / "b.secretariat"
+    run("new", file, "--name", "Essai")
+    assert run("--db", file, "users", "add", "Paul", "money").code == 0
+    assert run("--db", file, "backup", backup).code == 0
+    assert "Trésorerie" in run("--db", file, "--user", "Paul", "features", "off", "press").err
+    assert run("--db", file, "users", "set", "paul", "secretariat").code == 0
+    assert run("--db", file, "users", "use", "Paul").code == 0
+    users = json.loads(run("--db", file, "users", "list", "--json").out)
+    assert [(user["name"], user["role"]) for user in users if user["is_you"]] == [("Paul", "secretariat")]
+    assert "Secrétariat" in run("restore", backup, file).err

@@ -1,0 +1,56 @@
+"""Add a user in the settings, and answer « Qui êtes-vous ? » at another computer."""
+
+from pathlib import Path
+
+from secretariat.bootstrap import new_association
+from secretariat.core.roles import Role
+from secretariat.core.workstation_settings import Settings
+from secretariat.features.association.routes import UsersRoute
+from secretariat.features.association.user_accounts import SaveUserAccount
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.user_choice_dialog import UserChoiceDialog
+from tests.helpers.club import create_club
+from tests.helpers.ui.windows import find_settings, settle
+
+
+def open_club(window: MainWindow, home: Path, *, has_users: bool) -> None:
+    app = new_association(home / "club.secretariat", Settings(actor="Marie Roy"))
+    create_club(app)
+    if has_users:
+        app.users.save(SaveUserAccount(name="Camille Morel", role=Role.MONEY))
+    app.close_without_backup()
+    window.open_target(app.store.target)
+    settle(window)
+
+
+def test_first_person_added_brings_the_present_one(window: MainWindow, home: Path) -> None:
+    open_club(window, home, has_users=False)
+    assert window.findChild(UserChoiceDialog) is None
+    window.go_to(UsersRoute())
+    settle(window)
+    section = find_settings(window).section("users")
+    section.add_button.click()
+    section.list.cards[0].form.set_values({"name": "Paul Girard", "role": Role.MONEY})
+    window.grab().save("/tmp/w/roles/a.png"); settle(window); find_settings(window).grab().save("/tmp/w/roles/a.png")  # SHOT
+    section.list.cards[0].save()
+    settle(window)
+    find_settings(window).grab().save("/tmp/w/roles/b.png")  # SHOT
+    shown = [(card.record.name, card.record.role) for card in section.list.cards]
+    assert shown == [("Camille Morel", Role.FULL), ("Paul Girard", Role.MONEY)]
+    find_settings(window).accept()
+
+
+def test_unknown_computer_reads_until_its_user_is_chosen(window: MainWindow, home: Path) -> None:
+    open_club(window, home, has_users=True)
+    store, question = window.context.opened.store, window.findChild(UserChoiceDialog)
+    assert question.chosen_name == "Camille Morel"
+    question.grab().save("/tmp/w/roles/c.png")  # SHOT
+    question.reject()
+    settle(window)
+    assert not window.current_page().payment_button.isEnabled()
+    window.header.last_control.click()
+    next(dialog for dialog in window.findChildren(UserChoiceDialog) if dialog.isVisible()).confirm.click()
+    settle(window)
+    assert (store.role, store.actor) == (Role.MONEY, "Camille Morel")
+    assert window.current_page().payment_button.isEnabled()
+    assert "Camille Morel" in window.header.last_control.toolTip()
