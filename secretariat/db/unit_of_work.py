@@ -9,9 +9,9 @@ from importlib import import_module
 from typing import Any, TypeVar
 from zlib import crc32
 
-from sqlalchemy import Table, UpdateBase, event, insert, inspect, select, text, update
+from sqlalchemy import Connection, Table, UpdateBase, event, insert, inspect, select, text, update
 from sqlalchemy.exc import IntegrityError
-from sqlalchemy.orm import Mapper, ORMExecuteState, Session, object_session
+from sqlalchemy.orm import Mapper, Session, object_session
 
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import N_
@@ -349,10 +349,15 @@ class WriteSession(Session):
     """Tell its write unit which tables its statements write."""
 
 
-@event.listens_for(WriteSession, "do_orm_execute")
-def _on_execute(state: ORMExecuteState) -> None:
-    if isinstance(state.statement, UpdateBase):
-        state.session.info["unit"].written_tables.add(state.statement.entity_description["table"].name)
+@event.listens_for(WriteSession, "after_begin")
+def _on_after_begin(session: Session, _transaction: object, connection: Connection) -> None:
+    written_tables = session.info["unit"].written_tables
+
+    def note_table(_connection: Connection, statement: object, _many: object, _one: object, _options: object) -> None:
+        if isinstance(statement, UpdateBase):
+            written_tables.add(getattr(statement.table, "name", ""))
+
+    event.listen(connection, "before_execute", note_table)
 
 
 @event.listens_for(Record, "after_insert", propagate=True)

@@ -83,6 +83,7 @@ from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
 from secretariat.ui.shell.settings.dialog import SettingsDialog
 from secretariat.ui.shell.unlock import UnlockDialog
+from secretariat.ui.shell.user_choice_dialog import UserChoiceDialog
 from tests.helpers.discovery import (
     UI,
     find_subclasses,
@@ -230,6 +231,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     UnlockDialog: opened_by(lambda window: UnlockDialog(window, bytes(16), "club.secretariat")),
     NewKeyDialog: lambda window: window.show_protection(),
     ProtectionDialog: opened_by(lambda window: ProtectionDialog(window, EncryptionKey.generate())),
+    UserChoiceDialog: opened_by(lambda window: UserChoiceDialog(window, window.context.opened.users)),
     BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
     SettingsDialog: lambda window: window.show_settings(),
     ErasureDialog: lambda window: open_erasure_dialog(

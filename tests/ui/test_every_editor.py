@@ -19,6 +19,7 @@ from pytestqt.qtbot import QtBot
 
 import secretariat.features.association.ui.identity_settings
 import secretariat.features.association.ui.logo_and_signatory_settings
+import secretariat.features.association.ui.user_settings
 import secretariat.features.bookkeeping.ui.accountant_page
 import secretariat.features.bookkeeping.ui.accounts_and_categories
 import secretariat.features.bookkeeping.ui.transaction_forms
@@ -924,6 +925,7 @@ def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
 
 
 ELSEWHERE = {
+    secretariat.features.association.ui.user_settings: "a name and a role, on the same kind of card as a signatory",
     secretariat.features.member_directory.ui.household_and_guardian: (
         "a guardian's name and address, refused when the record is no longer the same"
     ),

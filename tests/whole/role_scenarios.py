@@ -11,11 +11,14 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.roles import Role
 from secretariat.features.accounting.models import BankStatement
+from secretariat.features.association.rules import TieBreak
 from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.bank.service import BankService
 from secretariat.features.bookkeeping.transaction_list import VAT_ROW_ID, TransactionListService
+from secretariat.features.charters.commands import RecordSignatures
 from secretariat.features.charters.service import ChartersService
 from secretariat.features.dues.commands import CancelDue
+from secretariat.features.dues.models import Scale
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.commands.tickets import RecordTicketPayment
@@ -24,20 +27,21 @@ from secretariat.features.finance.commands import SaveAccount, SaveFinanceCatego
 from secretariat.features.finance.models import ConversionNote
 from secretariat.features.finance.rules import CategoryKey, CategoryKind, PaymentMethod
 from secretariat.features.grants.commands import SaveActionBudget
+from secretariat.features.grants.rules import GrantDocumentKind, GrantStepKind
 from secretariat.features.grants.service import GrantsService
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState
 from secretariat.features.meetings.commands import RecordPresence
-from secretariat.features.meetings.statutes.commands import AnswerQuestion
-from secretariat.features.association.rules import TieBreak
-from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.meetings.rules import AttendanceStatus
+from secretariat.features.meetings.statutes.commands import AnswerQuestion
+from secretariat.features.meetings.voting.rules.enums import ElectionKind
 from secretariat.features.members.commands import ChangeState
 from secretariat.features.members.rules import Channel, State
 from secretariat.features.merge.commands import MergeRecords
+from secretariat.features.press.service import PressService
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
-from tests.helpers.services import charters, grants, mail_sample, voting_elections
+from tests.helpers.services import charters, grants, mail_sample, press, voting_elections
 from tests.helpers.services.association import image
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.services.board_sample import prepare_board
@@ -60,9 +64,12 @@ def test_members_whose_dues_follow(app: Application, tmp_path: Path) -> None:
     app.members.delete_members([marc, couple[0]])
     (due,) = app.dues.member_dues(luc)
     app.dues.cancel_dues([CancelDue(id=due.id, version=due.version, reason="Bénévole")])
-    app.dues.add_rate(Rate(name="Soutien", amount=Decimal(80)), None)
+    with app.store.read() as unit:
+        scale_id = unit.session.scalar(select(Scale.id))
+    app.dues.add_rate(Rate(name="Soutien", amount=Decimal(80)), scale_id)
     rows = [("Nom", "Prénom", "Tarif", "Payé 2026-2027"), ("Morel", "Eva", "Normal", "40")]
     app.imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    app.dues.withdraw_payment(app.dues.payments_for(anne)[0].id)
     app.meetings.convene(add_assembly(app))
     app.privacy.anonymise([paul])
 
@@ -73,7 +80,9 @@ def test_paying_event(app: Application) -> None:
     for name in ("Anne Roy", "Luc Bon"):
         app.events.register(RegisterParticipant(event_id=event, name=name))
     anne, luc = app.events.registrations(event)
-    paid = RecordTicketPayment(registration_id=anne.id, amount=Decimal(12), paid_on=app.today, method=PaymentMethod.CASH)
+    paid = RecordTicketPayment(
+        registration_id=anne.id, amount=Decimal(12), paid_on=app.today, method=PaymentMethod.CASH
+    )
     app.tickets.record_payment(paid)
     app.tickets.record_payment(replace(paid, registration_id=luc.id))
     app.events.cancel_registration(anne.id)
@@ -93,19 +102,25 @@ def test_accounts_bank_and_budgets(app: Application) -> None:
     app.service(BankService).set_balance(statement_id, Decimal(140))
     finance.mark_conversion_notes_read()
     vat = SaveTransaction(paid_on=app.today, splits=(SplitDraft(Decimal(-20), VAT_ROW_ID),), method=PaymentMethod.CASH)
-    app.service(TransactionListService).save(vat)
+    finance.delete_transactions([app.service(TransactionListService).save(vat)])
     finance.save_accounts([SaveAccount(name="Livret")])
-    finance.delete_account(max(account.id for account in finance.accounts()))
+    finance.delete_account(next(account.id for account in finance.accounts() if account.name == "Livret"))
     finance.delete_category(finance.save_category(SaveFinanceCategory(name="Partitions", kind=CategoryKind.EXPENSE)))
     amounts = {grants.category_id(app, CategoryKey.GRANTS): Decimal(500)}
-    app.service(GrantsService).save_budget(SaveActionBudget(subsidy_id=grants.asked(app), year=2026, amounts=amounts))
-    app.service(GrantsService).copy_last_year_budget(grants.asked(app, year_from=2027))
+    service, grant_id = app.service(GrantsService), grants.asked(app)
+    service.attach_contents(grant_id, GrantStepKind.REPORT, GrantDocumentKind.VOUCHERS, [("bail.png", image())])
+    service.remove_file(service.detail(grant_id).files[0].id)
+    service.save_budget(SaveActionBudget(subsidy_id=grant_id, year=2026, amounts=amounts))
+    service.copy_last_year_budget(grants.asked(app, year_from=2027))
 
 
 def test_users_signatures_and_photos(app: Application, tmp_path: Path) -> None:
     create_club(app)
-    signature = charters.sign(app, charters.write(app), add_person(app, "Anne Roy"))
-    app.service(ChartersService).remove_signature(signature)
+    service, charter = app.service(ChartersService), charters.write(app)
+    service.remove_signature(charters.sign(app, charter, add_person(app, "Anne Roy")))
+    line_ids = tuple(line.id for line in service.detail(charter).lines)
+    service.record_signatures(RecordSignatures(pledge_id=charter, line_ids=line_ids, signed_on=app.today))
+    app.service(PressService).remove_contact(press.contact(app, "La Montagne"))
     (photo := tmp_path / "photo.png").write_bytes(image())
     app.reports.delete_photo(app.reports.add_photo(2026, "president", photo))
     app.users.remove(app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY)))
@@ -139,7 +154,9 @@ def test_presences_and_first_statutes(app: Application) -> None:
 def test_amendment_and_tie(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
     app.voting.amend(board.resolution, "Le budget est adopté.")
-    election = voting_elections.add_election(board, seats=1, kind=ElectionKind.SEVERAL, rounds=1, tie_break=TieBreak.OLDEST)
+    election = voting_elections.add_election(
+        board, seats=1, kind=ElectionKind.SEVERAL, rounds=1, tie_break=TieBreak.OLDEST
+    )
     younger, elder = voting_elections.stand(board, election, "Basile", "Clémence")
     round_id = app.voting.open_round(election)
     voting_elections.count(board, round_id, {younger: 8, elder: 8}, ballots=16)

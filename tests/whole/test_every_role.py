@@ -19,9 +19,6 @@ _SCENARIOS = Path(__file__).with_name("role_scenarios.txt")
 _TRIED_OTHERWISE = {
     "db/undo:undo": "tried after each action",
     "db/undo:redo": "tried after each action",
-    "dues/service/automatic_dues:open_current_year": "upkeep; see test_user_accounts.py",
-    "members/mutations/membership_states:_apply_due_states": "upkeep; see test_user_accounts.py",
-    "search/service:_save_text": "upkeep of a cache",
     "finance/demo:create_demo_book": "builds a demonstration, which has no users",
     "members/demo:save_demo_members": "builds a demonstration, which has no users",
     "reports/demo:backdate_approved_report": "builds a demonstration, which has no users",
@@ -56,4 +53,4 @@ def test_every_write_action_is_allowed_or_refused_as_each_role_expects(tmp_path:
     assert run.returncode == 0, run.stdout + run.stderr
     report = json.loads((tmp_path / "report.json").read_text(encoding="utf-8"))
     assert report["failures"] == []
-    assert list_write_sites() - report["tried"].keys() == _TRIED_OTHERWISE.keys()
+    assert list_write_sites("write") - report["tried"].keys() == _TRIED_OTHERWISE.keys()

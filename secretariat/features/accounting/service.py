@@ -11,12 +11,12 @@ from tempfile import TemporaryDirectory
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.roles import Permission
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, load_attachment_content, store_attachment

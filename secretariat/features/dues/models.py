@@ -7,8 +7,6 @@ from typing import TYPE_CHECKING
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.features.mail.models import Message
-from secretariat.features.members.models import Membership, MembershipState
 from secretariat.core.i18n import N_
 from secretariat.db.column_types import Cents, EnumType
 from secretariat.db.model_base import Record
@@ -21,7 +19,8 @@ from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.finance.models import Receivable
 from secretariat.features.finance.rules import ReceivableKind
-from secretariat.features.members.models import DELETE_WITH_PARTY, MERGED_BY_OWN_RULE
+from secretariat.features.mail.models import Message
+from secretariat.features.members.models import DELETE_WITH_PARTY, MERGED_BY_OWN_RULE, Membership, MembershipState
 
 
 class Scale(Record):

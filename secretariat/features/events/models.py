@@ -7,8 +7,8 @@ from typing import Any
 from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.core.roles import Permission
 from secretariat.core.i18n import N_
+from secretariat.core.roles import Permission
 from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, Record
 from secretariat.db.personal_data import (

@@ -13,12 +13,12 @@ from typing import TYPE_CHECKING
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.roles import Permission
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import name_key
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import (
@@ -540,7 +540,11 @@ class GrantDossierActions(GrantServiceBase):
             content, pending = build_dossier_zip(dossier, files)
         write_untrusted_file(target, content)
         row = dossier.detail.row
-        if self._store.can_write(Permission.MONEY) and not row.step(dossier.step).done_on and len(content) <= MAX_ATTACHMENT_SIZE:
+        if (
+            self._store.can_write(Permission.MONEY)
+            and not row.step(dossier.step).done_on
+            and len(content) <= MAX_ATTACHMENT_SIZE
+        ):
             with self._store.write(N_("“{title}”: dossier saved"), title=row.title) as unit:
                 self._store_files(unit, row.id, dossier.step, GrantDocumentKind.DOSSIER, [(target.name, content)])
         return pending

@@ -57,13 +57,13 @@ def test_first_user_brings_the_present_person_and_undo_removes_both(marie: Appli
 
 def test_last_full_user_is_neither_demoted_nor_removed_even_by_undo(marie: Application) -> None:
     for change in (lambda: set_role(marie, "Marie", Role.MONEY), lambda: marie.users.remove(marie.users.users[0].id)):
-        with pytest.raises(UserError, match="Everything|Tout"):
+        with pytest.raises(UserError, match=r"Everything|Tout"):
             change()
     set_role(marie, "Paul", Role.FULL)
     promotion = marie.history()[0].id
     set_role(marie, "Marie", Role.SECRETARIAT)
     marie.users.identify("Paul")
-    with pytest.raises(UserError, match="Everything|Tout"):
+    with pytest.raises(UserError, match=r"Everything|Tout"):
         marie.undo(promotion)
 
 

@@ -590,6 +590,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "home": [
         (RecordEditCard, in_settings("categories", "Ajouter une catégorie")),
         (RecordEditCard, in_settings("signatories", "Ajouter un signataire")),
+        (RecordEditCard, in_settings("users", "Ajouter une personne")),
         (RecordEditCard, in_settings("events", "Ajouter un type")),
         (FormSection, in_identity),
         (StatuteRuleCard._show_form, lambda window: window.show_settings("statutes")),

@@ -22,7 +22,6 @@ _PERFORMERS = {
     "committees/": SECRETARY,
     "dues/": TREASURER,
     "dues/service/declared_headcounts:record_headcounts": BOTH,
-    "dues/service/automatic_dues:": BOTH,
     "events/": SECRETARY,
     "events/service/ticket_edits_and_payments:delete_payment": TREASURER,
     "events/service/ticket_edits_and_payments:keep_overpaid": TREASURER,
@@ -35,6 +34,7 @@ _PERFORMERS = {
     "mail/": BOTH,
     "mail/service/send_attempts:": AUTOMATIC,
     "meetings/": SECRETARY,
+    "meetings/service/convocations:complete_sender": BOTH,
     "members/": BOTH,
     "members/service/categories_fields_and_lists:remove_college": SECRETARY,
     "members/service/categories_fields_and_lists:save_college": SECRETARY,
@@ -49,7 +49,6 @@ _PERFORMERS = {
     "related_members/": SECRETARY,
     "reports/": BOTH,
     "reports/service:attach_to_assembly": SECRETARY,
-    "search/": BOTH,
     "tasks/": BOTH,
     "volunteering/": BOTH,
 }
@@ -64,7 +63,9 @@ _EITHER_WAY = {
 _SENDING = ("mail/service/enqueue_pause_and_withdraw:enqueue", "mail/service/delivery_status_and_resend:mark_sent")
 
 
-def find_expected_roles(site: str, feature: str, *, adds_payments: bool, adds_rates: bool) -> tuple[set[Role], set[Role]]:
+def find_expected_roles(
+    site: str, feature: str, *, adds_payments: bool, adds_rates: bool
+) -> tuple[set[Role], set[Role]]:
     """Return the roles that must be allowed an action, and those that must be refused, in a test of a feature."""
     performers, either_way = _find_performers(site), _EITHER_WAY.get(site, set())
     if site in _SENDING:  # a letter is for whoever keeps its subject

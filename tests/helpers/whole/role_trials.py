@@ -61,17 +61,17 @@ def _list_calls() -> list[tuple[Path, str, set[tuple[str, str]]]]:
     return functions
 
 
-def list_write_sites() -> set[str]:
-    """Return every function of the program that opens a write unit, as ``module:function``."""
+def list_write_sites(*methods: str) -> set[str]:
+    """Return every function of the program that opens a write unit by these methods of the store, as ``module:function``."""
     return {
         _name_site(file, name)
         for file, name, calls in _list_calls()
-        if any(receiver.endswith("store") and method in _WRITES for receiver, method in calls)
+        if any(receiver.endswith("store") and method in methods for receiver, method in calls)
     }
 
 
 def _list_writing_methods() -> set[str]:
-    names = {site.partition(":")[2] for site in list_write_sites()}
+    names = {site.partition(":")[2] for site in list_write_sites(*_WRITES)}
     return names | {name for _file, name, calls in _list_calls() if any(("self", other) in calls for other in names)}
 
 
@@ -162,7 +162,7 @@ class _Trials:
             self.failures.append(f"{site} ({', '.join(sorted(tables))}): {failures} in {test}")
 
     def _run(self, work: Callable[[], object], role: Role) -> str:
-        self.app.store.role = role
+        self.app.store.role, self.app.store.is_user_unknown = role, False
         version = self.connection.execute("PRAGMA data_version").fetchall()
         try:
             work()

@@ -31,10 +31,8 @@ def test_first_person_added_brings_the_present_one(window: MainWindow, home: Pat
     section = find_settings(window).section("users")
     section.add_button.click()
     section.list.cards[0].form.set_values({"name": "Paul Girard", "role": Role.MONEY})
-    window.grab().save("/tmp/w/roles/a.png"); settle(window); find_settings(window).grab().save("/tmp/w/roles/a.png")  # SHOT
     section.list.cards[0].save()
     settle(window)
-    find_settings(window).grab().save("/tmp/w/roles/b.png")  # SHOT
     shown = [(card.record.name, card.record.role) for card in section.list.cards]
     assert shown == [("Camille Morel", Role.FULL), ("Paul Girard", Role.MONEY)]
     find_settings(window).accept()
@@ -44,7 +42,6 @@ def test_unknown_computer_reads_until_its_user_is_chosen(window: MainWindow, hom
     open_club(window, home, has_users=True)
     store, question = window.context.opened.store, window.findChild(UserChoiceDialog)
     assert question.chosen_name == "Camille Morel"
-    question.grab().save("/tmp/w/roles/c.png")  # SHOT
     question.reject()
     settle(window)
     assert not window.current_page().payment_button.isEnabled()
