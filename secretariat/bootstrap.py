@@ -9,9 +9,12 @@ from typing import TYPE_CHECKING
 
 from secretariat.application import Application
 from secretariat.core.clock import Clock, SystemClock
+from secretariat.core.i18n import N_
+from secretariat.core.server_address import format_recent_target
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
 from secretariat.db.engines_and_file_checks import is_server
+from secretariat.db.errors import ReadOnlyError
 from secretariat.db.shared_folder import SharedFolder, find_link
 from secretariat.db.store import Store
 from secretariat.features.meetings.minute_book.queries import record_latest_fingerprint
@@ -61,6 +64,11 @@ def open_association(
     application = _build_application(store, settings)
     if shared is not None:
         application.follow_shared_folder(shared)
+    if server := settings.moved_files.get(store.target):
+        store.read_only_error = ReadOnlyError(
+            N_("You can only read this old file: the association was moved to {server}."),
+            server=format_recent_target(server),
+        )
 
     def catch_up() -> None:
         other_files = find_other_database_files(store.file) if store.file is not None and not shared else None
@@ -87,6 +95,8 @@ def new_association(target: str | Path, settings: Settings, *, clock: Clock | No
     """Create an empty association database; the caller then names the association."""
     store = Store.create(target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat)
     application = _build_application(store, settings)
+    if settings.moved_files.pop(store.target, None):  # another association takes the old file's name
+        settings.save()
     application.users.recognise(settings)
     return application
 

@@ -27,6 +27,7 @@ class Settings:
     last_file: str = ""
     open_last: bool = True
     recent_files: list[str] = field(default_factory=list)
+    moved_files: dict[str, str] = field(default_factory=dict)  # the server to which each was moved
     last_printer: str = ""
     accounts: list[dict[str, Any]] = field(default_factory=list)  # addresses to send from, without their passwords
     users: dict[str, str] = field(default_factory=dict)  # who works here, for each association that has users

@@ -118,7 +118,6 @@ def create_server_engine(target: str, password: str = "") -> Engine:
     url = URL.create(
         "postgresql+psycopg",
         username=address.user or None,
-        password=password or get_password(target),
         port=address.port,
         database=address.database or None,
         query={name: value for name, value in options.items() if value},
@@ -127,7 +126,7 @@ def create_server_engine(target: str, password: str = "") -> Engine:
 
     @event.listens_for(engine, "do_connect")
     def _on_connect(_dialect: object, _record: object, _arguments: object, parameters: dict[str, Any]) -> Any:
-        return connect_to_server(**parameters)
+        return connect_to_server(**parameters, password=password or get_password(target))  # it may have changed
 
     return engine
 

@@ -12,6 +12,7 @@ from sqlalchemy.exc import DBAPIError
 from secretariat.db.checksum import invalidate_checksum
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import BUSY_MS, raw_connection
+from secretariat.db.server_logins import read_login_rights
 
 
 def wipe_file(file: Path) -> bool:
@@ -49,11 +50,13 @@ def _truncate_wal(connection: sqlite3.Connection) -> bool:
 def wipe_server(engine: Engine) -> bool:
     """Rewrite all PostgreSQL tables and their statistics to erase all traces of deleted data.
 
-    Returns False if another workstation holds a lock.
+    Returns False if another workstation holds a lock, or if the login does not own the tables.
     """
     tables = ", ".join(f'"{name}"' for name in Base.metadata.tables)
     try:
         with engine.connect().execution_options(isolation_level="AUTOCOMMIT") as connection:
+            if (rights := read_login_rights(connection)) is None or not rights.is_owner:
+                return False  # VACUUM would skip every table with a mere warning
             connection.exec_driver_sql(f"SET lock_timeout = {BUSY_MS}")
             try:
                 connection.exec_driver_sql(f"VACUUM (FULL, ANALYZE) {tables}")

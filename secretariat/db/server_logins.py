@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Any
 
 from sqlalchemy import Connection, Engine, text
 
-from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.errors import InfrastructureError, UserError, ValidationError
 from secretariat.core.i18n import N_
-from secretariat.db.errors import NO_ACCESS_MESSAGE
+from secretariat.core.roles import Role
+from secretariat.db.engines_and_file_checks import create_server_engine
+from secretariat.db.errors import NO_ACCESS_MESSAGE, MissingDatabaseError, translating_database_errors
 
+_SHORTEST_PASSWORD = 8
 _RIGHTS = text("""
     SELECT current_user AS login, pg_get_userbyid(relowner) AS owner, pg_has_role(relowner, 'USAGE') AS is_owner,
         has_table_privilege(oid, 'SELECT') AS can_read,
@@ -55,3 +59,124 @@ def check_login_can_read(engine: Engine) -> LoginRights | None:
     if rights is not None and not rights.can_read:
         raise InfrastructureError(NO_ACCESS_MESSAGE)
     return rights
+
+
+def has_association(url: str, password: str = "") -> bool:
+    """Return whether a database exists and holds an association. Raises the errors that opening it would."""
+    from secretariat.db.migrate import needs_migration
+
+    engine = create_server_engine(url, password)
+    try:
+        with translating_database_errors(url):
+            if (rights := check_login_can_read(engine)) is None:
+                return False
+            if needs_migration(engine, url):
+                rights.check_can_upgrade()
+            with engine.connect() as connection:
+                return bool(connection.scalar(text("SELECT EXISTS (SELECT FROM association)")))
+    except MissingDatabaseError:
+        return False
+    finally:
+        engine.dispose()
+
+
+def save_login(connection: Connection, login: str, password: str) -> None:
+    """Create a login, or change its password if one is given. Only the password's hash reaches the server.
+
+    Raises ``ValidationError`` about ``login`` or ``password``, or ``UserError`` if the present login may not do this.
+    """
+    if login in ("public", "none") or login.startswith("pg_") or len(login.encode()) > 63 or not login.isprintable():
+        raise ValidationError({"login": UserError(N_("The server does not accept this login. Choose another one."))})
+    exists = _has_login(connection, login)
+    if exists and not password:
+        return
+    rights = _check_is_owner(connection)
+    if login != rights.login and not rights.can_create_logins:
+        raise UserError(
+            N_("Your login may not create logins or change passwords. Ask the server’s administrator for CREATEROLE.")
+        )
+    mark = f"Secrétariat: {connection.scalar(text('SELECT current_database()'))}"
+    comment = text("SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = :login")
+    # Logins belong to the whole server: this one may be somebody's in another association.
+    if exists and login != rights.login and connection.scalar(comment, {"login": login}) != mark:
+        message = N_("This login already exists on the server. Leave the password empty to use it, or choose another.")
+        raise ValidationError({"login": UserError(message)})
+    if len(password) < _SHORTEST_PASSWORD:
+        error = UserError(N_("Choose a password of at least {count} characters."), count=_SHORTEST_PASSWORD)
+        raise ValidationError({"password": error})
+    driver: Any = connection.connection.driver_connection
+    verifier = driver.pgconn.encrypt_password(password.encode(), login.encode(), b"scram-sha-256").decode()
+    if exists:
+        _execute(connection, "ALTER ROLE {login} PASSWORD {0}", verifier, login=login)
+    else:
+        statements = "CREATE ROLE {login} LOGIN PASSWORD {0}; COMMENT ON ROLE {login} IS {1}"
+        _execute(connection, statements, verifier, mark, login=login)
+
+
+def grant_role(connection: Connection, login: str, role: Role | None) -> None:
+    """Give a login exactly the rights of a role, also on the tables of later migrations; None takes all away.
+
+    Does nothing if the server has no such login. Raises ``UserError`` unless the present login owns the tables.
+    """
+    if not _has_login(connection, login):
+        return
+    owner = _check_is_owner(connection).owner
+    if connection.scalar(text("SELECT pg_has_role(:login, :owner, 'USAGE')"), {"login": login, "owner": owner}):
+        if role not in (None, Role.FULL):
+            message = N_("“{login}” administers this database: the server cannot limit it. Use another login.")
+            raise ValidationError({"login": UserError(message, login=login)})
+        return
+    privileges = {"TABLES": "SELECT", "SEQUENCES": "SELECT"}
+    if role is not Role.READ_ONLY:
+        privileges = {"TABLES": "SELECT, INSERT, UPDATE, DELETE", "SEQUENCES": "SELECT, USAGE"}
+    by_default = "ALTER DEFAULT PRIVILEGES FOR ROLE {owner} IN SCHEMA {schema}"
+    statements = []
+    for kind, granted in privileges.items():
+        statements += [
+            f"REVOKE ALL ON ALL {kind} IN SCHEMA {{schema}} FROM {{login}}",
+            f"{by_default} REVOKE ALL ON {kind} FROM {{login}}",
+        ]
+        if role is not None:
+            statements += [
+                f"GRANT {granted} ON ALL {kind} IN SCHEMA {{schema}} TO {{login}}",
+                f"{by_default} GRANT {granted} ON {kind} TO {{login}}",
+            ]
+    if role is not None:
+        protected = "alembic_version" if role is Role.FULL else "alembic_version, user_account"
+        statements += [
+            f"REVOKE INSERT, UPDATE, DELETE ON {protected} FROM {{login}}",
+            "GRANT CONNECT ON DATABASE {database} TO {login}",
+            "GRANT USAGE ON SCHEMA {schema} TO {login}",
+        ]
+    database, schema = connection.execute(text("SELECT current_database(), current_schema()")).one()
+    _execute(connection, "; ".join(statements), login=login, owner=owner, database=database, schema=schema)
+
+
+def _has_login(connection: Connection, login: str) -> bool:
+    query = text("SELECT EXISTS (SELECT FROM pg_roles WHERE rolname = :login AND rolcanlogin)")
+    return bool(connection.scalar(query, {"login": login}))
+
+
+def _check_is_owner(connection: Connection) -> LoginRights:
+    """Check first, because PostgreSQL answers another login's GRANT or REVOKE with a mere warning."""
+    rights = read_login_rights(connection)
+    assert rights is not None
+    if not rights.is_owner:
+        raise UserError(
+            N_("On this server, only the login “{owner}” can give or take away access. Ask the person who has it."),
+            owner=rights.owner,
+        )
+    return rights
+
+
+def _execute(connection: Connection, template: str, *texts: str, **names: str) -> None:
+    """Run statements that take no parameters, with ``texts`` quoted as literals and ``names`` as identifiers."""
+    from psycopg import Error, sql
+
+    statement = sql.SQL(template).format(*texts, **{key: sql.Identifier(name) for key, name in names.items()})
+    driver: Any = connection.connection.driver_connection
+    try:
+        driver.execute(statement)  # not through SQLAlchemy, whose errors quote the statement and so the hash
+    except Error as error:
+        message = N_("The server refused to change this login (code {code}). Ask its administrator.")
+        raise UserError(message, code=error.sqlstate or "08006") from None

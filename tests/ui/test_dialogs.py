@@ -81,6 +81,7 @@ from secretariat.ui.shell.help_and_about_dialogs import AboutDialog, HelpDialog
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
+from secretariat.ui.shell.server_dialog import ServerDialog
 from secretariat.ui.shell.settings.dialog import SettingsDialog
 from secretariat.ui.shell.unlock import UnlockDialog
 from secretariat.ui.shell.user_choice_dialog import UserChoiceDialog
@@ -232,6 +233,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     NewKeyDialog: lambda window: window.show_protection(),
     ProtectionDialog: opened_by(lambda window: ProtectionDialog(window, EncryptionKey.generate())),
     UserChoiceDialog: opened_by(lambda window: UserChoiceDialog(window, window.context.opened.users)),
+    ServerDialog: lambda window: window.opening.connect_to_server(),
     BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
     SettingsDialog: lambda window: window.show_settings(),
     ErasureDialog: lambda window: open_erasure_dialog(

@@ -277,7 +277,7 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
     window.open_target(address)
     settle(window)
     assert kept == [(address, "secret")]
-    assert [asked for asked, _reason in shown] == [address]
+    assert [asked for asked, _reason in shown] == ["asso sur le serveur base.exemple (camille)"]
     assert window.context.app is not None
 
 

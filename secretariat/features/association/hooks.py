@@ -43,9 +43,10 @@ def _declare_personal_data() -> Iterable[PersonalDataSpec]:
 
 @COMMIT_VALIDATORS.implement(FEATURE)
 def _validate_commit(unit: WriteUnit) -> None:
-    from secretariat.features.association.user_accounts import check_full_user_remains
+    from secretariat.features.association.user_accounts import check_full_user_remains, update_server_rights
 
     check_full_user_remains(unit)
+    update_server_rights(unit)
 
 
 def _add_commands(commands: Any) -> None:

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from sqlalchemy import func, inspect, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.credentials import save_password
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator, copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Role
 from secretariat.core.text_normalization import normalize
 from secretariat.core.workstation_settings import Settings
+from secretariat.db import server_logins
 from secretariat.db.change_feed import Changes
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.store import Store
@@ -52,10 +54,12 @@ class SaveUserAccount:
     role: Role
     login: str = ""
     own_name: str = ""
+    password: str = field(default="", repr=False)  # on a server, for a new login or to replace its password
 
     def __post_init__(self) -> None:
-        check = FieldValidator(self)
+        check, password = FieldValidator(self), self.password
         check.collapse_all_spaces()
+        object.__setattr__(self, "password", password)  # its spaces count
         check.require("name")
         check.finish()
 
@@ -146,7 +150,15 @@ class UserAccountsService(BaseService):
                 raise ValidationError({"name": UserError(N_("Another user already has this name."))})
             if command.login and any(user.login == command.login for user in others):
                 raise ValidationError({"login": UserError(N_("Another user already has this login."))})
-            return unit.save(UserAccount, command.id, command).id
+            user_id = unit.save(UserAccount, command.id, command).id
+            rights = self._store.login_rights
+            if self._store.is_server and command.login:
+                server_logins.save_login(unit.session.connection(), command.login, command.password)
+                if rights is not None and rights.is_owner:  # even without a change: a restored database has no grants
+                    server_logins.grant_role(unit.session.connection(), command.login, command.role)
+        if command.password and rights is not None and command.login == rights.login:
+            save_password(self._store.target, command.password)
+        return user_id
 
     def remove(self, user_id: int) -> None:
         with self._store.write("") as unit:
@@ -181,7 +193,9 @@ class UserAccountsService(BaseService):
         store.administrators = tuple(user.name for user in users if user.role is Role.FULL)
         store.is_user_unknown = self.must_ask
         store.actor, store.person = (user.name, user.name) if user else self._own_names
-        store.role = user.role if user else Role.READ_ONLY if users else Role.FULL
+        # Only the owner of the tables can give access, so leaving her out of the list must not lock everybody out.
+        is_owner = self.is_decided_by_login and store.login_rights is not None and store.login_rights.is_owner
+        store.role = user.role if user else Role.READ_ONLY if users and not is_owner else Role.FULL
         self._catch_up_if_allowed()
 
     def _catch_up_if_allowed(self) -> None:
@@ -207,6 +221,19 @@ def check_full_user_remains(unit: WriteUnit) -> None:
         roles = set(unit.session.scalars(select(UserAccount.role).with_for_update()))
         if roles and Role.FULL not in roles:
             raise UserError(_LAST_FULL_USER)
+
+
+def update_server_rights(unit: WriteUnit) -> None:
+    """Make the rights of a server's logins follow the users that an action, even an undo, changed."""
+    engine = unit.session.get_bind().engine
+    if any(change.table == _TABLE for change in unit.row_changes) and engine.dialect.name == "postgresql":
+        query = select(UserAccount.login, UserAccount.role).where(UserAccount.login != "")
+        with engine.connect() as connection:  # sees the users as they were before this action
+            before = dict(connection.execute(query).all())
+        after = dict(unit.session.execute(query).all())
+        for login in before.keys() | after.keys():
+            if before.get(login) != after.get(login):
+                server_logins.grant_role(unit.session.connection(), login, after.get(login))
 
 
 def _load_users(session: Session) -> list[UserAccountRow]:

@@ -20,6 +20,7 @@ from secretariat.core.file_names import ASSOCIATION_SUFFIX, MEMBER_LIST_PATTERNS
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.routes import MembersImportRoute
+from secretariat.core.server_address import format_recent_target
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.hookspecs.window import FILE_OPENERS
 from secretariat.ui.actions import act
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.ui.background_jobs import Job
     from secretariat.ui.shell.database_recovery import AlteredFileBanner
+    from secretariat.ui.shell.server_dialog import MovedFileBanner
     from secretariat.ui.shell.sharing import ReadOnlyBanner
     from secretariat.ui.shell.unsafe_database_location_banner import UnsafeLocationBanner
 
@@ -71,7 +73,7 @@ class AssociationOpener(QObject):
         self.open_with = open_association
         self.new_with = new_association
         self._main: AssociationOpener | None = None
-        self._file_warning: UnsafeLocationBanner | AlteredFileBanner | ReadOnlyBanner | None = None
+        self._file_warning: UnsafeLocationBanner | AlteredFileBanner | ReadOnlyBanner | MovedFileBanner | None = None
 
     def delegate_to(self, main: AssociationOpener) -> None:
         """Make this read-only window pass all open and create requests to the main window's opener."""
@@ -170,7 +172,7 @@ class AssociationOpener(QObject):
             self.open_read_only_copy(copy, banner_text, is_usable=True)
         elif not isinstance(error, _PasswordRequiredError):
             self._show_error(error)
-        elif password := ask_password(self._window, target, str(error)):
+        elif password := ask_password(self._window, format_recent_target(target), str(error)):
             save_password(target, password)
             self.open_target(target)
 
@@ -232,6 +234,14 @@ class AssociationOpener(QObject):
         file = self._window.context.ask_open(self._window, _("Open an association"), kinds)
         if file is not None:
             self.open_or_import(file)
+
+    def connect_to_server(self) -> None:
+        if main := self._close_if_viewer():
+            main.connect_to_server()
+            return
+        from secretariat.ui.shell.server_dialog import ServerDialog
+
+        ServerDialog(self._window).open()
 
     def open_or_import(self, file: Path) -> None:
         """Handle a file by its type: open an association, pass it to a feature, or import a member list.
@@ -483,7 +493,11 @@ class AssociationOpener(QObject):
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
         """Say that the file was altered, can only be read, or (once) is in a synchronised or network folder."""
         self._clear_file_warning()
-        if opened.app.store.is_altered:
+        if opened.app.store.target in self._window.settings.moved_files:
+            from secretariat.ui.shell.server_dialog import MovedFileBanner
+
+            self._file_warning = MovedFileBanner(self._window)
+        elif opened.app.store.is_altered:
             from secretariat.ui.shell.database_recovery import AlteredFileBanner
 
             self._file_warning = AlteredFileBanner(self._window)

@@ -47,6 +47,7 @@ PAGES = (
     ("sharing", N_("Working together"), "people"),
     ("backups", N_("Backups"), "download"),
     ("password", N_("Password"), "lock"),
+    ("server", N_("Server"), "globe"),
     ("keys", N_("Keys"), "key"),
 )
 _FEATURE_PASSAGE = re.compile(r"<!-- (\w+) -->\n?(.*?)<!-- /\1 -->", re.DOTALL)

@@ -155,6 +155,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         page.create_requested.connect(self.create_association)
         page.open_requested.connect(self.choose_file)
         page.demonstration_requested.connect(self.opening.make_demonstration)
+        page.server_requested.connect(self.opening.connect_to_server)
         page.file_requested.connect(self.open_target)
         page.language_requested.connect(self.choose_language)
         page.help_requested.connect(self.show_help)
@@ -353,6 +354,12 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             anytime("create_association", _("&New association…"), self.create_association, ("Ctrl+Shift+N",)),
             anytime("choose_file", _("&Open…"), self.choose_file, ("Ctrl+O",), _("file another")),
             self.menus.recent,
+            anytime(
+                "connect_to_server",
+                _("Connect to a ser&ver…"),
+                self.opening.connect_to_server,
+                keywords=_("postgresql database office network move together"),
+            ),
             None,
             MenuAction(
                 "show_sharing",

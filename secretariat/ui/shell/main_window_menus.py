@@ -11,6 +11,7 @@ from PySide6.QtGui import QAction, QActionGroup, QKeySequence
 from PySide6.QtWidgets import QMainWindow, QMenu
 
 from secretariat.core.i18n import _
+from secretariat.core.server_address import format_recent_target
 from secretariat.hookspecs.window import MenuCommand
 from secretariat.ui.widgets.ampersand_safe_controls import strip_menu_markup
 from secretariat.ui.widgets.basic_controls import format_shortcut
@@ -113,7 +114,7 @@ class Menus:
         """Fill the « Recent » submenu with recently opened files."""
         self.recent.clear()
         for file in files:
-            _connect(self.recent.addAction(file.replace("&", "&&")), partial(open_file, file))
+            _connect(self.recent.addAction(format_recent_target(file).replace("&", "&&")), partial(open_file, file))
         self.recent.setEnabled(bool(files))
 
     def list_commands(self) -> list[MenuCommand]:

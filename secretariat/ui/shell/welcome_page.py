@@ -19,6 +19,7 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, get_language, list_languages
+from secretariat.core.server_address import ServerAddress, format_recent_target
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
@@ -51,6 +52,7 @@ class WelcomePage(Page):
     create_requested = Signal()
     open_requested = Signal()
     demonstration_requested = Signal(str)  # name of the profile
+    server_requested = Signal()
     file_requested = Signal(str)
     language_requested = Signal(str)
     help_requested = Signal()
@@ -80,7 +82,8 @@ class WelcomePage(Page):
             action.triggered.connect(lambda _checked=False, code=code: self.language_requested.emit(code))
         self.language.setMenu(menu)
         self.help = button(_("Help"), "quiet", icon="info", on=self.help_requested.emit, tip="F1")
-        bar = row(AppLogo(), 6, label("Secrétariat", "strong"), None, self.language, self.help)
+        self.server_link = button(_("Connect to a server…"), "quiet", on=self.server_requested.emit)
+        bar = row(AppLogo(), 6, label("Secrétariat", "strong"), None, self.server_link, self.language, self.help)
         set_layout_spacing(bar, 16, 0, 16, 0, spacing=8)
         head.setLayout(bar)
         return head
@@ -149,12 +152,13 @@ class WelcomePage(Page):
         return holder
 
     def _build_recent_button(self, file: str) -> QPushButton:
-        name = file.rsplit("/", 1)[-1].split("?")[0] if "://" in file else Path(file).stem
+        name = ServerAddress.parse(file).label if "://" in file else Path(file).stem
+        place = format_recent_target(file)
         file_button = button(
-            _truncate(name), "secondary", icon="file", tip=file, on=lambda: self.file_requested.emit(file)
+            _truncate(name), "secondary", icon="file", tip=place, on=lambda: self.file_requested.emit(file)
         )
         file_button.setAccessibleName(_("Open {name}", name=name))
-        file_button.setAccessibleDescription(file)
+        file_button.setAccessibleDescription(place)
         return file_button
 
     def showEvent(self, event: QShowEvent) -> None:

@@ -226,6 +226,8 @@ class FormWidget(QWidget):
         raw: dict[str, Any] = {}
         for key, field in self.fields.items():
             control = field.control
+            if isinstance(control, QLineEdit) and control.echoMode() == QLineEdit.EchoMode.Password:
+                continue  # a draft is written to the disk
             value = control.text() if isinstance(control, QLineEdit) else get_control_value(control)
             if value is None or isinstance(value, (str, int, bool)):
                 raw[key] = value

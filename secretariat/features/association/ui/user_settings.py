@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import asdict
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -73,7 +74,14 @@ class UserCard(RecordEditCard):
         roles = ComboField([(role, _(role.label)) for role in Role])
         self.form.add("name", _("Name"), QLineEdit(), 7, required=True)
         self.form.add("role", _("Role"), roles, 5)
-        self.form.set_values({"name": record.name, "role": record.role} if record else {"role": Role.READ_ONLY})
+        if section.app.store.is_server:
+            password = QLineEdit()
+            password.setEchoMode(QLineEdit.EchoMode.Password)
+            hint = "" if record and record.login else _("Without it, this person cannot connect to the server.")
+            self.form.add("login", _("Login"), QLineEdit(), 7, help=hint)
+            hint = _("Only for a new login, or to replace a forgotten password.")
+            self.form.add("password", _("Password"), password, 5, help=hint)
+        self.form.set_values(asdict(record) if record else {"role": Role.READ_ONLY})
         if record is None and not section.has_users:
             hint = _("You will be added too, with the role “Everything”.")
             self.form.add("own_name", _("Your name"), QLineEdit(), 7, help=hint)

@@ -153,6 +153,14 @@ def _offer_wipe_retry(context: UiContext) -> None:
             ),
         )
 
+    if (rights := context.opened.store.login_rights) is not None and not rights.is_owner:
+        message = _(
+            "The data are erased, but only the login “{owner}” can clean the server of their remains."
+            " Ask its holder to run “secretariat privacy wipe”.",
+            owner=rights.owner,
+        )
+        context.notify(message, kind="warning")
+        return
     message = _("The data are erased, but the file could not be cleaned of their remains. Close it in other windows.")
     context.notify(message, kind="warning", action=_("Try again"), on_action=retry)
 
