@@ -41,7 +41,6 @@ def press(window: MainWindow, dialog: ServerDialog, button: QPushButton) -> str:
     button.click()
     for _step in range(3):  # closing, copying, opening
         settle(window)
-    shot(window, dialog)
     return dialog.strip.text.text()
 
 
@@ -65,10 +64,6 @@ def test_a_wrong_password_is_said_in_the_dialog_and_not_kept(window: MainWindow,
     dialog.password.setText("secret")
     assert "pas d’association" in press(window, dialog, dialog.main_button)
     assert "ouvrez d’abord" in dialog.strip.detail.text()
-    dialog._show_options()
-    settle(window)
-    shot(window, dialog)
-    shot(window)
     dialog.reject()
 
 
@@ -96,7 +91,6 @@ def test_a_file_moves_to_the_server_and_back(opened: MainWindow, office: OfficeS
     for key, text in (("name", "Paul"), ("login", "paul"), ("password", "mot-de-passe")):
         card.form.fields[key].control.setText(text)
     assert "mot-de-passe" not in str(card.form.build_draft())
-    shot(window, settings)
     card.save()
     settle(window)
     assert ("paul", Role.READ_ONLY) in [(user.login, user.role) for user in window.context.app.users.users]
@@ -105,7 +99,6 @@ def test_a_file_moves_to_the_server_and_back(opened: MainWindow, office: OfficeS
     window.open_target(file)
     settle(window)
     assert "ancien fichier" in str(window.context.app.store.read_only_error)
-    shot(window)
     window.findChild(MovedFileBanner).server_button.click()
     settle(window)
     assert window.context.app.store.is_server
@@ -124,13 +117,3 @@ def test_a_file_moves_to_the_server_and_back(opened: MainWindow, office: OfficeS
     dialog.main_button.click()
     settle(window)
     assert (window.context.app.store.person, window.context.app.store.is_read_only) == ("Paul", True)
-
-
-N = [0]
-
-
-def shot(window, dialog=None):
-    from shiboken6 import isValid
-
-    N[0] += 1
-    (dialog if dialog is not None and isValid(dialog) else window).grab().save(f"/tmp/w/connect/s{N[0]:02}.png")

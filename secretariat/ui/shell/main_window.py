@@ -354,12 +354,6 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             anytime("create_association", _("&New association…"), self.create_association, ("Ctrl+Shift+N",)),
             anytime("choose_file", _("&Open…"), self.choose_file, ("Ctrl+O",), _("file another")),
             self.menus.recent,
-            anytime(
-                "connect_to_server",
-                _("Connect to a ser&ver…"),
-                self.opening.connect_to_server,
-                keywords=_("postgresql database office network move together"),
-            ),
             None,
             MenuAction(
                 "show_sharing",
@@ -372,6 +366,12 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 _("Protect &with a password…"),
                 self.show_protection,
                 keywords=_("encrypt change key recovery sheet security theft"),
+            ),
+            anytime(
+                "connect_to_server",
+                _("Connect to a ser&ver…"),
+                self.opening.connect_to_server,
+                keywords=_("postgresql database office network move together"),
             ),
             *self._list_feature_actions(Menu.FILE),
             MenuAction(
