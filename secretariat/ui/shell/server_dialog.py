@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from secretariat.db.table_copy import CopyReport
     from secretariat.ui.background_jobs import Job
 
-_SIZE, _SIZE_WITH_OPTIONS, _SIZE_WITH_RESULT = QSize(680, 460), QSize(680, 640), QSize(680, 270)
+_SIZE, _SIZE_WITH_OPTIONS = QSize(680, 460), QSize(680, 640)
 
 
 class ServerDialog(ModalDialog):
@@ -276,7 +276,7 @@ class ServerDialog(ModalDialog):
         for widget in (self._fields, self.main_button, self.copy_button):
             widget.hide()
         self.set_subtitle("")
-        self.set_preferred_size(_SIZE_WITH_RESULT)
+        self.body.addStretch(1)
         self.cancel_button.setText(_("Close"))
         self.cancel_button.setDefault(True)
 
