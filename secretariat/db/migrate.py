@@ -6,7 +6,6 @@ import re
 import sys
 import threading
 from collections.abc import Callable
-from datetime import datetime
 from pathlib import Path
 
 from sqlalchemy import Connection, Engine, inspect, text
@@ -155,13 +154,6 @@ def _restore_sequences(connection: Connection, sequences: dict[str, int]) -> Non
         if after.get(name, 0) < last and inspect(connection).has_table(name):
             connection.exec_driver_sql("DELETE FROM sqlite_sequence WHERE name = ?", (name,))
             connection.exec_driver_sql("INSERT INTO sqlite_sequence (name, seq) VALUES (?, ?)", (name, last))
-
-
-def upgrade_server(engine: Engine, url: str, now: datetime) -> None:
-    """Upgrade a server to the current schema, but only once it is backed up on this computer."""
-    from secretariat.db.server_backup import back_up_before_upgrade
-
-    migrate(engine, lambda: back_up_before_upgrade(url, now))
 
 
 def upgrade(engine: Engine, file: Path) -> None:

@@ -9,12 +9,15 @@ from datetime import datetime
 from pathlib import Path
 from uuid import uuid4
 
+from sqlalchemy import Engine
+
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.file_names import ensure_folder, safe_file_name
 from secretariat.core.i18n import N_
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.db.backup import make_backup
 from secretariat.db.engines_and_file_checks import SUFFIX, get_database_name
+from secretariat.db.migrate import migrate
 from secretariat.db.table_copy import copy_tables
 
 
@@ -33,8 +36,12 @@ def stage_server_copy(url: str) -> Iterator[Path]:
         shutil.rmtree(folder, ignore_errors=True)
 
 
-def back_up_before_upgrade(url: str, now: datetime) -> None:
-    """Back up a server whose tables are about to be upgraded. Raises ``InfrastructureError``."""
+def upgrade_server(engine: Engine, url: str, now: datetime) -> None:
+    """Upgrade a server to the current schema, but only once it is backed up on this computer."""
+    migrate(engine, lambda: _back_up_before_upgrade(url, now))
+
+
+def _back_up_before_upgrade(url: str, now: datetime) -> None:
     try:
         with stage_server_copy(url) as staged:
             make_backup(staged, now=now.astimezone(), member_count=0, original=url, is_before_upgrade=True)

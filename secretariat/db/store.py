@@ -139,7 +139,7 @@ class Store:
 
         A database that is damaged, newer or from another program is rejected and left untouched.
         """
-        from secretariat.db.migrate import needs_migration, upgrade, upgrade_server
+        from secretariat.db.migrate import needs_migration, upgrade
 
         target, is_altered, was_copy = normalize_database_target(target), False, False
         if is_server(target):
@@ -159,6 +159,8 @@ class Store:
                 mark_altered(Path(target))
             if is_older and not read_only:
                 if is_server(target):
+                    from secretariat.db.server_backup import upgrade_server
+
                     upgrade_server(engine, target, (clock or SystemClock()).now())
                 else:
                     upgrade(engine, Path(target))

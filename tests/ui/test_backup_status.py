@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -57,3 +58,26 @@ def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
     damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
     assert format_last_backup(damaged, today) == "dernière sauvegarde abîmée"
     assert "abîmée" in format_backup_status(damaged)
+
+
+@pytest.mark.postgresql
+@pytest.mark.parametrize("target", ["postgresql"], indirect=True)
+def test_a_backup_of_a_server_is_listed_and_viewed_but_not_restored(
+    run: Any, target: str, window: MainWindow, hands: SimulatedUser
+) -> None:
+    assert run("new", target, "--name", "Les Amis").code == 0  # closing makes the day's backup
+    window.open_target(target)
+    settle(window)
+    (page,) = window.findChildren(HomePage)
+    assert "sauvegarde vérifiée" in page.header.subtitle.text()
+    dialog = window.show_settings("backups")
+    settle(window)
+    (section,) = dialog.findChildren(BackupsSection)
+    assert not section.restore_button.isVisible()
+    hands.click(section.view_button)
+    settle(window)
+    (look,) = window.looks
+    settle(look)
+    assert (look.context.app.store.is_read_only, look.context.app.association.detail().name) == (True, "Les Amis")
+    look.close()
+    dialog.close()
