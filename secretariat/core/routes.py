@@ -144,6 +144,10 @@ class WindowRoute(Route):
     """Group the routes that the main window handles itself."""
 
 
+class HandoverRoute(WindowRoute):
+    """Prepare the file and a note for the user's successor."""
+
+
 class PreviousPageRoute(WindowRoute):
     """Go back to the previous page as it was left."""
 

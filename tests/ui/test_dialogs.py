@@ -11,8 +11,9 @@ from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.encryption import EncryptionKey
-from secretariat.core.routes import MembersImportRoute, StatutesRoute
+from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
 from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
+from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentBatchLine
@@ -249,6 +250,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     AboutDialog: lambda window: window.show_about(),
     NewAssociationDialog: opened_by(lambda window: NewAssociationDialog(window, window.context)),
     PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
+    HandoverDialog: lambda window: window.go_to(HandoverRoute()),
     MemberImportWizard: lambda window: window.go_to(MembersImportRoute()),
     MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
     AddressLabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),

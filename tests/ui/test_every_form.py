@@ -35,6 +35,7 @@ from secretariat.features.bookkeeping.ui.accounts_and_categories import open_ope
 from secretariat.features.bookkeeping.ui.transaction_forms import BookForm
 from secretariat.features.committees.ui.page import CommitteesPage
 from secretariat.features.committees.ui.shared.officers_dialog import OfficersForm
+from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.ui.payment_batch_entry_row import BatchEntryRow, OtherMemberLine
 from secretariat.features.dues.ui.payment_batch_summary import PaymentBatchSummary
 from secretariat.features.dues.ui.payment_entry_panel import PaymentPanel
@@ -91,6 +92,7 @@ ELSEWHERE = {
     OfficeElectionForm: "test_office_election_dialog.py: it needs a meeting that was held and is not signed",
     CommitteesPage._ask_past_day: "test_committees_page.py: one date, of a ratification or a declaration",
     open_expense_import_form: "test_grants.py: one choice, after a file was chosen",
+    HandoverDialog: "test_handover_dialog.py: gives a folder, and records nothing",
     BookForm: "the base of three forms that are walked",
     open_opening_balances_form: "test_transactions_page.py: the demonstration has its opening balances",
     OfficersForm: "test_first_assembly.py: the demonstration has its officers",

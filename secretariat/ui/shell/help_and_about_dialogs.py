@@ -48,6 +48,7 @@ PAGES = (
     ("backups", N_("Backups"), "download"),
     ("password", N_("Password"), "lock"),
     ("server", N_("Server"), "globe"),
+    ("handover", N_("Hand over"), "send"),
     ("keys", N_("Keys"), "key"),
 )
 _FEATURE_PASSAGE = re.compile(r"<!-- (\w+) -->\n?(.*?)<!-- /\1 -->", re.DOTALL)

@@ -345,6 +345,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
     # Menus
 
     def _fill_menus(self) -> None:
+        from secretariat.core.routes import HandoverRoute
         from secretariat.hookspecs.window import Menu
         from secretariat.ui.shell.main_window_menus import MenuAction, MenuChoice
         from secretariat.ui.shell.tabs import get_tab_label, list_tabs
@@ -373,6 +374,13 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 self.opening.connect_to_server,
                 keywords=_("postgresql database office network move together"),
             ),
+            MenuAction(
+                "hand_over",
+                _("H&and over…"),
+                partial(self.go_to, HandoverRoute()),
+                keywords=_("successor next secretary treasurer leave handover note pass on"),
+            ),
+            None,
             *self._list_feature_actions(Menu.FILE),
             MenuAction(
                 "export_list",

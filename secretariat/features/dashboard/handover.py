@@ -1,0 +1,203 @@
+"""Prepare a copy of the association and a one-page note for the user's successor."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Iterator, Sequence
+from datetime import date
+from io import BytesIO
+from pathlib import Path
+from typing import TYPE_CHECKING
+from urllib.parse import unquote, urlsplit
+
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import UserError
+from secretariat.core.file_names import ASSOCIATION_SUFFIX, ensure_folder, find_unused_path, safe_file_name
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_money, format_short_date, join_details
+from secretariat.core.progress import Progress
+from secretariat.features.association.queries import load_currency
+from secretariat.features.committees.queries import load_mandate_rows
+from secretariat.features.committees.queries.officers_and_declarations import load_officers
+from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
+from secretariat.features.dashboard.todos import sort_todos
+from secretariat.features.finance.queries.receivables import load_unsettled_rows
+from secretariat.features.finance.rules import ZERO, ReceivableKind
+from secretariat.features.meetings.dashboard import iter_minutes_todos
+from secretariat.features.meetings.planning.rules import DeadlineStatus, PlanningStep
+from secretariat.features.members.queries import count_active_members
+from secretariat.features.tasks.queries import load_tasks
+from secretariat.hookspecs.dashboard import TODO_ITEMS, TodoItem
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
+from secretariat.pdf.table_layout import PdfColumn
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_MAX_LINES = 8  # of one subject
+_MAX_LINE_LENGTH = 105
+
+
+def prepare_handover(app: Application, parent: Path, message: str, progress: Progress | None = None) -> Path:
+    """Write a verified copy and the note to a new folder in ``parent``, and return the note's path.
+
+    Raises ``UserError`` if ``message`` is too long for the page. After any error, the folder is removed.
+    """
+    detail, store = app.association.detail(), app.store
+    file_name = safe_file_name(f"{detail.short_name or detail.name}{ASSOCIATION_SUFFIX}")
+    content = _render_note(app, file_name, message)
+    folder = ensure_folder(find_unused_path(parent / _("Handover {date}", date=app.today.isoformat())))
+    note = folder / f"{_('Read me first')}.pdf"
+    try:
+        if store.is_server:
+            from secretariat.db.table_copy import copy_tables
+
+            copy_tables(store.target, str(folder / file_name), progress)
+        else:
+            app.copy_to(folder / file_name)
+        with write_atomically(note) as partial:
+            partial.write_bytes(content)
+    except BaseException:
+        shutil.rmtree(folder, ignore_errors=True)
+        raise
+    return note
+
+
+def _render_note(app: Application, file_name: str, message: str) -> bytes:
+    """Return the note as a PDF, with lists shortened until it fits on one page."""
+    today, letterhead = app.today, app.association.letterhead()
+    prepared = join_details(format_date(today), app.store.person)
+    instructions = (
+        SummarySection(title=_("A word for you"), prose=(message.strip(),) if message.strip() else ()),
+        SummarySection(title=_("To get started"), prose=("\n".join(_number(_iter_opening_steps(app, file_name))),)),
+    )
+    left_behind = SummarySection(title=_("Not included in the file"), texts=tuple(_iter_left_behind(app)))
+    subjects = [(title, lines) for title, lines in _iter_subjects(app, today) if lines]
+    columns = (
+        PdfColumn(title=pgettext("notes", "Topic")),
+        PdfColumn(title=_("As of {date}", date=format_short_date(today)), width=4.6),
+    )
+    for line_count in range(_MAX_LINES, 0, -1):
+        rows = [(title, _shorten(lines, line_count)) for title, lines in subjects]
+        situation = SummarySection(title=_("Where the association stands"), columns=columns, rows=rows)
+        parts = (*instructions, situation, left_behind)
+        pdf = BytesIO()
+        note = SectionedSummaryContent(letterhead=letterhead, title=_("Handover note"), notes=(prepared,), parts=parts)
+        if write_summary(pdf, note) == 1:
+            return pdf.getvalue()
+    raise UserError(N_("Your message is too long for a one-page note. Shorten it."))
+
+
+def _number(steps: Iterator[str]) -> list[str]:
+    return [f"{number}. {step}" for number, step in enumerate(steps, start=1)]
+
+
+def _shorten(lines: Sequence[str], count: int) -> str:
+    kept = [line if len(line) <= _MAX_LINE_LENGTH else f"{line[:_MAX_LINE_LENGTH]}…" for line in lines[: count + 1]]
+    if len(lines) > len(kept):
+        kept[-1] = ngettext("and {count} more", "and {count} more", len(lines) - count)
+    return "\n".join(kept)
+
+
+def _iter_opening_steps(app: Application, file_name: str) -> Iterator[str]:
+    store = app.store
+    yield _("Install Secrétariat on your computer.")
+    if store.is_server:
+        address = urlsplit(store.target)
+        yield _(
+            "Ask the administrator for a login, then choose File › Connect to a server (server {server}, database"
+            " {database}).",
+            server=address.netloc.rpartition("@")[2] or "localhost",
+            database=unquote(address.path.lstrip("/")),
+        )
+    elif app.shared_folder is not None:
+        shared_file = app.shared_folder.shared_file
+        yield _(
+            "Ask for access to the shared folder “{folder}”, then open “{name}” in it with File › Open.",
+            folder=shared_file.parent.name or shared_file.parent,
+            name=shared_file.name,
+        )
+    else:
+        yield _("Copy “{name}” to your Documents folder, then open it there with File › Open.", name=file_name)
+    if store.is_server or app.shared_folder is not None:
+        yield _("Do not work in the enclosed copy, “{name}”: the others would not see your changes.", name=file_name)
+    if store.key is not None:
+        yield _("The file is protected. Type the key of the recovery sheet, which must be handed to you separately.")
+        yield _("Then make a new key with File › Protect with a password, and keep the new sheet safe.")
+
+
+def _iter_left_behind(app: Application) -> Iterator[str]:
+    yield _("The e-mail accounts and their passwords. Enter yours in Settings.")
+    yield _("The second place of the backups. Choose yours in File › Backups.")
+    if backups := app.backups():
+        yield _("The earlier backups. They stay on the former computer, in {folder}", folder=backups[0].path.parent)
+    if (status := app.backup_manager.status()) is not None and status.mirror is not None:
+        yield _("Their second place was {folder}", folder=status.mirror)
+
+
+def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[str]]]:
+    """Yield the title and the lines of each row of the note's table."""
+    with app.store.read() as unit:
+        member_count, tasks = count_active_members(unit.session, today), load_tasks(unit.session)
+    period = app.association.period()
+    year = _("Season {year}") if period.starts_on.month != 1 else _("Year {year}")
+    yield year.format(year=period.label), [ngettext("{count} member", "{count} members", member_count)]
+    yield _("Officers"), list(_iter_officers(app, today))
+    yield _("Amounts owed"), list(_iter_amounts(app, today))
+    yield _("Next meetings"), list(_iter_meetings(app))
+    minutes = list(iter_minutes_todos(app.meetings.meetings(), today))
+    yield _("Minutes not signed"), list(map(_format_todo, minutes))
+    now = app.clock.now().astimezone(app.zone)
+    todos = sort_todos(item for load in TODO_ITEMS.enabled(app.enabled_features) for item in load(app, now))
+    yield _("To do"), [join_details(item.title, item.when) for item in todos if item not in minutes]
+    yield (
+        _("Open tasks"),
+        [
+            join_details(task.due_on and format_short_date(task.due_on), task.text.partition("\n")[0], task.party)
+            for task in tasks
+        ],
+    )
+
+
+def _format_todo(item: TodoItem) -> str:
+    return join_details(item.title, item.detail)
+
+
+def _iter_officers(app: Application, today: date) -> Iterator[str]:
+    with app.store.read() as unit:
+        officers, mandates = load_officers(unit.session, today), load_mandate_rows(unit.session, today)
+    offices = {
+        (mandate.person_id, mandate.title): mandate
+        for mandate in mandates
+        if mandate.is_sitting and mandate.body_kind in GOVERNING_KINDS
+        if mandate.function is not MandateFunction.MEMBER
+    }
+    for officer in officers:
+        for title in officer.functions:
+            if mandate := offices.get((officer.person_id, title)):
+                end = _("until {date}", date=format_short_date(mandate.last_on)) if mandate.last_on else ""
+                yield join_details(mandate.person, title, end)
+
+
+def _iter_amounts(app: Application, today: date) -> Iterator[str]:
+    with app.store.read() as unit:
+        rows, currency = load_unsettled_rows(unit.session, today), load_currency(unit.session)
+    owed = [row for row in rows if row.balance > 0]
+    for sentence, balances in (
+        (_("{amount} of dues to receive"), [row.balance for row in owed if row.kind is ReceivableKind.DUE]),
+        (_("{amount} of other sums to receive"), [row.balance for row in owed if row.kind is not ReceivableKind.DUE]),
+        (_("{amount} that the association has to pay"), [-row.balance for row in rows if row.balance < 0]),
+    ):
+        if balances:
+            yield sentence.format(amount=format_money(sum(balances, ZERO), currency))
+
+
+def _iter_meetings(app: Application) -> Iterator[str]:
+    for plan in app.planning.plans():
+        sending = [
+            _("convene by {date}", date=format_short_date(deadline.on))
+            for deadline in plan.deadlines
+            if deadline.step is PlanningStep.SENDING and not deadline.is_advisory
+            if deadline.status is not DeadlineStatus.DONE
+        ]
+        yield join_details(format_short_date(plan.held_on), plan.title, *sending)

@@ -1,0 +1,89 @@
+"""Ask for a word to the successor and a folder, then prepare the handover."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.features.dashboard.handover import prepare_handover
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.dialogs.file_chooser import ask_folder
+from secretariat.ui.kit.record_form import RecordForm
+from secretariat.ui.save_file import notify_file_saved
+from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+
+class HandoverDialog(ModalDialog):
+    """Say what a handover is and what the user must do herself, and write its folder."""
+
+    def __init__(self, window: QWidget, context: UiContext) -> None:
+        super().__init__(window, _("Hand over"), size=QSize(640, 460))
+        self._window, self._context = window, context
+        app = context.opened
+        self._is_shared = app.store.is_server or app.shared_folder is not None
+        summary = _(
+            "Your successor gets a copy of the file and a one-page note: how to open it, the officers, the amounts"
+            " owed and what remains to be done."
+        )
+        self.form = RecordForm(context, "handover", None)
+        self._message = self.form.add_paragraphs("message", _("A word for your successor (optional)"), "", height=110)
+        self.form.finish()
+        self.form.submitted.connect(self.submit)
+        advice = []
+        if app.store.administrators:
+            advice.append(_("First add your successor in Settings › Users."))
+        if app.store.key is not None:
+            advice.append(_("The copy stays protected, but not the note. Hand over the recovery sheet separately."))
+        warning = (
+            _("Give your successor access to the shared association. The copy is only an archive.")
+            if self._is_shared
+            else _("Afterwards, stop working in your own file: your successor would not get your changes.")
+        )
+        self.warning = ResultStrip("warn", warning, " ".join(advice), self)
+        for widget in (label(summary, wrap=True), self.form, self.warning):
+            self.body.addWidget(widget)
+        self.body.addStretch(1)
+        self.add_button(_("Cancel"), on=self.reject)
+        self.submit_button = self.add_button(
+            _("Choose a stick or a folder…"), "primary", icon="folder", on=self.submit, is_default=True
+        )
+        self.enable_draft(context.drafts, self.form.draft_name, self.form)
+        self.form.focus("message")
+
+    def submit(self) -> None:
+        """Ask for the destination and write the copy and the note. The dialog stays open if that fails."""
+        if not self.submit_button.isEnabled() or (parent := ask_folder(self, _("Where to put the folder"))) is None:
+            return
+        app, message = self._context.opened, self._message()
+        self.submit_button.setEnabled(False)
+        job = act(
+            self._context,
+            lambda progress: prepare_handover(app, parent, message, progress),
+            on_done=self._finish,
+            on_refused=self._show_error,
+            title=_("Copying"),
+            owner=self,
+        )
+        job.ended.connect(self._enable_submit)
+
+    def _enable_submit(self) -> None:
+        self.submit_button.setEnabled(True)
+
+    def _show_error(self, error: UserError) -> None:
+        self.form.set_error("message", str(error))
+
+    def _finish(self, note: Path) -> None:
+        self.accept()
+        message = (
+            _("The folder “{name}” is ready for your successor.")
+            if self._is_shared
+            else _("The folder “{name}” is ready for your successor. Do not work in your own file any more.")
+        )
+        notify_file_saved(self._context, self._window, message.format(name=note.parent.name), note)

@@ -1,0 +1,81 @@
+"""Test the copy and the note that « Passer la main » writes."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.bootstrap import open_association
+from secretariat.core.encryption import EncryptionKey, register_key
+from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.file_encryption import change_file_key
+from secretariat.db.store import Store
+from secretariat.features.dashboard.handover import prepare_handover
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+from tests.helpers.pdf.pdf_samples import texts
+
+
+@pytest.fixture
+def stick(tmp_path: Path) -> Path:
+    (tmp_path / "stick").mkdir()
+    return tmp_path / "stick"
+
+
+def read_note(note: Path) -> str:
+    (page,) = texts(note.read_bytes())
+    return " ".join(page.split())
+
+
+@pytest.mark.both_databases
+def test_handover_holds_a_complete_copy_and_only_entered_facts(app: Application, stick: Path) -> None:
+    create_club(app)
+    add_person(app, "Anne Roy", joined_on=app.today)
+    note = prepare_handover(app, stick, "La clé du local est chez Paul.")
+    text = read_note(note)
+    for fact in ("La clé du local est chez Paul.", "Saison 2026-2027 1 adhérent", "40,00 € de cotisations"):
+        assert fact in text
+    assert ("Ne travaillez pas dans la copie" in text) == app.store.is_server
+    assert not any(absent in text for absent in ("Procès-verbaux", "Prochaines réunions", "feuille de"))
+    (file,) = note.parent.glob("*.secretariat")
+    with closing(Application(Store.open(file))) as copy:
+        assert copy.history() == app.history()
+    assert prepare_handover(app, stick, "").parent != note.parent
+
+
+def test_note_of_a_large_protected_association_has_one_page_and_no_key(demo: Path, stick: Path) -> None:
+    key = EncryptionKey.generate()
+    register_key(key)
+    with closing(Store.open(demo)) as store:
+        now = store.clock.now()
+    change_file_key(demo, key, now=now, actor="", workstation="")
+    with closing(open_association(demo, Settings()).store) as store:
+        note = prepare_handover(Application(store), stick, "Bon courage pour cette nouvelle année. " * 12)
+    text = read_note(note)
+    assert "remise séparément" in text
+    assert "jusqu’au" in text
+    assert key.text not in text
+    (file,) = note.parent.glob("*.secretariat")
+    assert file.read_bytes().startswith(key.identifier)
+
+
+def test_message_too_long_for_the_page_writes_nothing(app: Application, stick: Path) -> None:
+    create_club(app)
+    with pytest.raises(UserError, match="trop long"):
+        prepare_handover(app, stick, "Une ligne.\n" * 60)
+    assert list(stick.iterdir()) == []
+
+
+def test_failed_copy_leaves_no_folder(app: Application, stick: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail(_target: Path) -> None:
+        raise InfrastructureError("full")
+
+    create_club(app)
+    monkeypatch.setattr(app, "copy_to", fail)
+    with pytest.raises(InfrastructureError):
+        prepare_handover(app, stick, "")
+    assert list(stick.iterdir()) == []

@@ -1,0 +1,34 @@
+"""Test Fichier › « Passer la main… »."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from secretariat.features.dashboard.ui import handover_dialog
+from secretariat.ui.shell.main_window import MainWindow
+from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.ui.windows import settle
+
+
+@pytest.mark.smoke
+def test_handover_keeps_a_refused_message_then_writes_the_folder(
+    opened: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(handover_dialog, "ask_folder", lambda *_arguments: tmp_path)
+    notices: list[str] = []
+    opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+    opened.menus.actions["hand_over"].trigger()
+    settle(opened)
+    (dialog,) = opened.findChildren(handover_dialog.HandoverDialog)
+    dialog.form.set_values({"message": "Une ligne.\n" * 60})
+    dialog.submit_button.click()
+    settle(opened)
+    assert dialog.form.invalid_keys() == ("message",)
+    dialog.form.set_values({"message": "Bon courage"})
+    dialog.submit_button.click()
+    settle(opened)
+    (note,) = tmp_path.glob("Passation */*.pdf")
+    assert "Bon courage" in texts(note.read_bytes())[0]
+    assert "Ne travaillez plus" in notices[-1]
