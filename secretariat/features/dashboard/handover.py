@@ -166,9 +166,10 @@ def _format_todo(item: TodoItem) -> str:
 def _iter_officers(app: Application, today: date) -> Iterator[str]:
     with app.store.read() as unit:
         officers, mandates = load_officers(unit.session, today), load_mandate_rows(unit.session, today)
+    # An office may be listed in the board and in the bureau: keep the mandate that ends first.
     offices = {
         (mandate.person_id, mandate.title): mandate
-        for mandate in mandates
+        for mandate in sorted(mandates, key=lambda mandate: mandate.last_on or date.max, reverse=True)
         if mandate.is_sitting and mandate.body_kind in GOVERNING_KINDS
         if mandate.function is not MandateFunction.MEMBER
     }

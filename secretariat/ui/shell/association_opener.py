@@ -73,6 +73,7 @@ class AssociationOpener(QObject):
         self.open_with = open_association
         self.new_with = new_association
         self._main: AssociationOpener | None = None
+        self._upgrade_banner: QObject | None = None
         self._file_warning: UnsafeLocationBanner | AlteredFileBanner | ReadOnlyBanner | MovedFileBanner | None = None
 
     def delegate_to(self, main: AssociationOpener) -> None:
@@ -417,6 +418,7 @@ class AssociationOpener(QObject):
         def on_done(opened: OpenedAssociation) -> None:
             if window.context.app is app:
                 window.show_summary(opened)
+                self._show_upgrade_notice(opened)  # it waits until a user who may write is known
 
         act(window.context, lambda _progress: load_association_summary(app), on_done=on_done, owner=self)
 
@@ -481,10 +483,7 @@ class AssociationOpener(QObject):
             act(window.context, lambda _progress: _close_previous(previous), owner=self)
         window.show_opened(opened)
         self._show_file_warning(opened)
-        if opened.upgrade_notice:
-            from secretariat.ui.shell.upgrade_banner import show_upgrade_banner
-
-            show_upgrade_banner(window, opened.upgrade_notice)
+        self._show_upgrade_notice(opened)
         if opened.app.store.key is not None:
             from secretariat.ui.shell.protection import follow_opened_key
 
@@ -514,7 +513,15 @@ class AssociationOpener(QObject):
             if not is_location_warning_dismissed(self._window.settings, opened.app.store.target):
                 self._file_warning = UnsafeLocationBanner(self._window, opened.location_warning)
 
+    def _show_upgrade_notice(self, opened: OpenedAssociation) -> None:
+        if opened.upgrade_notice:
+            from secretariat.ui.shell.upgrade_banner import show_upgrade_banner
+
+            self._upgrade_banner = show_upgrade_banner(self._window, opened.upgrade_notice)
+
     def _clear_file_warning(self) -> None:
+        if self._upgrade_banner is not None and isValid(self._upgrade_banner):
+            self._upgrade_banner.deleteLater()
         warning, self._file_warning = self._file_warning, None
         if warning is not None and isValid(warning):
             warning.dismiss()

@@ -10,8 +10,9 @@ from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 
-def show_upgrade_banner(window: Any, sentences: Sequence[str]) -> None:
+def show_upgrade_banner(window: Any, sentences: Sequence[str]) -> ResultStrip:
     """Show the first sentence as the banner's message, and the others under it."""
     strip = ResultStrip("info", sentences[0], " ".join(sentences[1:]))
     strip.add_action(button(_("Close"), "ghost", compact=True, on=strip.deleteLater))
     window.show_banner(strip)
+    return strip
