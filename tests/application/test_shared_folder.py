@@ -1,0 +1,263 @@
+"""Volunteers take turns in an association that they share through a folder, and nobody's work vanishes in silence."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+from sqlalchemy import select
+
+from secretariat import bootstrap
+from secretariat.core.encryption import EncryptionKey, register_key
+from secretariat.core.i18n import set_language
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.errors import ReadOnlyError, WrongFileError
+from secretariat.db.file_encryption import change_file_key
+from secretariat.db.kept_versions import list_missing_actions
+from secretariat.db.raw_sqlite import read_file_key
+from secretariat.db.shared_folder import NotPublishedError, build_busy_error, is_stray_copy, start_sharing
+from secretariat.features.association.models import Association
+from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+@pytest.fixture
+def shared_file(tmp_path: Path) -> Path:
+    (tmp_path / "Dossier").mkdir()
+    return tmp_path / "Dossier" / "Club.secretariat"
+
+
+@pytest.fixture
+def marie(tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
+    """Yield the volunteer who created the club on her disk and shared it."""
+    set_language("fr")
+    with Volunteer("Marie", tmp_path, monkeypatch) as volunteer:
+        volunteer.file = create_club(tmp_path / "Club.secretariat", volunteer.settings)
+        start_sharing(volunteer.file, shared_file.parent)
+        yield volunteer
+
+
+@pytest.fixture
+def paul(marie: Volunteer, tmp_path: Path, shared_file: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
+    """Yield the volunteer who opens the shared copy."""
+    with Volunteer("Paul", tmp_path, monkeypatch) as volunteer:
+        volunteer.file = shared_file
+        yield volunteer
+
+
+def test_volunteers_who_take_turns_see_each_others_payments(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
+    for volunteer, amount in ((marie, 1), (paul, 2), (marie, 3), (paul, 4)):
+        app = volunteer.open()
+        assert app.store.file.parent != shared_file.parent
+        pay(app, amount)
+        assert [path.suffix for path in shared_file.parent.iterdir() if path.is_file()] == [".secretariat"]
+        volunteer.close()
+    app = marie.open()
+    assert list_amounts(app) == [1, 2, 3, 4]
+    assert (app.store.check_integrity(), list_missing_actions(app.store.file)) == ("ok", [])
+
+
+def test_the_second_person_reads_who_is_working_and_can_only_look(marie: Volunteer, paul: Volunteer) -> None:
+    pay(marie.open(), 1)
+    marie.app.shared_folder.publish()
+    app = paul.open()
+    assert list_amounts(app) == [1]
+    with pytest.raises(ReadOnlyError, match="Marie travaille dans ce fichier depuis"):
+        pay(app, 2)
+
+
+def test_the_sentence_gives_the_date_unless_it_is_today() -> None:
+    set_language("fr")
+    since = datetime(2026, 9, 3, 9, 12).astimezone()
+    today, later = (str(build_busy_error("Marie", since, since + timedelta(hours=hours))) for hours in (1, 30))
+    assert today.split() == "Marie travaille dans ce fichier depuis 9 h 12.".split()
+    assert later.split()[-7:] == ["le", "3", "septembre", "à", "9", "h", "12."]
+
+
+def test_a_take_over_stops_the_first_writer_whose_last_payment_still_arrives(marie: Volunteer, paul: Volunteer) -> None:
+    pay(marie.open(), 1)
+    paul.open(takes_over=True)
+    marie.refresh()
+    with pytest.raises(ReadOnlyError, match="Paul travaille"):
+        pay(marie.app, 2)
+    paul.refresh()
+    with pytest.raises(ReadOnlyError, match="plus récente"):
+        pay(paul.app, 3)
+    assert list_amounts(paul.open()) == [1]
+    pay(paul.app, 3)
+
+
+def test_a_fork_lists_the_missing_payments_and_the_number_used_twice(marie: Volunteer, paul: Volunteer) -> None:
+    pay(marie.open(), 111)
+    pay(marie.app, 112)
+    pay(paul.open(takes_over=True), 222)
+    paul.close()
+    with pytest.raises(NotPublishedError):
+        marie.close()
+    app = marie.open()
+    assert list_amounts(app) == [222]
+    (report,) = list_missing_actions(app.store.file)
+    assert [action.actor for action in report.actions] == ["Marie", "Marie"]
+    assert [(number.lost.cents, number.current.cents) for number in report.duplicate_numbers] == [(11100, 22200)]
+    kept = bootstrap.open_association(report.version_file, marie.settings, read_only=True)
+    assert list_amounts(kept) == [111, 112]
+    kept.close()
+
+
+def test_work_done_without_the_stick_is_published_at_the_next_opening(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
+    unplugged = shared_file.parent.rename(shared_file.parent.with_name("ailleurs"))
+    assert "introuvable" in str(marie.open().store.read_only_error)
+    pay(marie.open(takes_over=True), 1)
+    with pytest.raises(NotPublishedError, match="gardées sur cet ordinateur"):
+        marie.close()
+    assert not shared_file.parent.exists()
+    unplugged.rename(shared_file.parent)
+    marie.open()
+    marie.close()
+    assert list_amounts(paul.open()) == [1]
+
+
+def test_a_stick_is_recognised_under_another_drive_letter(marie: Volunteer, paul: Volunteer, shared_file: Path) -> None:
+    local_file = paul.open().store.file
+    paul.close()
+    paul.file = shared_file.parent.rename(shared_file.parent.with_name("F")) / shared_file.name
+    assert paul.open().store.file == local_file
+    pay(paul.app, 1)
+
+
+@pytest.mark.parametrize("arrived", [0.5, 1], ids=["half of the former copy", "the former copy"])
+def test_nobody_starts_before_the_last_copy_has_arrived(
+    marie: Volunteer, paul: Volunteer, shared_file: Path, arrived: float
+) -> None:
+    paul.open()
+    paul.close()
+    former = shared_file.read_bytes()
+    pay(marie.open(), 1)
+    marie.close()
+    latest = shared_file.read_bytes()
+    shared_file.write_bytes(former[: int(len(former) * arrived)])
+    assert "pas encore arrivé" in str(paul.open().store.read_only_error)
+    shared_file.write_bytes(latest)
+    assert list_amounts(paul.open()) == [1]
+    assert not paul.app.store.is_read_only
+
+
+def test_a_conflicted_copy_is_reported_as_soon_as_it_appears(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
+    pay(marie.open(), 1)
+    former = shared_file.read_bytes()
+    pay(paul.open(takes_over=True), 2)
+    paul.close()
+    conflicted = shared_file.rename(shared_file.with_name("Club-PC-PAUL.secretariat"))
+    shared_file.write_bytes(former)
+    marie.refresh()
+    (report,) = list_missing_actions(marie.file)
+    assert (report.origin, [action.actor for action in report.actions]) == ("Club-PC-PAUL", ["Paul"])
+    assert is_stray_copy(conflicted)
+    assert not is_stray_copy(shared_file)
+
+
+def test_a_restored_backup_stays_restored_and_the_others_are_told(marie: Volunteer, paul: Volunteer) -> None:
+    pay(marie.open(), 1)
+    backup = marie.app.backup_now()
+    marie.close()
+    pay(paul.open(), 2)
+    paul.close()
+    marie.open()
+    marie.close()
+    restore_backup(backup.path, marie.file, now=datetime.now())
+    assert list_amounts(marie.open()) == [1]
+    marie.close()
+    assert list_amounts(paul.open()) == [1]
+    (report,) = list_missing_actions(paul.app.store.file)
+    assert [action.actor for action in report.actions] == ["Paul"]
+
+
+def test_a_password_set_by_one_volunteer_protects_the_folder_and_the_others_file(
+    marie: Volunteer, paul: Volunteer, shared_file: Path
+) -> None:
+    paul.open()
+    paul.close()
+    marie.open()
+    marie.close()
+    key = EncryptionKey.generate()
+    register_key(key)
+    change_file_key(marie.file, key, now=datetime.now(UTC), actor="Marie", workstation="Marie")
+    marie.open()
+    content = b"".join(file.read_bytes() for file in shared_file.parent.rglob("*") if file.is_file())
+    assert [name for name in (b"Marie", b"Paul", b"Durand") if name in content] == []
+    app = paul.open()
+    assert read_file_key(app.store.file) == key
+    assert "Marie travaille" in str(app.store.read_only_error)
+
+
+def test_a_folder_that_has_another_association_of_the_same_name_is_refused(
+    marie: Volunteer, shared_file: Path, tmp_path: Path
+) -> None:
+    (tmp_path / "autre").mkdir()
+    other = create_club(tmp_path / "autre" / shared_file.name, Settings())
+    before = shared_file.read_bytes()
+    with pytest.raises(WrongFileError, match="Choisissez un autre dossier"):
+        start_sharing(other, shared_file.parent)
+    assert shared_file.read_bytes() == before
+
+
+def test_another_association_put_in_the_folder_is_neither_taken_nor_overwritten(
+    marie: Volunteer, shared_file: Path, tmp_path: Path
+) -> None:
+    shutil.copyfile(create_club(tmp_path / "Autre.secretariat", Settings()), shared_file)
+    before = shared_file.read_bytes()
+    assert "une autre association" in str(marie.open().store.read_only_error)
+    pay(marie.open(takes_over=True), 1)
+    with pytest.raises(NotPublishedError):
+        marie.close()
+    assert shared_file.read_bytes() == before
+
+
+def test_typing_on_after_a_publication_is_no_fork(marie: Volunteer, paul: Volunteer) -> None:
+    def type_text(text: str) -> None:
+        with marie.app.store.write("Typed") as unit:
+            unit.session.scalars(select(Association)).one().tagline = text
+            unit.coalesce_autosave()
+
+    marie.open()
+    type_text("Le")
+    marie.app.shared_folder.publish()
+    paul.open()
+    type_text("Le club")
+    marie.close()
+    assert paul.open().association.detail().tagline == "Le club"
+    assert list_missing_actions(paul.app.store.file) == []
+
+
+def test_a_computer_that_stops_sharing_keeps_its_file_to_itself(marie: Volunteer, paul: Volunteer) -> None:
+    marie.open().shared_folder.stop_sharing()
+    pay(marie.open(), 1)
+    marie.close()
+    assert list_amounts(paul.open()) == []
+    assert not paul.app.store.is_read_only
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not hasattr(os, "fork"), reason="the simulation forks the processes that it kills")
+def test_no_action_vanishes_in_silence_in_simulated_histories() -> None:
+    command = [sys.executable, "-m", "tests.helpers.sharing_simulation", "40"]
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
+    assert result.returncode == 0, result.stderr
+    assert {"kills", "conflicted copies", "offline periods", "actions reported as missing"} < set(
+        json.loads(result.stdout)
+    )

@@ -1,0 +1,159 @@
+"""The window shares an association through a folder, says who is working, and follows the other volunteer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtWidgets import QApplication, QLabel
+
+from secretariat.db.kept_versions import list_missing_actions
+from secretariat.db.shared_folder import start_sharing
+from secretariat.ui.dialogs import file_chooser
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.sharing import ReadOnlyBanner, SharingDialog
+from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import settle
+
+
+@pytest.fixture(autouse=True)
+def dialogs(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Check and accept each sharing dialog, typing a name if it asks for one, and collect their texts."""
+    texts: list[str] = []
+
+    def accept(dialog: SharingDialog) -> int:
+        dialog.show()
+        QApplication.processEvents()
+        assert_no_cut_text(dialog)
+        assert_accessible(dialog)
+        if dialog.name.isVisible():
+            dialog.name.setText("Inès")
+        texts.append(" ".join(label.text() for label in dialog.findChildren(QLabel)))
+        dialog.hide()
+        return 1
+
+    monkeypatch.setattr(SharingDialog, "exec", accept)
+    return texts
+
+
+@pytest.fixture
+def paul(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Volunteer]:
+    """Yield a volunteer on another computer, who has shared his club."""
+    (home / "Dossier").mkdir()
+    with Volunteer("Paul", home, monkeypatch) as volunteer:
+        volunteer.file = create_club(home / "Club.secretariat", volunteer.settings)
+        start_sharing(volunteer.file, home / "Dossier")
+        yield volunteer
+    monkeypatch.setenv("SECRETARIAT_HOME", str(home / "seat"))
+
+
+@pytest.fixture
+def here(home: Path, monkeypatch: pytest.MonkeyPatch) -> Volunteer:
+    """Return the window's computer, to switch back to it."""
+    return Volunteer("seat", home, monkeypatch)
+
+
+def _join(window: MainWindow, here: Volunteer, home: Path) -> None:
+    here.activate()
+    window.open_target(str(home / "Dossier" / "Club.secretariat"))
+    settle(window)
+
+
+def _get_banner(window: MainWindow) -> ReadOnlyBanner:
+    return window.findChildren(ReadOnlyBanner)[0]
+
+
+def _refresh(window: MainWindow, here: Volunteer) -> ReadOnlyBanner:
+    here.activate()
+    _get_banner(window).refresh()
+    settle(window)
+    return _get_banner(window)
+
+
+@pytest.mark.smoke
+def test_the_file_menu_shares_through_a_folder_and_says_what_the_others_open(
+    window: MainWindow, home: Path, dialogs: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    window.open_target(str(create_club(home / "Club.secretariat", window.settings)))
+    settle(window)
+    (home / "Dossier").mkdir()
+    monkeypatch.setattr(file_chooser, "ask_folder", lambda *_args: home / "Dossier")
+    window.menus.actions["show_sharing"].trigger()
+    settle(window)
+    assert "Club.secretariat" in dialogs[-1]
+    assert str(home / "Dossier") in dialogs[-1]
+    assert (home / "Dossier" / "Club.secretariat").exists()
+    assert not _get_banner(window).isVisible()
+    pay(window.context.opened, 1)
+
+
+def test_the_second_volunteer_looks_then_starts_when_the_first_has_finished(
+    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+) -> None:
+    window.settings.actor = ""
+    pay(paul.open(), 1)
+    _join(window, here, home)
+    banner = _get_banner(window)
+    assert banner.text.text().startswith("Paul travaille dans ce fichier depuis")
+    assert (banner.take_over_button.isVisible(), banner.work_button.isVisible()) == (True, False)
+    paul.app.shared_folder.publish()
+    _refresh(window, here).update_button.click()
+    settle(window)
+    assert list_amounts(window.context.opened) == [1]
+    pay(paul.app, 2)
+    paul.close()
+    banner = _refresh(window, here)
+    assert (banner.take_over_button.isVisible(), banner.work_button.isVisible()) == (False, True)
+    banner.work_button.click()
+    settle(window)
+    pay(window.context.opened, 3)
+    assert list_amounts(window.context.opened) == [1, 2, 3]
+    assert "Inès travaille" in str(paul.open().store.read_only_error)
+
+
+def test_taking_over_needs_a_confirmation(window: MainWindow, paul: Volunteer, here: Volunteer, home: Path) -> None:
+    paul.open()
+    _join(window, here, home)
+    for answer in (False, True):
+        window.context.ask = lambda *_args, answer=answer, **_options: answer
+        _get_banner(window).take_over_button.click()
+        settle(window)
+        assert window.context.opened.store.is_read_only is not answer
+
+
+def test_a_writer_whose_version_lost_gets_the_other_one_at_once(
+    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+) -> None:
+    _join(window, here, home)
+    pay(window.context.opened, 111)
+    pay(paul.open(takes_over=True), 222)
+    paul.close()
+    _refresh(window, here)
+    assert list_amounts(window.context.opened) == [222]
+    (report,) = list_missing_actions(window.context.opened.store.file)
+    assert [action.actor for action in report.actions] == ["Camille Morel"]
+
+
+def test_opening_the_shared_copy_again_keeps_her_the_writer(
+    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+) -> None:
+    _join(window, here, home)
+    _join(window, here, home)
+    pay(window.context.opened, 1)
+    assert "Camille Morel travaille" in str(paul.open().store.read_only_error)
+
+
+def test_closing_without_the_folder_says_that_the_work_is_not_shared(
+    window: MainWindow, paul: Volunteer, here: Volunteer, home: Path
+) -> None:
+    _join(window, here, home)
+    (home / "Dossier").rename(home / "débranché")
+    pay(window.context.opened, 1)
+    assert "introuvable" in _refresh(window, here).text.text()
+    titles: list[str] = []
+    window.context.ask = lambda _parent, title, *_args, **_options: titles.append(title) or True
+    window.close_association()
+    settle(window)
+    assert titles == ["Vos modifications ne sont pas encore partagées"]
