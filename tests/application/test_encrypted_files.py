@@ -36,7 +36,7 @@ from tests.helpers.writer_process import PROCESSES
 
 NOW = datetime(2027, 6, 1, 12, tzinfo=UTC)
 SECRET = "Marguerite Dupuis"
-LONG_NAME = "long " * 4_000 + "THE END"
+LONG_NAME = "long " * 4_000 + "THE END"  # stored twice: in an index, then in its row
 
 
 @pytest.fixture
@@ -194,7 +194,7 @@ def test_a_flipped_bit_is_found_is_never_copied_and_is_repaired(
     make_backup(file, now=NOW, member_count=0)
     pages = read_clear_pages(file)
     offsets = {"prefix": 2, "identifier": 12, "first page": 60, "free page": pages.rindex(bytes(PAGE_SIZE)) + 2_000}
-    _flip(file, offsets.get(place) or pages.index(b"THE END"))
+    _flip(file, offsets.get(place) or pages.rindex(b"THE END"))
     with pytest.raises(DamagedFileError):
         Store.open(file)
     with pytest.raises(DamagedSourceError):
@@ -208,7 +208,7 @@ def test_a_long_value_damaged_while_the_file_is_open_goes_into_no_backup(file: P
     """SQLCipher reads a damaged page as zeros, which no check of the structure notices at the end of a value."""
     encrypt_file(file)
     _add(file, LONG_NAME)
-    offset = read_clear_pages(file).index(b"THE END")
+    offset = read_clear_pages(file).rindex(b"THE END")
     store = Store.open(file)
     with store.write("Added") as unit:  # pages are not checked one by one while the WAL holds some
         unit.add(Category(name="Dernière"))
