@@ -81,10 +81,13 @@ def load_invoice_book(session: Session) -> InvoiceBook:
     """Load all invoices and credit notes, with the tax territory and the currency."""
     unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
     unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
+    rows = load_invoice_rows(session)
+    # Reading the dues makes the screens load this book again after each payment.
+    due_ids = session.scalars(select(Due.id).join(Invoice, Invoice.receivable_id == Due.id)) if rows else ()
     return InvoiceBook(
         unaddressed=frozenset(unaddressed),
-        rows=load_invoice_rows(session),
-        due_ids=frozenset(session.scalars(select(Due.id).join(Invoice, Invoice.receivable_id == Due.id))),
+        rows=rows,
+        due_ids=frozenset(due_ids),
         territory=load_territory(session),
         currency=load_currency(session).code,
         has_seller_address=_has_address(load_association_detail(session)),
