@@ -55,10 +55,10 @@ from secretariat.ui.kit.record_form import RecordForm
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.settings.user_name_language_and_theme import WorkstationSection
+from secretariat.ui.shell.unlock import KeyStepsDialog
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
-from secretariat.ui.shell.unlock import KeyStepsDialog
 from tests.helpers.discovery import (
     UI,
     find_calls,

@@ -132,7 +132,15 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
     opened.settings.save()
     type_new_member(opened, qtbot, "Brasserie du canal")
     readable = find_readable_files(home, secrets)
-    for place in ("demo.secretariat", "shared/", "stick/", "seat/backups/", "seat/drafts/", "seat/logs/", "seat/settings.toml"):
+    for place in (
+        "demo.secretariat",
+        "shared/",
+        "stick/",
+        "seat/backups/",
+        "seat/drafts/",
+        "seat/logs/",
+        "seat/settings.toml",
+    ):
         assert any(path.startswith(place) for path in readable), place
 
     key = protect(opened, qtbot)

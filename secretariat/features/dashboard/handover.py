@@ -47,7 +47,7 @@ def prepare_handover(app: Application, parent: Path, message: str, progress: Pro
     file_name = safe_file_name(f"{detail.short_name or detail.name}{ASSOCIATION_SUFFIX}")
     content = _render_note(app, file_name, message)
     folder = ensure_folder(find_unused_path(parent / _("Handover {date}", date=app.today.isoformat())))
-    note = folder / f"{_('Read me first')}.pdf"
+    note = (folder / _("Read me first")).with_suffix(".pdf")
     try:
         if store.is_server:
             from secretariat.db.table_copy import copy_tables
@@ -153,7 +153,9 @@ def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[st
     yield (
         _("Open tasks"),
         [
-            join_details(task.due_on and format_short_date(task.due_on), task.text.partition("\n")[0], task.party)
+            join_details(
+                format_short_date(task.due_on) if task.due_on else "", task.text.partition("\n")[0], task.party
+            )
             for task in tasks
         ],
     )
