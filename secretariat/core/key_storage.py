@@ -52,26 +52,21 @@ def save_key(key: EncryptionKey, password: str, *, replaces: EncryptionKey | Non
     # With one salt per computer, a single derivation opens all the keys that have the same password.
     salt = next((entry["salt"] for entry in _read_entries().values() if "salt" in entry), os.urandom(_SALT_SIZE).hex())
     nonce = os.urandom(_NONCE_SIZE)
-    wrapped = nonce + AESGCM(_derive(password, salt)).encrypt(nonce, key.secret, key.identifier)
+    cipher = AESGCM(_derive(password, salt))
+    wrapped = nonce + cipher.encrypt(nonce, key.secret, key.identifier)
     _update_entry(key.identifier, salt=salt, wrapped=wrapped.hex())
     if replaces is not None:
         _update_entry(replaces.identifier, under_newer_key=encrypt_bytes(replaces.secret, key).hex())
-    unlock_with_key(key)
+    for known in _unwrap_keys(cipher).values():  # the local file may still be under a former key
+        unlock_with_key(known)
 
 
 def unlock_with_password(identifier: bytes, password: str) -> None:
     """Register every key that a password opens. Slow. Raises ``UserError`` if ``identifier`` is not among them."""
-    from cryptography.exceptions import InvalidTag
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
     holder, holder_entry = _find_holder(identifier)
-    keys = {}
-    if holder_entry:
-        cipher = AESGCM(_derive(password, holder_entry["salt"]))
-        for other, entry in _read_entries().items():
-            with suppress(InvalidTag, ValueError):
-                wrapped = bytes.fromhex(entry.get("wrapped", ""))
-                keys[other] = EncryptionKey(cipher.decrypt(wrapped[:_NONCE_SIZE], wrapped[_NONCE_SIZE:], other))
+    keys = _unwrap_keys(AESGCM(_derive(password, holder_entry["salt"]))) if holder_entry else {}
     if holder not in keys:
         raise UserError(N_("This password is not the right one. Check the Caps Lock key, then try again."))
     for key in keys.values():
@@ -179,6 +174,18 @@ def claim_first_opening(identifier: bytes) -> bool:
         return False
     _update_entry(identifier, was_opened=True)
     return True
+
+
+def _unwrap_keys(cipher: Any) -> dict[bytes, EncryptionKey]:
+    """Return, by identifier, the stored keys that the cipher of a password opens."""
+    from cryptography.exceptions import InvalidTag
+
+    keys = {}
+    for identifier, entry in _read_entries().items():
+        with suppress(InvalidTag, ValueError):
+            wrapped = bytes.fromhex(entry.get("wrapped", ""))
+            keys[identifier] = EncryptionKey(cipher.decrypt(wrapped[:_NONCE_SIZE], wrapped[_NONCE_SIZE:], identifier))
+    return keys
 
 
 def _derive(password: str, salt: str) -> bytes:

@@ -17,7 +17,7 @@ from pytestqt.qtbot import QtBot
 from sqlalchemy import select
 
 from secretariat.core import key_storage
-from secretariat.core.encryption import EncryptionKey, forget_keys
+from secretariat.core.encryption import EncryptionKey, find_key, forget_keys
 from secretariat.core.i18n import N_
 from secretariat.core.user_dirs import keys_folder, logs_folder
 from secretariat.db.backup import list_backups, make_backup
@@ -267,11 +267,58 @@ def test_after_a_new_key_one_password_opens_the_file_and_restores_an_older_backu
     assert opened.context.opened.store.key == key
 
 
+def test_a_colleague_types_each_new_sheet_once_and_then_one_password(
+    opened: MainWindow, unlocking: list[Script], home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def open_at(computer: str, *scripts: Script) -> None:
+        monkeypatch.setenv("SECRETARIAT_HOME", str(home / computer))
+        opened.settings.seat = computer
+        unlocking.extend(scripts)
+        opened.open_target(str(shared_file))
+        settle(opened)
+        assert (unlocking, opened.context.opened.store.is_read_only) == ([], False)
+
+    def type_password(password: str) -> Script:
+        return lambda dialog: fill(dialog, qtbot, password=password)
+
+    def type_sheet(key: EncryptionKey, password: str) -> Script:
+        return lambda dialog: (
+            fill(dialog, qtbot, key=key.text),
+            fill(dialog, qtbot, password=password, again=password),
+        )
+
+    monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
+    notices: list[str] = []
+    opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+    (home / "shared").mkdir()
+    share_through(opened, home / "shared")
+    settle(opened)
+    (shared_file,) = (home / "shared").glob("*.secretariat")
+    conflicted = Path(shutil.copy(shared_file, shared_file.with_stem(f"{shared_file.stem} (conflit)")))
+    first = protect(opened, qtbot)
+    assert any(conflicted.name in notice for notice in notices)
+    conflicted.unlink()
+    close(opened, qtbot)
+    open_at("colleague", type_sheet(first, OTHER_PASSWORD))
+    close(opened, qtbot)
+    open_at("seat", type_password(PASSWORD))
+    opened.show_protection()
+    find_dialog(opened, ProtectionDialog).new_key_button.click()
+    second = make_key(opened, qtbot)
+    close(opened, qtbot)
+    open_at("colleague", type_sheet(second, OTHER_PASSWORD))  # which also opens her local file, under the first key
+    close(opened, qtbot)
+    open_at("colleague", type_password(OTHER_PASSWORD))
+    assert find_key(first.identifier) == first
+
+
 def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
     opened: MainWindow, unlocking: list[Script], qtbot: QtBot
 ) -> None:
     protect(opened, qtbot)
-    backup = list_backups(close(opened, qtbot))[0]
+    app = opened.context.opened
+    backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40)
+    close(opened, qtbot)
     unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
     opened.opening.open_read_only_copy(backup.path, "Copie")
     settle(opened)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import glob
 import shutil
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -11,7 +13,8 @@ from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core import key_storage
 from secretariat.core.atomic_write import write_atomically
-from secretariat.core.encryption import EncryptionKey, normalize_key_text
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, normalize_key_text
+from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.logging_setup import clear_logs
 from secretariat.core.progress import Progress
@@ -20,6 +23,8 @@ from secretariat.core.tempfiles import ensure_private_temp_folder
 from secretariat.db.backup import list_backups
 from secretariat.db.file_encryption import change_file_key, list_outdated_copies, reencrypt_copies
 from secretariat.db.file_lineage_check import read_association_identity
+from secretariat.db.raw_sqlite import read_file_key
+from secretariat.db.shared_folder import get_notes_folder
 from secretariat.ui.actions import act
 from secretariat.ui.form_drafts import FormDrafts, drafts_file
 from secretariat.ui.shell.unlock import KeyStepsDialog
@@ -154,13 +159,16 @@ class NewKeyDialog(KeyStepsDialog):
     def _store_key(self) -> None:
         def work() -> None:
             key_storage.save_key(self._key, self._password, replaces=self._former_key)
-            key_storage.set_key_remembered(self._key, self._is_remembered)
+            with suppress(UserError):  # the keyring was there at the first step; reported after the encryption
+                key_storage.set_key_remembered(self._key, self._is_remembered)
 
         self.run_job(work, self._encrypt)
 
     def _encrypt(self) -> None:
         self.accept()
         message = _("The key is changed.") if self._former_key else _("The association is protected.")
+        if self._is_remembered and not key_storage.is_key_remembered(self._key.identifier):
+            message += " " + _("This computer could not remember the password: it will be asked for at each opening.")
         _change_key(self._window, self._key, message)
 
 
@@ -235,15 +243,15 @@ class ProtectionDialog(KeyStepsDialog):
 
     def _protect_copies(self) -> None:
         self.accept()
-        window, file = self._window, self.context.opened.store.file
+        window, app = self._window, self.context.opened
 
         def on_listed(copies: list[Path]) -> None:
             if copies:
-                _offer_to_encrypt_copies(window, file, copies)
+                _offer_to_encrypt_copies(window, app, copies)
             else:
                 window.context.notify(_("All the backups found are protected by the current key."))
 
-        act(window.context, lambda _progress: list_outdated_copies(file), on_done=on_listed, owner=window)
+        act(window.context, lambda _progress: _list_readable_copies(app), on_done=on_listed, owner=window)
 
 
 def _change_key(window: Any, key: EncryptionKey | None, message: str) -> None:
@@ -279,16 +287,29 @@ def follow_opened_key(window: Any) -> None:
         shutil.rmtree(ensure_private_temp_folder("looks"), ignore_errors=True)
         for former_path in {backup.original for backup in list_backups(file)} - {"", app.store.target}:
             FormDrafts().use_file(drafts_file(former_path), key)
-        return list_outdated_copies(file)
+        return _list_readable_copies(app)
 
     def on_listed(copies: list[Path]) -> None:
         if copies and window.context.app is app:
-            _offer_to_encrypt_copies(window, file, copies)
+            _offer_to_encrypt_copies(window, app, copies)
 
     act(window.context, work, on_done=on_listed, owner=window).hide_progress()
 
 
-def _offer_to_encrypt_copies(window: Any, file: Path, copies: list[Path]) -> None:
+def _list_readable_copies(app: Any) -> list[Path]:
+    """List the copies that are not under the file's key, including conflicted copies, which only the user deletes."""
+    copies = list_outdated_copies(app.store.file)
+    if app.shared_folder is not None:
+        shared_file = app.shared_folder.shared_file
+        for copy in shared_file.parent.glob(f"{glob.escape(shared_file.stem)}?*{shared_file.suffix}"):
+            with suppress(OSError, KeyRequiredError):
+                is_other_association = get_notes_folder(copy).is_dir()
+                if not is_other_association and read_file_key(copy) != app.store.key:
+                    copies.append(copy)
+    return copies
+
+
+def _offer_to_encrypt_copies(window: Any, app: Any, copies: list[Path]) -> None:
     context = window.context
     text = ngettext(
         "{count} older backup can be read without the current key. It will be replaced by a protected copy.",
@@ -301,8 +322,8 @@ def _offer_to_encrypt_copies(window: Any, file: Path, copies: list[Path]) -> Non
         return
 
     def work(_progress: Progress) -> list[Path]:
-        reencrypt_copies(file)
-        return list_outdated_copies(file)
+        reencrypt_copies(app.store.file)
+        return _list_readable_copies(app)
 
     def on_done(remaining: list[Path]) -> None:
         if remaining:

@@ -10,7 +10,7 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
 from secretariat.core import key_storage
-from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key, has_keys
 from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -175,7 +175,8 @@ class UnlockDialog(KeyStepsDialog):
 
     def _ask_password(self) -> None:
         self.begin_step()
-        self.add_password("password", _("Your password"))
+        hint = _("If the key has just changed, type the password that you used before.") if has_keys() else ""
+        self.add_password("password", _("Your password"), help=hint)
         self.add_remember_box()
         self.forgotten_button = button(_("Forgotten password"), "link", on=self._on_forgotten)
         self.add_buttons(self.forgotten_button)
