@@ -4,11 +4,16 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from pathlib import Path
+from typing import ClassVar
+
+from secretariat.core.roles import Permission
 
 
 @dataclass(frozen=True)
 class Route:
     """Identify a destination in the program. Each direct subclass is a page, and is a usable route itself."""
+
+    permission: ClassVar[Permission | None] = None  # set by the routes that start a change
 
 
 class HomeRoute(Route):
@@ -26,6 +31,8 @@ class AllTasksRoute(HomeRoute):
 @dataclass(frozen=True)
 class NewTaskRoute(HomeRoute):
     """Start a task without a member, prefilled with ``text``."""
+
+    permission = Permission.COMMON
 
     text: str = ""
 
@@ -45,9 +52,13 @@ class MemberRoute(MembersRoute):
 class LogCallRoute(MemberRoute):
     """Show a member's record with the cursor in the field for noting a call."""
 
+    permission = Permission.COMMON
+
 
 class OfficerDetailsRoute(MemberRoute):
     """Open the form of a contact or individual member at the details that the prefecture requires of officers."""
+
+    permission = Permission.COMMON
 
 
 @dataclass(frozen=True)
@@ -61,6 +72,8 @@ class MemberJournalRoute(MemberRoute):
 @dataclass(frozen=True)
 class NewMemberRoute(MembersRoute):
     """Open a prefilled form for a new member."""
+
+    permission = Permission.COMMON
 
     name: str = ""
     phone: str = ""
@@ -85,6 +98,8 @@ class DuesRoute(Route):
 @dataclass(frozen=True)
 class NewPaymentRoute(DuesRoute):
     """Enter a member's payment or, without a member, a batch of payments."""
+
+    permission = Permission.MONEY
 
     party_id: int | None = None
 
@@ -118,6 +133,8 @@ class EventRoute(EventsRoute):
 @dataclass(frozen=True)
 class NewEventRoute(EventsRoute):
     """Open the form for a new event, optionally of a club or commission."""
+
+    permission = Permission.SECRETARIAT
 
     body_id: int | None = None
 
@@ -159,6 +176,8 @@ class ReopenFileRoute(WindowRoute):
 @dataclass(frozen=True)
 class MembersImportRoute(WindowRoute):
     """Import members, from ``file`` if given. For a file of orders, only ``payers`` are imported."""
+
+    permission = Permission.COMMON
 
     file: Path | None = None
     payers: tuple[str, ...] = ()

@@ -12,6 +12,7 @@ from PySide6.QtCore import QObject, Qt, Signal
 
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.form_drafts import FormDrafts
@@ -117,6 +118,19 @@ class UiContext:
         """Return the open association's ``Application``, for screens that cannot exist without one."""
         assert self.app is not None
         return self.app
+
+    def find_refusal(self, permission: Permission | None) -> str:
+        """Return why the user may not do what needs a permission, or "" if she may."""
+        return self.app.store.find_refusal(permission) if self.app is not None and permission is not None else ""
+
+    def can_write(self, permission: Permission) -> bool:
+        return self.app is None or self.app.store.can_write(permission)
+
+    def check_permission(self, permission: Permission | None) -> bool:
+        """Return whether the user has a permission. If not, show the reason."""
+        if reason := self.find_refusal(permission):
+            self.notify(reason, kind="refused")
+        return not reason
 
     def shared(self, shared_class: Callable[[UiContext], T]) -> T:
         """Return this window's single instance of a feature's class, creating it on first use."""

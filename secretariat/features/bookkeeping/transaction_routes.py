@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.finance.rows import ReceivableFilter
 from secretariat.features.finance.rules import CategoryKind
@@ -20,6 +21,8 @@ class ReceivablesRoute(Route):
 @dataclass(frozen=True)
 class NewReceivableRoute(ReceivablesRoute):
     """Start a sale or a promise (income), or a bill or an expense claim (expense)."""
+
+    permission = Permission.MONEY
 
     kind: CategoryKind = CategoryKind.EXPENSE
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute
 
@@ -19,10 +20,14 @@ class ChartersRoute(Route):
 class NewCharterSignatureRoute(ChartersRoute):
     """Show a charter with the cursor in the field for recording a signature."""
 
+    permission = Permission.SECRETARIAT
+
 
 @dataclass(frozen=True)
 class RequestSignaturesRoute(ComposerRoute):
     """Compose a request to sign a charter, by default to everyone still to be asked."""
+
+    permission = Permission.SECRETARIAT
 
     pledge_id: int
     line_ids: tuple[int, ...] = ()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, PaymentsRoute
 from secretariat.features.mail.routes import ComposerRoute
 
@@ -26,9 +27,13 @@ class LateDuesRoute(DuesRoute):
 class NewCampaignRoute(DuesRoute):
     """Preview the next year's call for dues."""
 
+    permission = Permission.MONEY
+
 
 class CallMissingDuesRoute(DuesRoute):
     """Call dues from the members that the campaign left out."""
+
+    permission = Permission.MONEY
 
 
 class DuesScalesRoute(DuesRoute):
@@ -53,10 +58,14 @@ class PaymentRoute(PaymentsRoute):
 class BouncedPaymentRoute(PaymentsRoute):
     """Record that a payment came back unpaid, with its date and the bank's fee."""
 
+    permission = Permission.MONEY
+
 
 @dataclass(frozen=True)
 class CollectReceivableRoute(DuesRoute):
     """Enter a payment for one receivable, such as a place or a sale."""
+
+    permission = Permission.MONEY
 
     receivable_id: int
 
@@ -65,20 +74,28 @@ class CollectReceivableRoute(DuesRoute):
 class SendDuesCallRoute(ComposerRoute):
     """Compose the call for a year's dues."""
 
+    permission = Permission.MONEY
+
     year: int
 
 
 class RequestHeadcountsRoute(ComposerRoute):
     """Compose the request to members that have not declared their headcount."""
 
+    permission = Permission.MONEY
+
 
 class SendDuesCorrectionsRoute(ComposerRoute):
     """Compose the letter to members whose dues changed with their headcount."""
+
+    permission = Permission.MONEY
 
 
 @dataclass(frozen=True)
 class SendRemindersRoute(ComposerRoute):
     """Compose reminders, by default to all late members."""
+
+    permission = Permission.MONEY
 
     party_ids: tuple[int, ...] = ()
 
@@ -96,6 +113,8 @@ class SendFormalNoticeRoute(SendRemindersRoute):
 class SendReceivableRemindersRoute(ComposerRoute):
     """Compose reminders for places, sales and other receivables but dues; by default for all that are late."""
 
+    permission = Permission.MONEY
+
     receivable_ids: tuple[int, ...] = ()
 
     @property
@@ -107,6 +126,8 @@ class SendReceivableRemindersRoute(ComposerRoute):
 class SendReceivableReceiptsRoute(ComposerRoute):
     """Compose the receipts for the payments that went to receivables."""
 
+    permission = Permission.MONEY
+
     receivable_ids: tuple[int, ...]
 
     @property
@@ -117,6 +138,8 @@ class SendReceivableReceiptsRoute(ComposerRoute):
 @dataclass(frozen=True)
 class SendReceiptsRoute(ComposerRoute):
     """Compose the receipts for payments."""
+
+    permission = Permission.MONEY
 
     payment_ids: tuple[int, ...]
 

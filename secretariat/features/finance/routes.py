@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.finance.rows import TransactionFilter
 from secretariat.features.finance.rules import CategoryKind
@@ -21,6 +22,8 @@ class TransactionsRoute(Route):
 class NewTransactionRoute(TransactionsRoute):
     """Start an income or an expense, or a transfer if ``kind`` is None; ``filter`` fills in the form."""
 
+    permission = Permission.MONEY
+
     kind: CategoryKind | None = CategoryKind.EXPENSE
 
 
@@ -34,5 +37,7 @@ class FinancialReportRoute(Route):
 @dataclass(frozen=True)
 class InvoiceReceivablesRoute(Route):
     """Issue the invoices of receivables, or show those that they have. Offer it only if ``invoices`` is enabled."""
+
+    permission = Permission.MONEY
 
     receivable_ids: tuple[int, ...]

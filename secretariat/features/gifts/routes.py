@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute
 
@@ -19,6 +20,8 @@ class GiftsRoute(Route):
 class NewGiftRoute(GiftsRoute):
     """Start recording a gift."""
 
+    permission = Permission.MONEY
+
 
 @dataclass(frozen=True)
 class TaxReceiptsRoute(GiftsRoute):
@@ -30,6 +33,8 @@ class TaxReceiptsRoute(GiftsRoute):
 @dataclass(frozen=True)
 class SendTaxReceiptsRoute(ComposerRoute):
     """Compose the mailing of issued tax receipts."""
+
+    permission = Permission.MONEY
 
     receipt_ids: tuple[int, ...]
 

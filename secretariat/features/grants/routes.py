@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 
 
@@ -16,3 +17,5 @@ class GrantsRoute(Route):
 
 class NewGrantRoute(GrantsRoute):
     """Open the form for a new grant application."""
+
+    permission = Permission.MONEY

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute
 
@@ -11,6 +12,8 @@ from secretariat.features.mail.routes import ComposerRoute
 @dataclass(frozen=True)
 class SendInvoicesRoute(ComposerRoute):
     """Compose the mailing of issued invoices or credit notes."""
+
+    permission = Permission.MONEY
 
     invoice_ids: tuple[int, ...]
 

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, MemberRoute, Route
 from secretariat.features.association.routes import IdentitySettingsRoute
 from secretariat.features.association.rules import Territory
@@ -38,6 +39,7 @@ from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -52,6 +54,7 @@ C = TypeVar("C")
 class InvoicesPage(ListPage[ListedInvoice]):
     """List the invoices and credit notes. They are issued from what is owed, and never edited or deleted."""
 
+    permission = Permission.MONEY
     title = N_("Invoices")
     search_hint = N_("Name or reference")
     empty_icon = "file"
@@ -103,14 +106,14 @@ class InvoicesPage(ListPage[ListedInvoice]):
         context, invoice = self.context, row.invoice
         print_copy = partial(_print_invoice, self, context, invoice)
         actions: list[MenuItem] = [
-            (_("Send"), partial(_send_invoices, context, (row.id,)), self.can_write),
+            (_("Send"), partial(_send_invoices, context, (row.id,)), self.permission),
             (_("Print…"), print_copy, True),
         ]
         if invoice.is_active and row.debt.paid:
             title = _("Print {number} with what was paid…", number=invoice.number)
             actions.append((title, partial(print_copy, is_updated=True), True))
         if invoice.is_active:
-            actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.can_write))
+            actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.permission))
         if row.is_for_member:
             actions.append((_("Open the record"), partial(context.go_to, MemberRoute(invoice.party_id)), True))
         return actions
@@ -126,11 +129,12 @@ class InvoicesPage(ListPage[ListedInvoice]):
                 owner=self,
             )
 
+    @needs(Permission.MONEY)
     def _offer_invoices(self, debts: Sequence[InvoicedDebt], book: InvoiceBook) -> None:
         active = {row.receivable_id: row.id for row in book.rows if row.is_active}
         uninvoiced = [debt for debt in debts if debt.id not in active]
         offered = [debt for debt in uninvoiced if debt.is_invoiceable] or uninvoiced  # the service says why not
-        if not (offered and self.can_write):
+        if not offered:
             for debt in debts[:1]:
                 self.select_row(active.get(debt.id, 0))
             return
@@ -201,6 +205,7 @@ class InvoiceMenu:
         title = _("Cancel the invoice by a credit note…")
         return [*actions, *((title, partial(self._cancel, row, book.currency)) for row in active)]
 
+    @needs(Permission.MONEY)
     def _issue(self, dues: Sequence[DueRow], book: InvoiceBook) -> None:
         debts = [
             copy_fields(
@@ -210,6 +215,7 @@ class InvoiceMenu:
         ]
         self._open(build_invoice_form(debts, book, self._context), self._service.issue_invoices)
 
+    @needs(Permission.MONEY)
     def _cancel(self, invoice: InvoiceRow, currency_code: str) -> None:
         form = build_credit_note_form(invoice, currency_code, self._context.drafts)
 
@@ -233,6 +239,7 @@ class InvoiceMenu:
         )
 
 
+@needs(Permission.MONEY)
 def _send_invoices(context: UiContext, invoice_ids: tuple[int, ...]) -> None:
     context.go_to(SendInvoicesRoute(invoice_ids))
 

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from typing import ClassVar
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, WindowRoute
 
 
@@ -39,6 +41,8 @@ class TemplatesRoute(MailRoute):
 
 class ComposerRoute(Route):
     """Compose a personalised mailing. Used directly, it opens a letter without recipients."""
+
+    permission: ClassVar[Permission | None] = Permission.COMMON
 
     @property
     def record_ids(self) -> tuple[int, ...]:
@@ -86,6 +90,8 @@ class EditTemplateRoute(ComposerRoute):
 
     With ``is_copy``, start a custom template as a copy of that one.
     """
+
+    permission = None  # the text can be read
 
     name: str = "letter"
     is_copy: bool = False

@@ -5,6 +5,7 @@ from __future__ import annotations
 import enum
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MeetingsRoute, Route, WindowRoute
 from secretariat.features.mail.routes import ComposerRoute
 
@@ -48,9 +49,13 @@ class MeetingRoute(MeetingsRoute):
 class NewMeetingRoute(MeetingsRoute):
     """Open the form for a new meeting."""
 
+    permission = Permission.SECRETARIAT
+
 
 class NewShortMinutesRoute(MeetingsRoute):
     """Start the « compte rendu » of a bureau, board or commission."""
+
+    permission = Permission.SECRETARIAT
 
 
 class AttendanceSheetRoute(MeetingsRoute):
@@ -76,6 +81,8 @@ class MinuteBookRoute(MeetingsRoute):
 class LiveMeetingRoute(Route):
     """Open a meeting in progress."""
 
+    permission = Permission.SECRETARIAT
+
     meeting_id: int
 
 
@@ -86,6 +93,8 @@ class StatuteSettingsRoute(WindowRoute):
 @dataclass(frozen=True)
 class SendConvocationRoute(ComposerRoute):
     """Compose a meeting's convocation, by default to everyone. An erratum replaces the previous one."""
+
+    permission = Permission.SECRETARIAT
 
     meeting_id: int
     is_erratum: bool = False
@@ -104,6 +113,8 @@ class SendConvocationRoute(ComposerRoute):
 class SendMinutesRoute(ComposerRoute):
     """Compose the mailing of a meeting's signed minutes to the people convened, or of their draft for review."""
 
+    permission = Permission.SECRETARIAT
+
     meeting_id: int
     is_draft: bool = False
 
@@ -111,6 +122,8 @@ class SendMinutesRoute(ComposerRoute):
 @dataclass(frozen=True)
 class SendShortMinutesRoute(ComposerRoute):
     """Compose the e-mail that sends a « compte rendu » to its committee: for review, unless it is finished."""
+
+    permission = Permission.SECRETARIAT
 
     meeting_id: int
     is_finished: bool = False  # keeps the drafts of the two e-mails apart

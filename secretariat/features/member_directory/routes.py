@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MembersRoute
 
 
@@ -23,11 +24,15 @@ class DuplicatesRoute(MembersRoute):
 class UnmergeRoute(MembersRoute):
     """Preview the separation of two merged records."""
 
+    permission = Permission.SECRETARIAT
+
     merge_id: int = 0
 
 
 class NewSavedListRoute(MembersRoute):
     """Open the editor that combines criteria into a saved list."""
+
+    permission = Permission.COMMON
 
 
 class PrintCardsRoute(MembersRoute):
@@ -40,3 +45,5 @@ class PrintLabelsRoute(MembersRoute):
 
 class MessageListedMembersRoute(MembersRoute):
     """Write to the ticked members, or else to all listed ones."""
+
+    permission = Permission.COMMON

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
 from secretariat.core.i18n import N_, _
+from secretariat.core.roles import Permission
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.rows import PromotedParticipant
 from secretariat.features.events.rules import EventState
@@ -59,7 +60,7 @@ class MobileCheckInServer:
 
     def __init__(self, app: Application, event_id: int, host: str, *, port: int = PORT) -> None:
         detail, now = app.events.detail(event_id), app.clock.now()
-        if app.store.is_read_only:
+        if not app.store.can_write(Permission.SECRETARIAT):
             raise CheckInUnavailableError(N_("This file is only looked at: nobody is checked in."))
         if detail.row.state is EventState.CANCELLED:
             raise CheckInUnavailableError(N_("“{title}” is cancelled: nobody is checked in."), title=detail.row.title)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.features.mail.routes import ComposerRoute, MailRoute
 
 
@@ -17,9 +18,13 @@ class PressRoute(MailRoute):
 class NewPressReleaseRoute(PressRoute):
     """Start a press release prefilled with today's figures."""
 
+    permission = Permission.SECRETARIAT
+
 
 @dataclass(frozen=True)
 class SendPressReleaseRoute(ComposerRoute):
     """Compose the mailing of a press release to journalists and partners."""
+
+    permission = Permission.SECRETARIAT
 
     release_id: int

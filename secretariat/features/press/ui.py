@@ -21,6 +21,7 @@ from secretariat.core.locale_formatting import (
     format_short_date,
     format_year_containing,
 )
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.features.press.letters import PressDocumentsService
@@ -88,6 +89,7 @@ class PressPage(ListGroupPage):
 class PressReleaseList(ListPage[ReleaseRow]):
     """List, write, preview and send press releases."""
 
+    permission = Permission.SECRETARIAT
     title = N_("Press releases")
     new_label = N_("New press release")
     search_hint = N_("Title")
@@ -129,9 +131,9 @@ class PressReleaseList(ListPage[ReleaseRow]):
     def list_actions(self, row: ReleaseRow) -> list[MenuItem]:
         preview, edit = (_("See the page"), partial(self._preview, row), True), self.get_edit_action(row)
         return [
-            (_("Send the release…"), partial(self.context.go_to, SendPressReleaseRoute(row.id)), self.can_write),
+            (_("Send the release…"), partial(self.context.go_to, SendPressReleaseRoute(row.id)), self.permission),
             *((edit, preview) if format_quote_warning(row) else (preview, edit)),
-            (_("New press mention"), partial(self._press.add_coverage, row.id), self.can_write),
+            (_("New press mention"), partial(self._press.add_coverage, row.id), self.permission),
             self.get_delete_action(row),
         ]
 
@@ -213,6 +215,7 @@ class PressReleaseList(ListPage[ReleaseRow]):
 class PressContactList(ListPage[PressContactRow]):
     """List and edit the journalists and partners who receive press releases."""
 
+    permission = Permission.SECRETARIAT
     title = N_("Contacts")
     new_label = N_("New contact")
     search_hint = N_("Medium, name, area")
@@ -326,6 +329,7 @@ class PressContactList(ListPage[PressContactRow]):
 class PressCoverageList(ListPage[CoverageRow]):
     """List and edit the articles and broadcasts that mention the association."""
 
+    permission = Permission.SECRETARIAT
     title = N_("Press mentions")
     new_label = N_("New press mention")
     search_hint = N_("Title, medium")

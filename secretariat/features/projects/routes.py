@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute
 
@@ -22,9 +23,13 @@ class ProjectRoute(ProjectsRoute):
 class NewProjectRoute(ProjectsRoute):
     """Open the form for a new project."""
 
+    permission = Permission.SECRETARIAT
+
 
 class LabelRulesRoute(ProjectsRoute):
     """Edit the label's scoring grid and lead times."""
+
+    permission = Permission.SECRETARIAT
 
 
 @dataclass(frozen=True)
@@ -34,6 +39,8 @@ class NotifyOpinionsRoute(ComposerRoute):
     An applicant with several projects is notified of ``project_id`` first.
     """
 
+    permission = Permission.SECRETARIAT
+
     meeting_id: int
     project_id: int | None = None
 
@@ -41,5 +48,7 @@ class NotifyOpinionsRoute(ComposerRoute):
 @dataclass(frozen=True)
 class RequestProjectNewsRoute(ComposerRoute):
     """Compose the yearly progress request, for one project or for all whose update is due."""
+
+    permission = Permission.SECRETARIAT
 
     project_id: int | None = None

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.features.related_members import text as related_members_text
 from secretariat.features.related_members.commands import SetRelatedMembersLimits
 from secretariat.features.related_members.rows import FindingsChapter, RelatedVotersReport
@@ -18,6 +19,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     clear_layout,
@@ -87,6 +89,7 @@ class RelatedVotersDialog(ModalDialog):
         )
         self.accept()
 
+    @needs(Permission.SECRETARIAT)
     def edit_limits(self) -> None:
         """Open a form to change the thresholds from which a finding is flagged."""
         if self.findings is None:

@@ -21,6 +21,7 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QDialog, QPushButton, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.ui import theme
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row, set_shown
@@ -98,9 +99,10 @@ class ModalDialog(QDialog):
         icon: str = "",
         on: Callable[..., Any] | None = None,
         is_default: bool = False,
+        needs: Permission | None = None,
     ) -> QPushButton:
         """Add a footer button that calls ``on`` when pressed. Enter presses the default button."""
-        new_button = button(text, kind, icon=icon, on=on)
+        new_button = button(text, kind, icon=icon, on=on, needs=needs)
         self.footer.addWidget(new_button)
         if is_default:
             new_button.setDefault(True)

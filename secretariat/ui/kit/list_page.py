@@ -11,6 +11,7 @@ from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.columns import Columns
@@ -21,6 +22,7 @@ from secretariat.ui.kit.record_form import RecordForm, open_record_dialog
 from secretariat.ui.kit.record_inspector import RecordInspector, RecordSummary
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import add_page, button, column, label, make_stack
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
@@ -44,11 +46,12 @@ C = TypeVar("C")
 class ListPage(Page, Generic[R]):
     """Show a searchable list of ``R`` with an inspector, and reload it when its tables change.
 
-    A subclass sets the texts below with ``N_`` and implements ``load``, ``add_columns`` and ``summarize``. It adds
-    ``edit`` and ``delete`` if its records can change; otherwise it overrides ``list_actions``.
+    A subclass sets ``permission`` and the texts below, and implements ``load``, ``add_columns`` and ``summarize``. It
+    adds ``edit`` and ``delete`` if its records can change; otherwise it overrides ``list_actions``.
     """
 
     title: ClassVar[str]
+    permission: ClassVar[Permission] = Permission.COMMON  # needed to add, edit and delete
     new_label: ClassVar[str] = ""  # without it, the page has no « Nouveau » button and no toolbar
     search_hint: ClassVar[str] = N_("Search")
     empty_icon: ClassVar[str] = "list"
@@ -60,7 +63,7 @@ class ListPage(Page, Generic[R]):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.context, self.can_write = context, not context.opened.store.is_read_only
+        self.context = context
         self.rows: Sequence[R] = ()
         self._row_to_select: int | None = None
         columns = Columns[R]()
@@ -81,7 +84,6 @@ class ListPage(Page, Generic[R]):
         self.setLayout(column(self.toolbar, (self.pane, 1), spacing=0))
         if self.new_label:
             self.new_button = button(_(self.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
-            self.new_button.setEnabled(self.can_write)
             self.toolbar.add_left(label(_(self.title), "sub"))
             self.toolbar.add_right(self.new_button)
         else:
@@ -148,10 +150,10 @@ class ListPage(Page, Generic[R]):
     # For subclasses to call
 
     def get_edit_action(self, row: R) -> MenuItem:
-        return _("Edit"), partial(self.edit, row), self.can_write
+        return _("Edit"), partial(self.edit, row), self.permission
 
     def get_delete_action(self, row: R) -> MenuItem:
-        return _("Delete"), partial(self._request_delete, row), self.can_write
+        return _("Delete"), partial(self._request_delete, row), self.permission
 
     def open_form(
         self, form: RecordForm, title: str, build_command: Callable[[], C], save: Callable[[C], int], *, hint: str = ""
@@ -189,14 +191,14 @@ class ListPage(Page, Generic[R]):
         if visible_rows and (row := self.list.table.current_row()) is not None:
             self.inspector.show_summary(self.summarize(row), self.list_actions(row))
 
+    @needs()
     def _request_edit(self, row: R | None) -> None:
-        if self.can_write:
-            self.edit(row)
+        self.edit(row)
 
+    @needs()
     def _request_delete(self, row: R) -> None:
         app = self.context.opened
-        if self.can_write:
-            act(self.context, lambda _progress: self.delete(app, row), owner=self)
+        act(self.context, lambda _progress: self.delete(app, row), owner=self)
 
     # Page interface
 
@@ -206,10 +208,12 @@ class ListPage(Page, Generic[R]):
     def search_field(self) -> SearchField:
         return self.list.search
 
+    @needs()
     def new_record(self) -> None:
         if self.new_label:
             self._request_edit(None)
 
+    @needs()
     def edit_record(self) -> None:
         if (row := self.list.table.current_row()) is not None:
             self._request_edit(row)
@@ -231,9 +235,9 @@ class ListGroupPage(Page):
         super().__init__(parent)
         self.context, self._lists = context, lists
         first, *others = lists.values()
+        self.permission = first.permission
         self.choice = SegmentedControl([(key, _(page.title)) for key, page in lists.items()], name=title)
         self.new_button = button(_(first.new_label), "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
-        self.new_button.setEnabled(first.can_write)
         self.toolbar = Toolbar()
         self.toolbar.add_left(self.choice)
         self.toolbar.add_right(self.new_button)
@@ -270,6 +274,7 @@ class ListGroupPage(Page):
     def search_field(self) -> SearchField:
         return self.current_list.search_field()
 
+    @needs()
     def new_record(self) -> None:
         self.current_list.new_record()
 

@@ -7,10 +7,11 @@ from collections.abc import Callable, Sequence
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QMenu, QWidget
 
+from secretariat.core.roles import Permission
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
-MenuItem = tuple[str, Callable[[], object], bool]
-"""Menu item: (label, callback, enabled)."""
+MenuItem = tuple[str, Callable[[], object], bool | Permission]
+"""Menu item: (label, callback, whether it is enabled or the permission that it needs)."""
 
 
 def build_grouped_menu(owner: QWidget, *groups: Sequence[MenuItem]) -> QMenu:
@@ -18,10 +19,11 @@ def build_grouped_menu(owner: QWidget, *groups: Sequence[MenuItem]) -> QMenu:
     menu = PlainMenu(owner)
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
     for group in groups:
-        for text, call, is_possible in group:
-            action = menu.addAction(text)
-            action.triggered.connect(lambda _checked=False, call=call: call())
-            action.setEnabled(is_possible)
+        for text, call, condition in group:
+            if isinstance(condition, bool):
+                menu.addAction(text, call).setEnabled(condition)
+            else:
+                menu.addAction(text, call, needs=condition)
         menu.addSeparator()
     return menu
 

@@ -9,6 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu, popup_under_button
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
+from secretariat.ui.permissions import get_permission, restrict
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -62,9 +63,10 @@ class RecordInspector(Inspector):
         self._subtitle.setText(" · ".join(filter(None, summary.subtitles)))
         status = summary.status or PillSpec(text="")
         self.state.set_state(status.text, status.tone, status.sign)
-        for action_button, (text, _call, is_possible) in zip(self.buttons, actions, strict=False):
+        for action_button, (text, call, condition) in zip(self.buttons, actions, strict=False):
             action_button.setText(text)
-            action_button.setEnabled(is_possible)
+            restrict(get_permission(call) if isinstance(condition, bool) else condition, action_button)
+            action_button.setEnabled(bool(condition))
         for position, action_button in enumerate((*self.buttons, self.more)):
             set_shown(action_button, position < len(actions))
         clear_layout(self._sections)

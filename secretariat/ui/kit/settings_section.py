@@ -5,19 +5,21 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any, ClassVar, TypeVar
 
 from PySide6.QtWidgets import QLineEdit, QTextEdit, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notice_and_progress_overlay import focus_into
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
@@ -35,6 +37,8 @@ C = TypeVar("C")
 class SettingsSection(QWidget):
     """Show one settings page, with errors at its top. ``load`` is called each time it is shown."""
 
+    permission: ClassVar[Permission | None] = None  # without it, the whole section is disabled
+
     def __init__(self, context: UiContext, title: str, text: str = "") -> None:
         super().__init__()
         self.context = context
@@ -51,6 +55,9 @@ class SettingsSection(QWidget):
         self.scroller = ScrollColumn(self.body)
         self.outer = column((self.scroller, 1), spacing=0)
         self.setLayout(self.outer)
+        if reason := context.find_refusal(self.permission):
+            restrict(self.permission, self.body)
+            self.outer.insertLayout(0, row(ResultStrip("info", reason), margins=(24, 12, 24, 0)))
 
     @property
     def app(self) -> Application:
@@ -144,7 +151,7 @@ class FormSection(SettingsSection):
         super().__init__(context, title, text)
         self.form = FormWidget()
         self.body.add((self.form, 1))
-        self.record = button(_("Save"), "primary", on=self.save)
+        self.record = button(_("Save"), "primary", on=self.save, needs=self.permission)
         self.foot = row(None, self.record, margins=(24, 10, 24, 12))
         fill_layout(self.outer, divider_line(), self.foot)
         self.form.submitted.connect(self.save)

@@ -19,6 +19,7 @@ from secretariat.core.errors import InfrastructureError, ReopenRequiredError, Se
 from secretariat.core.file_names import ASSOCIATION_SUFFIX, MEMBER_LIST_PATTERNS
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MembersImportRoute
 from secretariat.core.server_address import format_recent_target
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
@@ -373,7 +374,7 @@ class AssociationOpener(QObject):
         """Replace the open database file with a backup, then reopen it."""
         window = self._window
         app = window.context.app
-        if app is None or app.store.file is None or app.store.is_read_only:
+        if app is None or app.store.file is None or not window.context.check_permission(Permission.ADMINISTRATION):
             return
         file = app.store.file
         from secretariat.ui.shell.unlock import unlock_file

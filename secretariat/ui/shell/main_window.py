@@ -14,12 +14,13 @@ from PySide6.QtWidgets import QMainWindow, QStackedWidget, QTextEdit, QVBoxLayou
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, list_languages, set_language
-from secretariat.core.roles import Role
+from secretariat.core.roles import Permission, Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_feed import Changes
 from secretariat.hookspecs.background import BACKGROUND_WORKERS
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
+from secretariat.ui.permissions import get_permission, needs
 from secretariat.ui.shell.loading_page import LoadingPage
 from secretariat.ui.shell.window_navigation import WindowPagesMixin
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
@@ -138,7 +139,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         header.notices_pressed.connect(lambda: self.show_settings("history"))
         header.search_requested.connect(self.find_everywhere)
         header.show_actor(self.settings.actor)
-        self.menus = Menus(self)
+        self.menus = Menus(self, self._find_menu_refusal)
         self.menuBar().hide()
         self._fill_menus()
 
@@ -263,7 +264,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         """Navigate to a route, showing its page or dialog. If its feature is switched off, say so instead."""
         from secretariat.core.routes import DeleteDemonstrationRoute, PreviousPageRoute, ReopenFileRoute, WindowRoute
 
-        if self.context.app is None:
+        if self.context.app is None or not self.context.check_permission(route.permission):
             return
         match route:
             case PreviousPageRoute():
@@ -486,6 +487,10 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         )
         self.menus.enable(has_association=self.context.app is not None)
 
+    def _find_menu_refusal(self, entry: MenuAction) -> str:
+        page_action = getattr(self.current_page(), entry.name, None) if self.page_key else None
+        return self.context.find_refusal(get_permission(entry.run) or get_permission(page_action))
+
     def _list_feature_actions(self, menu: Menu) -> list[MenuAction]:
         from secretariat.hookspecs.window import MENU_ENTRIES
         from secretariat.ui.shell.main_window_menus import MenuAction
@@ -504,6 +509,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     # Undo, notices and changes by other workstations
 
+    @needs(Permission.COMMON)
     def undo(self, entry_id: int | None = None) -> None:
         """Undo an action, by default this workstation's last. Ignored while an undo or redo is running."""
         app = self.context.app
@@ -530,6 +536,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         else:
             self.context.notify(str(error), kind="refused")
 
+    @needs(Permission.COMMON)
     def redo(self) -> None:
         """Redo the last undone action, unless an undo or redo is already running."""
         app = self.context.app
@@ -710,9 +717,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         return super().event(event)
 
     def _find_page_import(self, event: QKeyEvent) -> Callable[[], object] | None:
-        """Return the current page's own import if the key is Ctrl+I and the file can be changed."""
-        app = self.context.app if self.page_key else None
-        if app is None or app.store.is_read_only or event.keyCombination() != _IMPORT_SHORTCUT:
+        """Return the current page's own import if the key is Ctrl+I."""
+        if not self.page_key or event.keyCombination() != _IMPORT_SHORTCUT:
             return None
         return self.current_page().get_import_handler()
 

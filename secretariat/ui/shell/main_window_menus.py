@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QMainWindow, QMenu
 from secretariat.core.i18n import _
 from secretariat.core.server_address import format_recent_target
 from secretariat.hookspecs.window import MenuCommand
+from secretariat.ui.permissions import explain_disabled_actions, set_refusal
 from secretariat.ui.widgets.ampersand_safe_controls import strip_menu_markup
 from secretariat.ui.widgets.basic_controls import format_shortcut
 
@@ -53,8 +54,8 @@ MenuLayout = Sequence[tuple[str, Sequence[MenuAction | MenuChoice | QMenu | None
 class Menus:
     """Hold a window's menus and their actions, by name."""
 
-    def __init__(self, window: QMainWindow) -> None:
-        self._window = window
+    def __init__(self, window: QMainWindow, find_refusal: Callable[[MenuAction], str]) -> None:
+        self._window, self._find_refusal = window, find_refusal
         self.actions: dict[str, QAction] = {}
         self.recent = QMenu(_("&Recent"), window)
         self._menus: list[QMenu] = []
@@ -70,6 +71,8 @@ class Menus:
         for title, entries in layout:
             menu = self._window.menuBar().addMenu(title)
             self._menus.append(menu)
+            menu.aboutToShow.connect(partial(self._disable_forbidden_actions, menu))
+            menu.aboutToHide.connect(partial(self._enable_forbidden_actions, menu))
             for entry in entries:
                 if entry is None:
                     menu.addSeparator()
@@ -81,6 +84,17 @@ class Menus:
                     menu.addMenu(entry)
         for name in self.actions.keys() - {entry.name for _title, entry in self._entries}:
             self._window.removeAction(self.actions.pop(name))
+
+    def _disable_forbidden_actions(self, menu: QMenu) -> None:
+        """Disable the forbidden actions only while their menu is open, since a disabled shortcut cannot say why."""
+        for title, entry in self._entries:
+            if title == menu.title() and (reason := self._find_refusal(entry)):
+                set_refusal(self.actions[entry.name], reason)
+                explain_disabled_actions(menu)
+
+    def _enable_forbidden_actions(self, menu: QMenu) -> None:
+        for action in menu.actions():
+            set_refusal(action, "")
 
     def _add_action(self, menu: QMenu, entry: MenuAction) -> None:
         if entry.name not in self.actions:
@@ -123,7 +137,8 @@ class Menus:
             MenuCommand(
                 key=entry.name,
                 title=strip_menu_markup(entry.text).lstrip("123456789 "),
-                detail=" · ".join((strip_menu_markup(title), *map(format_shortcut, entry.keys[:1]))),
+                detail=self._find_refusal(entry)
+                or " · ".join((strip_menu_markup(title), *map(format_shortcut, entry.keys[:1]))),
                 keywords=entry.keywords,
                 action=self.actions[entry.shown_by or entry.name],
             )

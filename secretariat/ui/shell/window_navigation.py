@@ -9,8 +9,10 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QDialog, QLineEdit, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.hookspecs.background import BACKGROUND_WORKERS
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 
 if TYPE_CHECKING:  # routes and tabs are imported once the window is painted
     from secretariat.core.routes import Route
@@ -249,6 +251,7 @@ class WindowPagesMixin:
     def repeat_record(self) -> None:
         self.current_page().repeat_record()
 
+    @needs(Permission.COMMON)
     def note_call(self) -> None:
         """Log a phone call on the current record (Ctrl+J). Without one, open the search to find the caller."""
         if not self.current_page().note_call() and self.header.isVisible():

@@ -8,7 +8,9 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QFocusEvent, QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QAbstractButton, QDialog, QMenu, QPushButton, QWidget
 
+from secretariat.core.roles import Permission
 from secretariat.ui.icons import refresh_icon
+from secretariat.ui.permissions import get_permission, restrict
 
 _KEYPAD = Qt.KeyboardModifier.KeypadModifier
 _DELIBERATE_FOCUS_REASONS = (Qt.FocusReason.OtherFocusReason, Qt.FocusReason.ShortcutFocusReason)
@@ -83,8 +85,16 @@ def as_navigation_button(widget: QWidget | None) -> QAbstractButton | None:
 class PlainMenu(QMenu):
     """Show the texts of a menu's actions literally, without mnemonics."""
 
-    def addAction(self, *args: Any) -> Any:
-        return super().addAction(*(_escape_ampersands(arg) if isinstance(arg, str) else arg for arg in args))
+    def addAction(self, *args: Any, needs: Permission | None = None) -> Any:
+        """Add an action. Its callback gets no argument, and ``needs`` is by default the callback's permission."""
+        call = args[-1] if callable(args[-1]) else None
+        parts = args if call is None else args[:-1]
+        action = super().addAction(*(_escape_ampersands(part) if isinstance(part, str) else part for part in parts))
+        if call is not None:
+            action.triggered.connect(lambda _checked=False: call())
+        if permission := needs or get_permission(call):
+            restrict(permission, action)
+        return action
 
 
 def _escape_ampersands(text: str) -> str:

@@ -22,9 +22,11 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.double_click_guard import allow_rapid_clicks, call_unless_busy
 from secretariat.ui.icons import icon_pixmap, set_icon
+from secretariat.ui.permissions import get_permission, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainButton
 
 W = TypeVar("W", bound=QWidget)
@@ -97,10 +99,11 @@ def button(
     compact: bool = False,
     large: bool = False,
     tip: str = "",
+    needs: Permission | None = None,
 ) -> QPushButton:
     """Create a button that calls ``on`` when clicked.
 
-    ``kind`` is primary, secondary, quiet, link, danger, inverse or undo.
+    ``kind`` is primary, secondary, quiet, link, danger, inverse or undo. ``needs`` defaults to what ``on`` needs.
     """
     widget = PlainButton(text)
     widget.setProperty("kind", kind)
@@ -117,6 +120,7 @@ def button(
     if on is not None:
         widget.clicked.connect(lambda _checked=False: call_unless_busy(widget, on))
     widget.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
+    restrict(needs or get_permission(on), widget)
     return widget
 
 
@@ -129,12 +133,13 @@ def icon_button(
     key: str = "",
     compact: bool = False,
     repeatable: bool = False,
+    needs: Permission | None = None,
 ) -> QPushButton:
     """Create a square icon-only button; ``name`` is its tooltip and accessible name.
 
     With ``repeatable``, each click of a double click counts, as for « next page ».
     """
-    widget = button("", kind, icon=icon, on=on, compact=compact)
+    widget = button("", kind, icon=icon, on=on, compact=compact, needs=needs)
     if repeatable:
         allow_rapid_clicks(widget)
     widget.setProperty("square", True)

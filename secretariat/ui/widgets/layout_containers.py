@@ -20,6 +20,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     LayoutItem,
@@ -100,6 +101,7 @@ class SectionTitle(QWidget):
         *,
         link: str = "",
         on_link: Callable[[], Any] | None = None,
+        needs: Permission | None = None,
         icon: str = "",
         role: str = "strong",
         parent: QWidget | None = None,
@@ -110,7 +112,7 @@ class SectionTitle(QWidget):
         layout = row(self.text, None)
         self.setLayout(layout)
         if link:
-            self.link = button(link, "link", icon=icon, on=on_link, compact=True)
+            self.link = button(link, "link", icon=icon, on=on_link, needs=needs, compact=True)
             layout.addWidget(self.link)
 
     def insert(self, widget: QWidget) -> None:
@@ -133,12 +135,13 @@ class SidePanelSection(Panel):
         *,
         link: str = "",
         on_link: Callable[[], Any] | None = None,
+        needs: Permission | None = None,
         icon: str = "",
         parent: QWidget | None = None,
     ) -> None:
         super().__init__("surface", margins=(16, 10, 16, 10), spacing=6, parent=parent)
         if title:
-            self.content.addWidget(SectionTitle(title, link=link, on_link=on_link, icon=icon))
+            self.content.addWidget(SectionTitle(title, link=link, on_link=on_link, needs=needs, icon=icon))
 
 
 class Toolbar(QFrame):

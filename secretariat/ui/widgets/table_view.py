@@ -31,7 +31,7 @@ from PySide6.QtGui import (
     QPaintEvent,
     QResizeEvent,
 )
-from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView, QMenu, QTableView, QToolTip, QWidget
+from PySide6.QtWidgets import QAbstractItemView, QCheckBox, QFrame, QHeaderView, QTableView, QToolTip, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import name_key
@@ -577,7 +577,7 @@ class RowTableView(QTableView):
             self.selectRow(self.currentIndex().row())
         return row
 
-    def create_context_menu(self, rows: Sequence[Any]) -> QMenu:
+    def create_context_menu(self, rows: Sequence[Any]) -> PlainMenu:
         """Create a context menu for rows, headed by their count if there are several."""
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)

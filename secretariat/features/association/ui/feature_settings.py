@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QCheckBox, QGridLayout
 
 from secretariat.core.i18n import _
 from secretariat.core.registry import list_optional_features
+from secretariat.core.roles import Permission
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.widgets.basic_controls import label
@@ -15,6 +16,8 @@ from secretariat.ui.widgets.basic_controls import label
 
 class FeaturesSection(SettingsSection):
     """List the optional features. A switch is saved at once, as an action that can be undone."""
+
+    permission = Permission.ADMINISTRATION
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(context, _("Features"), _("A feature that you switch off is hidden. Its data is kept."))
@@ -26,7 +29,6 @@ class FeaturesSection(SettingsSection):
         for line, feature in enumerate(sorted(list_optional_features(), key=lambda feature: _(feature.title))):
             switch = self.switches[feature.name] = QCheckBox(_(feature.title))
             switch.setAccessibleDescription(_(feature.summary))
-            switch.setEnabled(not self.app.store.is_read_only)
             switch.clicked.connect(partial(self._save_switch, feature.name))
             grid.addWidget(switch, line, 0)
             grid.addWidget(label(_(feature.summary), "muted", wrap=True), line, 1)

@@ -19,6 +19,7 @@ from secretariat.core.identifier_validation import (
 )
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement, list_departements
+from secretariat.core.roles import Permission
 from secretariat.core.routes import DeleteDemonstrationRoute
 from secretariat.features.association.commands import UpdateAssociation
 from secretariat.features.association.rows import AssociationDetail
@@ -58,6 +59,8 @@ ZONES = (
 
 class IdentitySection(FormSection):
     """Edit the association's identity, validating each field during input."""
+
+    permission = Permission.COMMON
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(context, _("Association"), _("What letters, cards and minutes say of you."))

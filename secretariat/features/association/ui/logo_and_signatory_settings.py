@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.lock_preserving_file_reads import read_user_file
+from secretariat.core.roles import Permission
 from secretariat.features.association.commands import SaveSignatory
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.ui import theme
@@ -117,6 +118,8 @@ _MIN_LOGO_PIXELS = 600
 
 class SignatoriesSection(SettingsSection):
     """Edit the logo and the signatories. Each change can be undone."""
+
+    permission = Permission.COMMON
 
     def __init__(self, context: UiContext) -> None:
         description = _("They are printed on letters, cards and minutes.")

@@ -32,6 +32,8 @@ _ROLE_SUMMARIES = (
 class UsersSection(SettingsSection):
     """Add and remove users, and choose their roles. Each change can be undone."""
 
+    permission = Permission.ADMINISTRATION
+
     def __init__(self, context: UiContext) -> None:
         super().__init__(context, _("Users"), _("Everybody sees everything. The role says what a person may change."))
         self.has_users = bool(self.app.users.users)
@@ -44,24 +46,18 @@ class UsersSection(SettingsSection):
         )
         self.add_button = button(_("Add a person"), icon="plus", on=self.list.add)
         self.head.addWidget(self.add_button)
-        self.refusal = label("", "small", tone="warn", wrap=True)
         self.body.add(column(*(label(_(text), "small", wrap=True) for text in _ROLE_SUMMARIES), spacing=2))
         if not self.app.store.is_server:
             warning = _("Roles prevent mistakes, not fraud: whoever has the file can choose another name.")
             self.body.add(label(warning, "strong", wrap=True))
-        self.body.add(self.refusal, self.list, None)
+        self.body.add(self.list, None)
 
     def load(self) -> None:
         self.run_query(lambda app: app.users.list_users(), self._show)
 
     def _show(self, users: Sequence[UserAccountRow]) -> None:
-        self.has_users, reason = bool(users), self.app.store.find_refusal(Permission.ADMINISTRATION)
+        self.has_users = bool(users)
         self.list.show_rows(users)
-        self.refusal.setText(reason)
-        self.refusal.setVisible(bool(reason))
-        for widget in (self.list, self.add_button):
-            widget.setEnabled(not reason)
-            widget.setToolTip(reason)
 
 
 class UserCard(RecordEditCard):

@@ -9,12 +9,14 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QBoxLayout, QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import ReconciliationLineRow
 from secretariat.features.bank.ui.statement_line_columns import (
     build_certain_match_columns,
     format_certain_count,
     format_match_kind_counts,
 )
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
@@ -48,10 +50,9 @@ class CertainMatchesPane(Panel):
     accepted = Signal(object)
     ticks_changed = Signal()
 
-    def __init__(self, *, is_read_only: bool) -> None:
+    def __init__(self) -> None:
         super().__init__("window", margins=(24, 12, 24, 12), spacing=10)
         self.unticked: set[int] = set()
-        self._is_read_only = is_read_only
         self.model = RowTableModel(build_certain_match_columns(self._is_ticked), parent=self)
         self.table = _Table(self.model, self._is_ticked, row_height=48, name=_("Lines that are certain"))
         self.title, self._kinds = ElidedLabel("", "title"), ElidedLabel("", "small")
@@ -93,7 +94,7 @@ class CertainMatchesPane(Panel):
         self.title.setText(format_certain_count(len(rows)))
         self._kinds.setText(format_match_kind_counts(rows))
         self.accept.setText(ngettext("Accept {count} line", "Accept the {count}", len(rows)))
-        self.accept.setEnabled(bool(rows) and not self._is_read_only)
+        self.accept.setEnabled(bool(rows))
 
     def _on_ticked(self, lines: Sequence[ReconciliationLineRow], is_ticked: bool) -> None:
         ids = {line.id for line in lines}
@@ -101,5 +102,6 @@ class CertainMatchesPane(Panel):
         self._update_summary()
         self.ticks_changed.emit()
 
+    @needs(Permission.MONEY)
     def _accept(self) -> None:
         self.accepted.emit(self._get_ticked_rows())

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import MatchChoices, ReconciliationLineRow
 from secretariat.features.bank.rules.line_text_parsing import find_named_counterpart
 from secretariat.features.bank.rules.matching_types import (
@@ -411,7 +412,7 @@ class LineMatchPane(Panel):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__("window", margins=(0, 12, 0, 12), spacing=8)
-        self._context, self._is_read_only = context, context.opened.store.is_read_only
+        self._context, self._is_read_only = context, not context.can_write(Permission.MONEY)
         self.row: ReconciliationLineRow | None = None
         self.proposals: Sequence[BankMatchProposal] = ()
         self.split_card: LineSplitCard | None = None
@@ -603,14 +604,22 @@ class LineMatchPane(Panel):
         buttons = (
             []
             if line.is_locked
-            else [button(_("Decide again"), icon="undo", on=partial(self.unmatch_requested.emit, line))]
+            else [
+                button(
+                    _("Decide again"),
+                    icon="undo",
+                    on=partial(self.unmatch_requested.emit, line),
+                    needs=Permission.MONEY,
+                )
+            ]
         )
         if line.is_remembered and line.shares[0].kind in (MatchKind.PAYMENT, MatchKind.CLASSED):
             tip = _("The next lines of this payer, or with this text, are no longer proposed like this one.")
             text = _("No longer propose this for the same payer")
-            buttons.append(button(text, "link", on=partial(self.forget_requested.emit, line), tip=tip))
-        if not self._is_read_only:
-            card.add(row(*buttons, None))
+            buttons.append(
+                button(text, "link", on=partial(self.forget_requested.emit, line), tip=tip, needs=Permission.MONEY)
+            )
+        card.add(row(*buttons, None))
         return card
 
     # User actions

@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, MembersImportRoute, Route
 from secretariat.core.text_normalization import normalize
 from secretariat.features.accounting.routes import AccountingRoute
@@ -54,6 +55,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
@@ -99,12 +101,14 @@ class BankImportPanel(Panel):
         card.add(self._file, self.question, self._lines, self._choices, leave)
         self.add(ScrollColumn(wrap_layout(column(row(None, (card, 100), None), (QWidget(), 100), margins=(24,)))))
 
+    @needs(Permission.MONEY)
     def choose_file(self) -> None:
         """Ask the user for a statement file and import it."""
         kinds = ((_("Statements"), _FILE_PATTERNS), (_("All files"), "*"))
         if (file := self._context.ask_open(self, _("Import a statement"), kinds)) is not None:
             self.import_file(file)
 
+    @needs(Permission.MONEY)
     def import_sample(self) -> None:
         """Import a sample statement that matches the dues of the demonstration association."""
         app = self._context.opened
@@ -115,6 +119,7 @@ class BankImportPanel(Panel):
             on_done=lambda result: self._on_imported(Path(result.file_name), result),
         )
 
+    @needs(Permission.MONEY)
     def import_file(self, file: Path, **options: Any) -> None:
         """Import a file in the background; ``options`` carries the answers given so far."""
         bank = self._context.opened.service(BankService)
@@ -205,21 +210,20 @@ class BankView(Page):
     def __init__(self, context: UiContext) -> None:
         super().__init__()
         self.context = context
-        self._context, is_read_only = context, context.opened.store.is_read_only
+        self._context = context
         self.detail = BankOverview(accounts=())
         self._account: BankAccountDetail | None = None
         self._excluded_ids: set[int] = set()  # the lines that were unticked when the others were accepted
         self._imported_account = ""  # the account that a file was just imported to
         self._is_busy = self._is_narrow = self._is_listing = self._is_fresh = self._has_new_lines = False
         self._is_entered = False  # do not steal the focus while arrow keys move across the tabs
-        self.account_pane = AccountPane(self._handle_key, is_read_only=is_read_only)
-        self.certain = CertainMatchesPane(is_read_only=is_read_only)
+        self.account_pane = AccountPane(self._handle_key, is_read_only=not context.can_write(Permission.MONEY))
+        self.certain = CertainMatchesPane()
         self.line, self.import_panel = LineMatchPane(context), BankImportPanel(context)
         self.next_button = button(_("File for the accountant"), on=self._go_to_next_step)
         self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok")
         self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
         import_button = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.import_panel.choose_file)
-        import_button.setEnabled(not is_read_only)
         about = _("Any file that the bank gives (CSV, OFX, CFONB, CAMT), or the payments of HelloAsso.")
         self.sample = button(_("Try with a sample statement"), on=self.import_panel.import_sample)
         self.empty = EmptyState("bank", _("Drop the statement of the bank here"), about, [import_button, self.sample])
@@ -235,7 +239,6 @@ class BankView(Page):
         self.import_button = button(
             pgettext("verb", "Import"), "link", icon="upload", on=self.import_panel.choose_file, compact=True
         )
-        self.import_button.setEnabled(not is_read_only)
         self._bar_row = row(self.chips, (self._summary, 1), self.import_button)
         self._bar.add(self._bar_row)
         self._separator = divider_line(vertical=True)
@@ -244,7 +247,7 @@ class BankView(Page):
         self._empty_page = make_centred_panel(self.empty)
         self._stack = make_stack(Panel(), self._empty_page, self._work, self.import_panel)
         self.setLayout(column(self._stack))
-        self.setAcceptDrops(not is_read_only)
+        self.setAcceptDrops(True)
         self._input_guard = make_debounce_timer(self, 0, lambda: None)
         self._connect()
         self.live = LiveQuery(self, context, lambda app: app.service(BankService).detail(), self._show)
@@ -299,7 +302,7 @@ class BankView(Page):
         had_focus = self.isAncestorOf(QApplication.focusWidget() or self.window())
         if self._stack.currentWidget() is not self.import_panel:
             self._show_main_page()
-        self.sample.setVisible(detail.is_demonstration and not self._context.opened.store.is_read_only)
+        self.sample.setVisible(detail.is_demonstration)
         if self._account is None:
             return
         before = self.account_pane.table.current_row()
@@ -454,6 +457,7 @@ class BankView(Page):
 
     # User actions
 
+    @needs(Permission.MONEY)
     def _add_members(self) -> None:
         """Open the member import for unknown HelloAsso payers, so that their lines can match dues."""
         assert self._account is not None
@@ -465,6 +469,7 @@ class BankView(Page):
         )
         self._context.go_to(MembersImportRoute(self.import_panel.files.get(self._account.account.name), payers))
 
+    @needs(Permission.MONEY)
     def _remove_statement(self, statement: StatementRow) -> None:
         message = _("Bank statement “{file}” removed", file=statement.file_name)
         self._run_action(lambda: self._context.opened.service(BankService).remove_statement(statement.id), message)
@@ -481,6 +486,7 @@ class BankView(Page):
             self.certain.accept.click()
         return is_enter
 
+    @needs(Permission.MONEY)
     def _accept(self, rows: Sequence[ReconciliationLineRow]) -> None:
         self._excluded_ids |= self.certain.unticked
         total = sum((match_row.line.amount for match_row in rows), Decimal(0))
@@ -489,10 +495,12 @@ class BankView(Page):
             format_accepted_lines(len(rows), total, rows[0].currency),
         )
 
+    @needs(Permission.MONEY)
     def _on_match_requested(self, match_row: ReconciliationLineRow, shares: tuple[BankLineShare, ...]) -> None:
         message = format_match_confirmation(match_row.line, shares, match_row.currency) if shares else ""
         self._match([(match_row, shares)], message)
 
+    @needs(Permission.MONEY)
     def _match(self, lines: Sequence[tuple[ReconciliationLineRow, tuple[BankLineShare, ...]]], message: str) -> None:
         bank = self._context.opened.service(BankService)
         if late := format_late_booking(lines):
@@ -501,6 +509,7 @@ class BankView(Page):
             lambda: bank.match([MatchLine(line_id=match_row.id, shares=shares) for match_row, shares in lines]), message
         )
 
+    @needs(Permission.MONEY)
     def _run_action(self, work: Callable[[], object], message: str) -> None:
         """Run an action, unless one is running or its result has only just appeared."""
         if self._is_busy or self._input_guard.isActive():
@@ -560,6 +569,7 @@ class BankView(Page):
             narrow = self.line if current_pane is self.line else self.next_button
             (narrow if self.account_pane.isHidden() else self.account_pane.table).setFocus()
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Start importing another statement (Ctrl+N)."""
         self.account_pane.import_button.click()

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QAbstractItemView
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_month_year, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.features.bank.rows import BankAccountDetail, StatementRow
 from secretariat.features.bank.text import format_bank_amount, format_statement_issue, get_input_currency
 from secretariat.features.bank.ui.statement_line_columns import build_bank_line_columns
@@ -115,12 +116,18 @@ class AccountPane(Panel):
             icon="upload",
             on=self.import_requested.emit,
             tip=_("or drop a file on the window"),
+            needs=Permission.MONEY,
         )
-        self.import_button.setEnabled(not is_read_only)
-        self.files = button(_("Files"), "link", on=self._show_files, tip=_("Remove a file imported by mistake"))
+        self.files = button(
+            _("Files"), "link", on=self._show_files, needs=Permission.MONEY, tip=_("Remove a file imported by mistake")
+        )
         self.files_menu = PlainMenu(self)
         self.add_members_button = button(
-            _("Add the members who ordered"), "link", icon="plus", on=self.members_requested.emit
+            _("Add the members who ordered"),
+            "link",
+            icon="plus",
+            on=self.members_requested.emit,
+            needs=Permission.MONEY,
         )
         self._accounts, self._figures = column(), row(spacing=16)
         self.model = RowTableModel(build_bank_line_columns(), group=lambda entry: entry.group, parent=self)
@@ -158,8 +165,8 @@ class AccountPane(Panel):
             self._subtitle.setText(self._subtitle.text() + " · " + _("{count} in all", count=detail.account.line_count))
         self._show_accounts(detail, all_accounts)
         self._statements = detail.statements
-        self.files.setVisible(bool(detail.statements) and not self._is_read_only)
-        self.add_members_button.setVisible(bool(detail.unknown_payer_lines) and not self._is_read_only)
+        self.files.setVisible(bool(detail.statements))
+        self.add_members_button.setVisible(bool(detail.unknown_payer_lines))
         clear_layout(self._figures)
         for title, figure in _build_summary_figures(detail, last) if last else ():
             self._figures.addWidget(wrap_layout(column(label(title, "small"), label(figure, "strong"), spacing=0)), 1)
@@ -187,7 +194,7 @@ class AccountPane(Panel):
                 first=format_short_date(statement.first_on),
                 last=format_short_date(statement.last_on),
             )
-            self.files_menu.addAction(text, partial(self.removal_requested.emit, statement))
+            self.files_menu.addAction(text, partial(self.removal_requested.emit, statement), needs=Permission.MONEY)
         self.files_menu.popup(self.files.mapToGlobal(self.files.rect().bottomLeft()))
 
     def _show_accounts(self, detail: BankAccountDetail, all_accounts: Sequence[BankAccountDetail]) -> None:

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, NewPaymentRoute, PaymentsRoute, Route
 from secretariat.features.accounting.documents import get_export_extension, get_export_file_name
 from secretariat.features.accounting.documents.export_tables import AccountingTable
@@ -90,7 +91,7 @@ class ClosingIssuesCard(CardPanel):
         self._displayed_state: object = None
         self.add(self.title, self._lines, self.note)
 
-    def show_accounts(self, accounts: PeriodAccounts, *, can_write: bool) -> None:
+    def show_accounts(self, accounts: PeriodAccounts) -> None:
         """Show a period's issues with their action buttons."""
         gaps = accounts.gaps
         missing = ngettext("{count} thing is missing", "{count} things are missing", len(gaps))
@@ -104,17 +105,16 @@ class ClosingIssuesCard(CardPanel):
             self._displayed_state = gaps
             clear_layout(self._lines)
             for gap in gaps:
-                self._lines.addWidget(self._build_issue_row(gap, accounts, can_write))
+                self._lines.addWidget(self._build_issue_row(gap, accounts))
             show_added_widgets(self._lines)
 
-    def _build_issue_row(self, gap: ClosingIssue, accounts: PeriodAccounts, has_remedy: bool) -> QWidget:
+    def _build_issue_row(self, gap: ClosingIssue, accounts: PeriodAccounts) -> QWidget:
         icon, verb, target = _get_remedy(gap.lack)
         title, detail = format_closing_issue(gap, accounts.association.currency)
         text_column = column(_build_wrapped_label(title, "medium"), _build_wrapped_label(detail, "small"), spacing=0)
         row_layout = row(IconTile(icon, "bad" if icon == "bank" else "warn", 32), (text_column, 1), spacing=10)
-        if has_remedy:
-            remedy = button(verb, compact=True, on=partial(self.remedy_requested.emit, target))
-            row_layout.addWidget(with_accessible_name(remedy, f"{verb}, {title}"))
+        remedy = button(verb, compact=True, on=partial(self.remedy_requested.emit, target))
+        row_layout.addWidget(with_accessible_name(remedy, f"{verb}, {title}"))
         return wrap_layout(row_layout)
 
 
@@ -129,7 +129,9 @@ class ExportDocumentRow(QWidget):
         self.tick = QCheckBox()
         self.tick.setChecked(True)
         self.title, self.detail = ElidedLabel("", "medium"), ElidedLabel("", "small")
-        self.complete = button(_("Give the SIRET"), "link", compact=True, on=self.siren_requested.emit)
+        self.complete = button(
+            _("Give the SIRET"), "link", compact=True, on=self.siren_requested.emit, needs=Permission.COMMON
+        )
         self.kind, self.amount = Pill(small=True), with_accessible_name(_build_amount_label(), "", min_width=104)
         self.preview_button = icon_button("file", _("Look at it"), compact=True, on=self.preview_requested.emit)
         text_column = column(self.title, self.detail, spacing=0)
@@ -213,15 +215,15 @@ class PeriodLockCard(CardPanel):
     def __init__(self, on_lock: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=10)
         self.pill, self.text = Pill(), _build_wrapped_label("", "small")
-        self.lock = button("", icon="lock", on=on_lock)
+        self.lock = button("", icon="lock", on=on_lock, needs=Permission.MONEY)
         self.add(
             row(ThemedIcon("lock"), label(pgettext("books", "Lock"), "sub"), None, self.pill),
             self.text,
             (self.lock, Qt.AlignmentFlag.AlignLeft),
         )
 
-    def show_accounts(self, accounts: PeriodAccounts, *, can_write: bool) -> None:
-        """Show whether the period is locked, and enable locking once it is over if the user can write."""
+    def show_accounts(self, accounts: PeriodAccounts) -> None:
+        """Show whether the period is locked, and enable locking once it is over."""
         last_on, locking, until = accounts.span.last_on, accounts.locking, accounts.locked_until
         first = format_lock_status(accounts) if locking else ""
         if not locking and until is not None and until >= accounts.span.first_on:
@@ -244,5 +246,5 @@ class PeriodLockCard(CardPanel):
             if accounts.is_over
             else _("Lock from {date} on", date=format_short_date(last_on + DAY))
         )
-        self.lock.setEnabled(accounts.is_over and can_write)
+        self.lock.setEnabled(accounts.is_over)
         set_shown(self.lock, locking is None)

@@ -15,6 +15,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
@@ -41,6 +42,7 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -116,6 +118,7 @@ def _format_years(span: AccountingPeriod) -> str:
     return "-".join(dict.fromkeys(str(day.year) for day in span))
 
 
+@needs(Permission.MONEY)
 def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
     """Ask for a reason, then unlock the displayed period and all later ones."""
     form, first_on = FormWidget(), accounts.span.first_on
@@ -133,6 +136,7 @@ def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
     ).begin({})
 
 
+@needs(Permission.MONEY)
 def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
     """Open the dialog that edits the number of each ledger account."""
     form = FormWidget()
@@ -160,7 +164,7 @@ class AccountingExportView(Page):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.context, self._can_write = context, not context.opened.store.is_read_only
+        self.context = context
         self.accounts: PeriodAccounts | None = None
         self._tables: dict[AccountingDocumentKind, AccountingTable] = {}
         self._is_exporting = False
@@ -224,9 +228,9 @@ class AccountingExportView(Page):
         )
         self.empty.set_actions([])
         self._stack.setCurrentIndex(0 if accounts.is_empty else 1)
-        self.gaps.show_accounts(accounts, can_write=self._can_write)
+        self.gaps.show_accounts(accounts)
         self.pieces.show_tables(accounts, self._tables)
-        self.locking.show_accounts(accounts, can_write=self._can_write)
+        self.locking.show_accounts(accounts)
         if self._body.isVisible():
             self._update_tab_order()
 
@@ -309,6 +313,7 @@ class AccountingExportView(Page):
 
         preview_print(self.context, self, write, title=table.title, file_name=f"{table.title}.pdf")
 
+    @needs(Permission.MONEY)
     def lock_period(self) -> None:
         """Ask for confirmation, then lock the displayed period. Enter answers « Pas maintenant »."""
         accounts, accounting = self.accounts, self.context.opened.accounting
@@ -327,11 +332,8 @@ class AccountingExportView(Page):
         if accounts is not None:
             is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
             unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))
-            unlock.setEnabled(self._can_write and is_locked)
-            numbers = menu.addAction(
-                _("Numbers of the accounts") + "…", partial(open_account_numbers_dialog, self, accounts)
-            )
-            numbers.setEnabled(self._can_write)
+            unlock.setEnabled(is_locked)
+            menu.addAction(_("Numbers of the accounts") + "…", partial(open_account_numbers_dialog, self, accounts))
             for export in {file.digest: file for file in accounts.files}.values():
                 label = _("Save the file of {date} again…", date=format_short_date(export.made_on))
                 menu.addAction(label, partial(self._save_previous_export, build_archive_name(accounts), export.digest))

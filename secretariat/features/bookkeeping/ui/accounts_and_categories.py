@@ -103,7 +103,7 @@ class AccountsList(BookList[AccountRow]):
         if row.kind is AccountKind.CHEQUES:
             return actions
         text = _("Reopen the account") if row.is_closed else _("Close the account")
-        return [*actions, (text, partial(self._toggle_closed, row), self.can_write), self.get_delete_action(row)]
+        return [*actions, (text, partial(self._toggle_closed, row), self.permission), self.get_delete_action(row)]
 
     def _toggle_closed(self, row: AccountRow) -> None:
         if row.balance and not row.is_closed:
@@ -207,7 +207,7 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
         text = _("Offer it again") if row.is_hidden else _("Hide from the lists")
         return [
             self.get_edit_action(row),
-            (text, partial(self._toggle_hidden, row), self.can_write),
+            (text, partial(self._toggle_hidden, row), self.permission),
             (_("See the transactions"), partial(self.context.go_to, route), True),
             *([] if row.key else [self.get_delete_action(row)]),
         ]

@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Protocol, TypeVar
 
 from secretariat.core.locale_formatting import format_money
+from secretariat.core.roles import Permission
 from secretariat.features.bookkeeping.transaction_list import TransactionListService
 from secretariat.features.bookkeeping.transaction_rows import BookChoices, BookOverview
 from secretariat.features.bookkeeping.ui.transaction_forms import FormSetting
@@ -34,6 +35,8 @@ class BookHost(Protocol):
 
 class BookList(ListPage[R]):
     """Show a list whose filters stay in view when it is empty, and whose inspector opens only on request."""
+
+    permission = Permission.MONEY
 
     def __init__(self, host: BookHost) -> None:
         self.host, self.service = host, host.context.opened.service(TransactionListService)

@@ -16,6 +16,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_money, format_short_day_month
 from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.bookkeeping.report_service import FinancialReportDetail, FinancialReportService
 from secretariat.features.bookkeeping.transaction_routes import ReceivablesRoute
@@ -40,6 +41,7 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import write_file
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -175,7 +177,9 @@ class ReportTablesCard(CardPanel):
         self, position: CellPosition, cell: ReportCell, *, is_total: bool
     ) -> QPushButton | QLabel | BudgetEdit:
         if cell.budget_key is not None:
-            return BudgetEdit(self._context, partial(self._context.opened.finance.set_budget, *cell.budget_key))
+            edit = BudgetEdit(self._context, partial(self._context.opened.finance.set_budget, *cell.budget_key))
+            restrict(Permission.MONEY, edit)
+            return edit
         if cell.filter is None:
             return _pad(label("", "strong" if is_total else ""))
         link = button("", "link", on=partial(self._open, position), compact=True, tip=_("See the transactions"))
@@ -299,12 +303,14 @@ class FinancialReportPage(Page):
             self._shown_ids |= {category.id for category in self.detail.report.categories if not category.is_hidden}
             self._show(self.detail)
 
+    @needs(Permission.MONEY)
     def switch_basis(self) -> None:
         if self.detail is not None:
             is_cash, service = self.detail.report.basis is AccountingBasis.CASH, self.context.opened.finance
             basis = AccountingBasis.ACCRUAL if is_cash else AccountingBasis.CASH
             act(self.context, lambda _progress: service.set_basis(basis), owner=self)
 
+    @needs(Permission.SECRETARIAT)
     def attach_to_assembly(self) -> None:
         """Add the PDF to the documents of the coming assembly; once it is there, open that assembly."""
         if self.detail is None or (assembly := self.detail.assembly) is None:

@@ -10,6 +10,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, join_details
+from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, Route
 from secretariat.features.bookkeeping.ui.book_list import BookHost, BookList
 from secretariat.features.bookkeeping.ui.transaction_forms import FormSetting, ReceivableForm
@@ -20,6 +21,7 @@ from secretariat.features.finance.rules import ZERO, CategoryKind, ReceivableKin
 from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem
 from secretariat.ui.kit.record_inspector import RecordSummary
+from secretariat.ui.permissions import needs
 
 
 class ReceivablesList(BookList[ReceivableRow]):
@@ -93,19 +95,21 @@ class ReceivablesList(BookList[ReceivableRow]):
         return RecordSummary(row.label, [format_short_date(row.called_on), row.reference], sections)
 
     def list_actions(self, row: ReceivableRow) -> list[MenuItem]:
-        def link(text: str, route: Route, is_possible: bool = self.can_write) -> MenuItem:
-            return text, partial(self.context.go_to, route), is_possible
+        def link(text: str, route: Route) -> MenuItem:
+            return text, partial(self.context.go_to, route), True
 
         actions: list[MenuItem] = []
         if row.balance:
             kind = CategoryKind.INCOME if row.balance > 0 else CategoryKind.EXPENSE
-            actions.append((_("Record the payment…"), partial(self.host.start_transaction, kind, row), self.can_write))
+            actions.append(
+                (_("Record the payment…"), partial(self.host.start_transaction, kind, row), Permission.MONEY)
+            )
         if row.kind is ReceivableKind.OTHER:
             actions.append(self.get_edit_action(row))
         elif row.kind is ReceivableKind.DUE and row.party_id is not None:
-            actions.append(link(_("See the dues"), MemberDuesRoute(row.party_id), True))
+            actions.append(link(_("See the dues"), MemberDuesRoute(row.party_id)))
         if row.event_id is not None:
-            actions.append(link(_("See the event"), EventRoute(row.event_id), True))
+            actions.append(link(_("See the event"), EventRoute(row.event_id)))
         if row.amount > 0 and row.kind is not ReceivableKind.GRANT and not row.is_cancelled:
             if "invoices" in self.context.features:
                 actions.append(link(_("Invoice…"), InvoiceReceivablesRoute((row.id,))))
@@ -115,7 +119,7 @@ class ReceivablesList(BookList[ReceivableRow]):
                 actions.append(link(_("Send a reminder…"), SendReceivableRemindersRoute((row.id,))))
         if row.paid:
             route = TransactionsRoute(TransactionFilter(receivable_id=row.id), row.reference)
-            actions.append(link(_("See the payments"), route, True))
+            actions.append(link(_("See the payments"), route))
         if row.kind is ReceivableKind.OTHER and row.balance:
             actions.append((_("No longer owed"), *self.get_delete_action(row)[1:]))
         return actions
@@ -125,9 +129,11 @@ class ReceivablesList(BookList[ReceivableRow]):
             if is_possible:
                 call()
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         self.start(CategoryKind.EXPENSE)
 
+    @needs(Permission.MONEY)
     def start(self, kind: CategoryKind, edited: ReceivableRow | None = None) -> None:
         """Open the form of a sale or a promise (income), or of a bill or an expense claim (expense)."""
 
@@ -139,8 +145,7 @@ class ReceivablesList(BookList[ReceivableRow]):
                 title, hint = _("Amount to pay"), _("For example a supplier’s bill or a volunteer’s expense claim.")
             self.open_form(form, title, form.build_command, self.context.opened.finance.save_receivable, hint=hint)
 
-        if self.can_write:
-            self.host.prepare_form(show_form)
+        self.host.prepare_form(show_form)
 
     def edit(self, row: ReceivableRow | None) -> None:
         if row is not None and row.kind is ReceivableKind.OTHER:

@@ -14,6 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date, format_year_containing, join_details
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import PaymentsRoute
 from secretariat.features.bookkeeping.transaction_list import read_receipt_file
 from secretariat.features.bookkeeping.transaction_routes import AccountListRoute, ReceivablesRoute
@@ -41,6 +42,7 @@ from secretariat.ui.kit.columns import Columns
 from secretariat.ui.kit.menus import MenuItem, build_grouped_menu
 from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.open_external import open_file, write_temporary_copy
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import checkbox_column
 
@@ -273,7 +275,7 @@ class TransactionsList(BookList[BookLine]):
     # Actions
 
     def list_actions(self, row: BookLine) -> list[MenuItem]:
-        go_to, can_write = self.context.go_to, self.can_write
+        go_to = self.context.go_to
         if not (transaction := row.transaction).is_transaction:
             return [
                 (
@@ -287,15 +289,17 @@ class TransactionsList(BookList[BookLine]):
         if transaction.receipt_name:
             remove = partial(self._attach, transaction.id, ReceiptFile)
             actions.append((_("Open the receipt"), partial(self._open_receipt, transaction.id), True))
-            actions.append((_("Remove the receipt"), remove, can_write))
+            actions.append((_("Remove the receipt"), remove, self.permission))
         else:
-            actions.append((_("Attach a receipt"), partial(self._choose_receipt, transaction.id), can_write))
+            actions.append((_("Attach a receipt"), partial(self._choose_receipt, transaction.id), self.permission))
         if transaction.kind is TransactionKind.PAYMENT and not transaction.is_cancelled:
             is_cheque = transaction.method is PaymentMethod.CHEQUE
             text = _("The cheque bounced…") if is_cheque else _("The payment was rejected…")
-            actions.append((text, partial(go_to, BouncedPaymentRoute(transaction.id)), can_write))
+            actions.append((text, partial(go_to, BouncedPaymentRoute(transaction.id)), self.permission))
             if transaction.party_id is not None:
-                actions.append((_("Send a receipt…"), partial(go_to, SendReceiptsRoute((transaction.id,))), can_write))
+                actions.append(
+                    (_("Send a receipt…"), partial(go_to, SendReceiptsRoute((transaction.id,))), self.permission)
+                )
         for split in transaction.splits:
             if split.receivable_kind is ReceivableKind.OTHER and split.receivable_id is not None:
                 see = partial(self._show_receivable, split.receivable_id, split.reference)
@@ -307,9 +311,9 @@ class TransactionsList(BookList[BookLine]):
     def _show_receivable(self, receivable_id: int, reference: str) -> None:
         self.context.go_to(ReceivablesRoute(ReceivableFilter(is_open=False, ids=(receivable_id,)), reference))
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
-        if self.can_write:
-            self.host.start_transaction(CategoryKind.EXPENSE)
+        self.host.start_transaction(CategoryKind.EXPENSE)
 
     def edit(self, row: BookLine | None) -> None:
         if row is None:
@@ -384,7 +388,7 @@ class TransactionsList(BookList[BookLine]):
     def _tick(self, lines: Sequence[BookLine], is_ticked: bool) -> None:
         """Save ticks, and show them at once so that the user can go down a statement without waiting."""
         rows = [line.transaction for line in lines if self._get_tick(line) not in (None, is_ticked)]
-        if not rows or not self.can_write:
+        if not rows or not self.context.check_permission(self.permission):
             return
         if len(rows) > 1:
             question = _("Tick {count} lines?") if is_ticked else _("Untick {count} lines?")
@@ -405,10 +409,12 @@ class TransactionsList(BookList[BookLine]):
         self.list.table.viewport().update()
         self.context.notify(str(error), kind="refused")
 
+    @needs(Permission.MONEY)
     def _choose_receipt(self, transaction_id: int) -> None:
         if path := self.context.ask_open(self, _("Attach a receipt")):
             self._attach(transaction_id, partial(read_receipt_file, path))
 
+    @needs(Permission.MONEY)
     def _attach(self, transaction_id: int, read: Callable[[], ReceiptFile]) -> None:
         finance = self.context.opened.finance
         act(self.context, lambda _progress: finance.attach_receipt(transaction_id, read()), owner=self)

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QPushButton, QWidget
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import EUR
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.bookkeeping.transaction_list import TransactionListService
 from secretariat.features.bookkeeping.transaction_routes import (
@@ -41,6 +42,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     add_page,
@@ -64,7 +66,7 @@ from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 class TransactionsPage(Page):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.context, self._can_write = context, not context.opened.store.is_read_only
+        self.context = context
         self.book = BookOverview(currency=EUR, accounts=(), categories=(), owed=(), first_on=None, conversion_notes=())
         self.choices = BookChoices(payers=(), events=())
         self._shown_accounts: list[AccountRow] = []
@@ -91,9 +93,7 @@ class TransactionsPage(Page):
     def _build_button(
         self, text: str, on: Callable[[], object], kind: str = "secondary", icon: str = "plus"
     ) -> QPushButton:
-        new_button = button(text, kind, icon=icon, on=on)
-        new_button.setEnabled(self._can_write)
-        return new_button
+        return button(text, kind, icon=icon, on=on, needs=Permission.MONEY)
 
     def _build_top(self) -> Panel:
         self.balances = QWidget()
@@ -161,7 +161,9 @@ class TransactionsPage(Page):
             shown.show_book()
         count = len(book.conversion_notes)
         self.notes_strip.set_result("warn", format_conversion_notice(count) if count else "")
-        needs_opening = self._can_write and all(account.opened_on is None for account in book.accounts)
+        needs_opening = self.context.can_write(Permission.MONEY) and all(
+            account.opened_on is None for account in book.accounts
+        )
         invitation = _("To get the right balances, say what your accounts held at the start.")
         self.opening_strip.set_result("info", invitation if needs_opening else "")
 
@@ -186,8 +188,13 @@ class TransactionsPage(Page):
         amount = label(format_money(account.balance, self.book.currency), "sub")
         set_prop(amount, tone="bad" if account.balance < 0 else "")
         figures = row(amount, None, margins=(4, 0, 0, 0))  # in line with the text of the link
-        if account.kind is AccountKind.CHEQUES and account.balance > 0 and self._can_write:
-            slip = button(_("Make the deposit slip"), "link", on=partial(self.context.go_to, NewDepositSlipRoute()))
+        if account.kind is AccountKind.CHEQUES and account.balance > 0:
+            slip = button(
+                _("Make the deposit slip"),
+                "link",
+                on=partial(self.context.go_to, NewDepositSlipRoute()),
+                needs=Permission.MONEY,
+            )
             figures.insertWidget(1, slip)
         return wrap_layout(column((name, Qt.AlignmentFlag.AlignLeft), figures, spacing=0, margins=(0, 0, 16, 0)))
 
@@ -225,15 +232,15 @@ class TransactionsPage(Page):
 
         self._choices_query.call_when_loaded(lambda: self.live.call_when_loaded(build_setting))
 
+    @needs(Permission.MONEY)
     def start_transaction(self, kind: CategoryKind | None, settled: ReceivableRow | None = None) -> None:
         """Open the form of an income or an expense, or of a transfer if ``kind`` is None."""
-        if not self._can_write:
-            return
         beside = self.receivables if settled else None
         if beside is None:
             self.choice.choose("transactions")
         self.prepare_form(lambda setting: self.transactions.show_form(setting, kind, None, settled, beside))
 
+    @needs(Permission.MONEY)
     def ask_opening_balances(self) -> None:
         self.choice.choose("transactions")
         first_on = self.transactions.get_year(self.context.today()).first_on
@@ -292,6 +299,7 @@ class TransactionsPage(Page):
     def search_field(self) -> SearchField:
         return self.current_list.search_field()
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         self.current_list.new_record()
 
@@ -319,8 +327,8 @@ class ConversionNotesDialog(ModalDialog):
         self.body.addWidget(self.text, 1)
         self.add_button(_("Later"), on=self.reject)
         self.read_button = self.add_button(_("Do not show again"), "primary", on=self._mark_read)
-        self.read_button.setEnabled(not page.context.opened.store.is_read_only)
 
+    @needs(Permission.MONEY)
     def _mark_read(self) -> None:
         finance = self._context.opened.finance
         act(

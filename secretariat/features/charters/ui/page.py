@@ -15,6 +15,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import NOTHING, format_number
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.charters.commands import RecordSignatures, SaveSignature
 from secretariat.features.charters.routes import (
@@ -52,6 +53,7 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -123,7 +125,9 @@ class CharterCard(CardPanel):
         self.detail.setText(
             " · ".join(filter(None, (format_edition(charter.edition), charter.edition.adopted_by, open_to)))
         )
-        self.ask.setText(build_ask_button_action(detail)[0])
+        text, route = build_ask_button_action(detail)
+        self.ask.setText(text)
+        restrict(route.permission, self.ask)
         self.ask.setEnabled(bool(to_ask))
         lines = {
             status: [line for line in detail.lines if line.is_counted and line.commitment is status]
@@ -187,7 +191,7 @@ class ChartersPage(Page):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.context, self.can_write = context, not context.opened.store.is_read_only
+        self.context = context
         self._charters = context.opened.service(ChartersService)
         self.detail: CharterDetail | None = None
         self._lobbying: LobbyingSummary | None = None
@@ -202,9 +206,7 @@ class ChartersPage(Page):
             _("No charter or manifesto yet"),
             _("Type the text once: who signed which version, the letters and the lists follow."),
         )
-        self.empty.set_actions(
-            [button(_("New charter"), "primary", icon="plus", on=self.create_charter)] * self.can_write
-        )
+        self.empty.set_actions([button(_("New charter"), "primary", icon="plus", on=self.create_charter)])
         self.split = ListPane(context, self.list, self.side, self.empty, self.card)
         self.setLayout(column(self.bar, (self.split, 1), spacing=0))
         self.live = LiveQuery(self, context, self._load_data, self._show_data)
@@ -214,7 +216,6 @@ class ChartersPage(Page):
         self.charter_selector = with_accessible_name(ComboField(), _("Text"), min_width=240, max_width=420)
         self.charter_selector.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.add_charter_button = button(_("New charter"), icon="plus", on=self.create_charter)
-        self.add_charter_button.setEnabled(self.can_write)
         self.bar = Toolbar()
         self.bar.add_left(label(_("Charters"), "sub"), 8, self.charter_selector)
         self.bar.add_right(self.add_charter_button)
@@ -247,13 +248,13 @@ class ChartersPage(Page):
         )
         self.list.bar.insertWidget(self.list.bar.count() - 1, self.non_member_button)
         self.bulk = BulkActionBar(
-            [(_("Record the signatures"), "sign", self.open_bulk_signature_form)] * self.can_write
-            + [
+            [
+                (_("Record the signatures"), "sign", self.open_bulk_signature_form),
                 (
                     _("Ask to sign"),
                     "send",
                     lambda: self.context.go_to(RequestSignaturesRoute(self.charter.id, (*self.ticked_ids,))),
-                )
+                ),
             ],
             [
                 (_("Print the text to sign"), "printer", lambda: self.print_signing_forms((*self.ticked_ids,))),
@@ -328,8 +329,8 @@ class ChartersPage(Page):
         self.ticked_ids &= {line.id for line in detail.lines}
         self.charter_selector.set_value(detail.charter.id)
         self.card.show_detail(detail, self._lobbying)
-        self.card.approaches.setEnabled(self.can_write)
-        self.non_member_button.setVisible(detail.charter.is_open and self.can_write)
+        restrict(Permission.SECRETARIAT, self.card.approaches, self.side.sign_button)
+        self.non_member_button.setVisible(detail.charter.is_open)
         self.list.set_rows(detail.lines)
         self.list.hide_unused_filters((SignatureStatus.OUTDATED, "others"))
         if edition_changed and detail.lines:
@@ -350,14 +351,16 @@ class ChartersPage(Page):
         count = self.list.model.shown_count()
         self.list.footer.set_texts(
             ngettext("{count} line", "{count} lines", count),
-            right=_("Space ticks · Enter records a signature") if self.can_write else "",
+            right=_("Space ticks · Enter records a signature")
+            if self.context.can_write(Permission.SECRETARIAT)
+            else "",
         )
         self.bulk.set_count(ngettext("{count} selected line", "{count} selected lines", len(self.ticked_ids)))
         set_shown(self.bulk, bool(self.ticked_ids))
         self.list.footer.setVisible(not self.ticked_ids)
         signatory = self.list.table.current_row() if count else None
         if signatory is not None:
-            self.side.show_signatory(signatory, can_write=self.can_write)
+            self.side.show_signatory(signatory)
 
     def _tick(self, lines: Sequence[SignatoryLine], is_ticked: bool) -> None:
         ids = {line.id for line in lines}
@@ -387,6 +390,7 @@ class ChartersPage(Page):
 
     # Forms
 
+    @needs(Permission.SECRETARIAT)
     def _open_signing_form(self, form: SideForm, save: Callable[[S], object], then: Callable[[], object]) -> None:
         """Open a form of signatures. The date and method of a new one are offered again for the next."""
 
@@ -406,6 +410,7 @@ class ChartersPage(Page):
         if self.list.search.text():
             self.list.search.take_focus()
 
+    @needs(Permission.SECRETARIAT)
     def open_signature_form(self, signatory: SignatoryLine | None, existing: SignatureRow | None = None) -> None:
         """Open the form to record a signature (an outsider's if None) or correct an existing one."""
         form = forms.build_signature_form(self.context, self.charter, signatory, existing, self._form_defaults)
@@ -415,6 +420,7 @@ class ChartersPage(Page):
             self._refocus_search if signatory else partial(self.open_signature_form, None),
         )
 
+    @needs(Permission.SECRETARIAT)
     def open_bulk_signature_form(self) -> None:
         """Open the form that records the signatures of all ticked lines not yet signed."""
         lines = [
@@ -428,6 +434,7 @@ class ChartersPage(Page):
         form = forms.build_bulk_signature_form(self.context, self.charter, lines, self._form_defaults)
         self._open_signing_form(form, self._charters.record_signatures, self._clear_ticks_and_search)
 
+    @needs(Permission.SECRETARIAT)
     def open_withdrawal_form(self, signatory: SignatoryLine) -> None:
         """Open the form that withdraws a signatory's signature."""
         self.split.show_form(
@@ -435,6 +442,7 @@ class ChartersPage(Page):
             self._charters.withdraw,
         )
 
+    @needs(Permission.SECRETARIAT)
     def open_approach_form(self) -> None:
         """Open the form that records a lobbying approach to an official."""
         assert self._lobbying is not None
@@ -444,10 +452,12 @@ class ChartersPage(Page):
             self._charters.record_approach,
         )
 
+    @needs(Permission.SECRETARIAT)
     def create_charter(self) -> None:
         """Open the dialog for a new charter or manifesto."""
         forms.open_charter_dialog(self, None, self._select_charter, is_correction=False)
 
+    @needs(Permission.SECRETARIAT)
     def edit_charter(self, *, is_correction: bool) -> None:
         """Open the dialog to add an edition or correct the current one."""
         forms.open_charter_dialog(self, self.charter, self._select_charter, is_correction=is_correction)
@@ -456,7 +466,7 @@ class ChartersPage(Page):
 
     def build_charter_menu(self) -> QMenu:
         """Build the menu that edits, prints and deletes the charter's editions."""
-        charter, can_write = self.charter, self.can_write
+        charter = self.charter
         attach = partial(self._charters.attach_document, charter.edition.id)
         print_items = [
             (format_edition(edition), partial(self.print_edition, edition), True)
@@ -466,15 +476,15 @@ class ChartersPage(Page):
         return build_grouped_menu(
             self,
             [
-                (_("Correct the text"), partial(self.edit_charter, is_correction=True), can_write),
-                (_("New version"), partial(self.edit_charter, is_correction=False), can_write),
+                (_("Correct the text"), partial(self.edit_charter, is_correction=True), True),
+                (_("New version"), partial(self.edit_charter, is_correction=False), True),
             ],
             print_items,
             [
                 (
                     _("Attach the text as laid out…"),
                     partial(self._choose_and_attach, _("Text to sign"), attach),
-                    can_write,
+                    True,
                 ),
                 (_("Open the attached text"), partial(self.open_file, digest), bool(digest)),
             ],
@@ -482,7 +492,7 @@ class ChartersPage(Page):
                 (
                     _("Delete version {number}", number=charter.edition.number),
                     partial(self.run_on_record, self._charters.remove_edition, charter.id),
-                    can_write,
+                    True,
                 ),
             ],
         )
@@ -498,11 +508,11 @@ class ChartersPage(Page):
 
     def build_signatory_menu(self, signatory: SignatoryLine) -> QMenu:
         go, last = self.context.go_to, signatory.signature
-        can_write, ids = self.can_write, (signatory.id,)
+        ids = (signatory.id,)
         is_to_sign = signatory.is_counted and not signatory.is_signatory
         signing: list[MenuItem] = (
             [
-                (_("Record the signature"), partial(self.open_signature_form, signatory), can_write),
+                (_("Record the signature"), partial(self.open_signature_form, signatory), True),
                 (_("Ask to sign"), partial(go, RequestSignaturesRoute(self.charter.id, ids)), True),
                 (_("Print the text to sign"), partial(self.print_signing_forms, ids), True),
             ]
@@ -520,21 +530,21 @@ class ChartersPage(Page):
             []
             if last is None
             else [
-                (_("Change the signature"), partial(self.open_signature_form, signatory, last), can_write),
+                (_("Change the signature"), partial(self.open_signature_form, signatory, last), True),
                 (
                     _("Attach the proof…"),
                     partial(self._choose_and_attach, _("Signed sheet"), partial(self._charters.attach_proof, last.id)),
-                    can_write,
+                    True,
                 ),
                 (
                     _("Take the signature back"),
                     partial(self.open_withdrawal_form, signatory),
-                    can_write and signatory.commitment is not SignatureStatus.WITHDRAWN,
+                    signatory.commitment is not SignatureStatus.WITHDRAWN,
                 ),
                 (
                     _("Delete: recorded by mistake"),
                     partial(self.run_on_record, self._charters.remove_signature, last.id),
-                    can_write,
+                    True,
                 ),
             ]
         )
@@ -542,6 +552,7 @@ class ChartersPage(Page):
             self, signing, changing, [(_("Open the member"), partial(go, MemberRoute(signatory.id)), signatory.id > 0)]
         )
 
+    @needs(Permission.SECRETARIAT)
     def run_on_record(self, call: Callable[[int], object], row_id: int, then: Callable[[], object] = tuple) -> None:
         """Run an undoable service call on a record id in the background, then call ``then``."""
         act(self.context, lambda _progress: call(row_id), on_done=lambda _result: then(), owner=self)
@@ -594,6 +605,7 @@ class ChartersPage(Page):
                 owner=self,
             )
 
+    @needs(Permission.SECRETARIAT)
     def _choose_and_attach(self, title: str, attach: Callable[[Path], object]) -> None:
         if path := self.context.ask_open(self, title):
             act(self.context, lambda _progress: attach(path), owner=self)
@@ -628,18 +640,20 @@ class ChartersPage(Page):
     def search_field(self) -> SearchField | None:
         return self.list.search if self.detail else None
 
+    @needs(Permission.SECRETARIAT)
     def new_record(self) -> None:
         """Handle Ctrl+N: create the first charter, record ticked signatures, or focus the search."""
-        if self.can_write and self.detail is None:
+        if self.detail is None:
             self.create_charter()
-        elif self.can_write and self.ticked_ids:
+        elif self.ticked_ids:
             self.open_bulk_signature_form()
         elif self.detail is not None:
             self.list.search.take_focus()
 
+    @needs(Permission.SECRETARIAT)
     def edit_record(self) -> None:
         """Open the signature form of the current line (Enter, F2)."""
-        if self.can_write and (signatory := self.list.table.current_row()) is not None:
+        if (signatory := self.list.table.current_row()) is not None:
             self.open_signature_form(
                 signatory, signatory.signature if signatory.is_signatory or not signatory.is_counted else None
             )

@@ -135,7 +135,7 @@ class SignatoryInspector(Inspector):
         self.panel.add_section(section)
         self.panel.body.add(None)
 
-    def show_signatory(self, signatory: SignatoryLine, *, can_write: bool) -> None:
+    def show_signatory(self, signatory: SignatoryLine) -> None:
         """Show a signatory's status and signature history."""
         self._avatar.set_name(signatory.name)
         self.name.setText(signatory.name)
@@ -162,7 +162,6 @@ class SignatoryInspector(Inspector):
             if signatory.is_signatory or not signatory.is_counted
             else _("Record the signature")
         )
-        self.sign_button.setEnabled(can_write)
         clear_layout(self._signatures)
         for signature in signatory.signatures:
             self._signatures.addWidget(self._build_signature_widget(signature))

@@ -14,6 +14,7 @@ from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import RecordDeclaration
@@ -39,6 +40,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,
@@ -93,7 +95,9 @@ class CommitteeOverviewPage(QWidget):
         """Show the committees, preceded by any pending declaration."""
         clear_layout(self._cards.content)
         if not data.has_officers:
-            name_officers = button(_("Name the officers"), "primary", on=self.officers_requested.emit)
+            name_officers = button(
+                _("Name the officers"), "primary", on=self.officers_requested.emit, needs=Permission.SECRETARIAT
+            )
             text = _("Name the president, the treasurer and the secretary. The president will sign your letters.")
             self._cards.add(40, EmptyState("people", _("Who are the officers?"), text, [name_officers]), None)
             return
@@ -131,7 +135,7 @@ class CommitteeOverviewPage(QWidget):
         strip.add_action(
             button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(change.changed_on))
         )
-        strip.add_action(button(_("Declared"), on=lambda: self.declared.emit(change)))
+        strip.add_action(button(_("Declared"), on=lambda: self.declared.emit(change), needs=Permission.SECRETARIAT))
         return strip
 
     def _build_last_declaration(self, done: DeclarationRow | None, today: date) -> QWidget:
@@ -190,7 +194,9 @@ class CommitteeOverviewPage(QWidget):
             (label(text, "small", wrap=True), 1),
         ]
         if mandate_id is not None:
-            link = button(name, "link", compact=True, on=_bind_mandate_id(emit, mandate_id))
+            link = button(
+                name, "link", compact=True, on=_bind_mandate_id(emit, mandate_id), needs=Permission.SECRETARIAT
+            )
             link.setAccessibleName(f"{name} – {text}")
             items.append(link)
         return wrap_layout(row(*items))
@@ -302,6 +308,7 @@ class CommitteesPage(MandatesPage):
         if isinstance(route, CommitteesRoute) and route.asks_officers and not (self._loaded and self._loaded.mandates):
             ask_officers(self)
 
+    @needs(Permission.SECRETARIAT)
     def new_mandate(self) -> None:
         """Open the form for a new mandate or, in a club that has none yet, the one for its whole bureau."""
         if self._loaded is not None and not self._loaded.mandates and not self.context.member_kind.has_organisations:
@@ -314,10 +321,12 @@ class CommitteesPage(MandatesPage):
         people_count = len({mandate.person_id for detail in overview.details for mandate in detail.seats})
         self.header.subtitle.setText(ngettext("{count} person in office", "{count} persons in office", people_count))
 
+    @needs(Permission.SECRETARIAT)
     def _ratify(self, mandate_id: int) -> None:
         ratify = partial(self._app.committees.ratify, mandate_id)
         self._ask_past_day(_("Co-option ratified"), _("Day of the assembly"), f"ratify:{mandate_id}", None, ratify)
 
+    @needs(Permission.SECRETARIAT)
     def _ask_past_day(
         self, title: str, name: str, draft_name: str, proposed: date | None, record: Callable[[date], object]
     ) -> None:
@@ -336,6 +345,7 @@ class CommitteesPage(MandatesPage):
         )
         dialog.begin({"on": proposed})
 
+    @needs(Permission.SECRETARIAT)
     def _declare(self, change: DeclarationRow) -> None:
         service, changed_on = self._app.committees, change.changed_on
         self._ask_past_day(

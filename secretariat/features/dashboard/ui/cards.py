@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
+from secretariat.core.roles import Permission
 from secretariat.hookspecs.dashboard import (
     KeyFigure,
     MonthChart,
@@ -22,6 +23,7 @@ from secretariat.hookspecs.dashboard import (
     Urgency,
 )
 from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     Pill,
@@ -100,6 +102,7 @@ class TodoCard(Panel):
                 self._rows.addWidget(_build_group_header(_(title), len(group)))
             for index, item in enumerate(group):
                 item_row = TodoRow(item, is_primary=is_first)
+                restrict(item.route.permission, item_row.action_button)
                 item_row.action_button.clicked.connect(lambda _checked=False, chosen=item: self.chosen.emit(chosen))
                 if index:
                     self._rows.addWidget(divider_line())
@@ -274,7 +277,7 @@ class RecentChangesCard(Panel):
                 if same_day
                 else locale_formatting.format_short_day_month(local.date(), today)
             )
-            undo = button(_("Undo"), "link", compact=True)
+            undo = button(_("Undo"), "link", compact=True, needs=Permission.COMMON)
             undo.setAccessibleName(_("Undo: {label}", label=change.label))
             undo.clicked.connect(lambda _checked=False, entry=change.id: self.undo_requested.emit(entry))
             set_shown(undo, change.is_undoable and not change.is_undone and change.kind == "do")

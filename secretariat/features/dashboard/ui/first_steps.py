@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QPushButton
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.hookspecs.dashboard import FirstStep
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     button,
@@ -54,6 +55,7 @@ class FirstStepsCard(Panel):
             else:
                 action = self.buttons[step.key] = button(step.verb, compact=True)
                 action.setAccessibleDescription(step.title)
+                restrict(step.route.permission, action)
                 action.clicked.connect(lambda _checked=False, route=step.route: self.opened.emit(route))
                 line.addWidget(action)
             holder = wrap_layout(line)

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QBoxLayout, QWidget
 from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.routes import (
     AllTasksRoute,
     HistoryRoute,
@@ -50,6 +51,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, set_layout_spacing, wrap_layout
 from secretariat.ui.widgets.layout_containers import PageHeader, ScrollColumn
 
@@ -114,9 +116,10 @@ class HomePage(Page):
 
     def _build_header_buttons(self) -> tuple[QWidget, ...]:
         go = self.context.go_to
-        self.payment_button = button(_("Payment received"), icon="euro", on=lambda: go(NewPaymentRoute()))
-        self.payment_button.setEnabled(self.context.app is None or not self.context.app.store.is_read_only)
-        self.event_button = button(_("Event"), icon="calendar", on=lambda: go(NewEventRoute()))
+        self.payment_button = button(
+            _("Payment received"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
+        )
+        self.event_button = button(_("Event"), icon="calendar", on=lambda: go(NewEventRoute()), needs=Permission.COMMON)
         self.member_button = button(_("New member"), "primary", icon="plus", on=self.new_record)
         return self.payment_button, self.event_button, self.member_button
 
@@ -144,6 +147,7 @@ class HomePage(Page):
             self.activate()
         return super().event(event)
 
+    @needs(Permission.COMMON)
     def new_record(self) -> None:
         """Open the form for a new member (Ctrl+N)."""
         self.context.go_to(NewMemberRoute())
@@ -267,6 +271,7 @@ class HomePage(Page):
         reminders = tuple(iter_backup_todos(copied_on, first_used_on, today))
         self._todos.set_items(self._backup_query, reminders)
 
+    @needs(Permission.COMMON)
     def _undo(self, entry_id: int) -> None:
         app = self.context.app
         if app is not None:

@@ -15,6 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
@@ -27,6 +28,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
@@ -368,6 +370,7 @@ class CampaignController(QObject):
         self._app = context.opened
         self.detail: CampaignDetail | None = None
 
+    @needs(Permission.MONEY)
     def call_year(self) -> None:
         """Open the dialog that calls the next year's dues."""
         app = self._app
@@ -381,6 +384,7 @@ class CampaignController(QObject):
         dialog.accepted.connect(self.called)
         self._open_dialog(dialog)
 
+    @needs(Permission.MONEY)
     def call_missing(self) -> None:
         """Open the dialog that calls dues from the members not called yet."""
         if self.detail is not None and self.detail.campaign is not None:
@@ -390,6 +394,7 @@ class CampaignController(QObject):
         dialog.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
         dialog.open()
 
+    @needs(Permission.MONEY)
     def close_year(self) -> None:
         """Ask for confirmation, then close the campaign."""
         campaign = self.detail.campaign if self.detail is not None else None
@@ -408,6 +413,7 @@ class CampaignController(QObject):
         app, command = self._app, CloseCampaign(id=campaign.id, version=campaign.version)
         act(self._context, lambda _progress: app.dues.close_campaign(command), owner=self)
 
+    @needs(Permission.MONEY)
     def mark_sent(self) -> None:
         """Mark the campaign's calls for dues as sent today."""
         campaign = self.detail.campaign if self.detail is not None else None

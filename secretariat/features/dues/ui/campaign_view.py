@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_money, format_percent
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, MembersRoute, NewPaymentRoute, Route
 from secretariat.db.change_feed import Changes
 from secretariat.features.dues.routes import (
@@ -44,6 +45,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.card_figure import CardFigure
@@ -79,10 +81,13 @@ class CampaignCard(CardPanel):
         self.pill = Pill()
         self.years = icon_button("down", _("Another year"), on=self._show_years, compact=True)
         self.detail = label("", "small")
-        self.missing = button("", icon="people", on=self.call_missing_requested.emit)
+        self.missing = button("", icon="people", on=self.call_missing_requested.emit, needs=Permission.MONEY)
         self.headcounts = button("", "link", on=lambda: self.route_requested.emit(HeadcountsRoute()), compact=True)
         self.write = button(
-            pgettext("dues", "Remind"), icon="mail", on=lambda: self.route_requested.emit(self._letters_route)
+            pgettext("dues", "Remind"),
+            icon="mail",
+            on=lambda: self.route_requested.emit(self._letters_route),
+            needs=Permission.MONEY,
         )
         self.export = button(_("Export"), icon="download", on=self.export_requested.emit)
         self.more = icon_button("more", _("Other actions"), on=self._show_more, kind="secondary")
@@ -179,7 +184,7 @@ class CampaignCard(CardPanel):
             action.triggered.connect(lambda _checked=False, year=campaign.year: self.year_chosen.emit(year))
         if detail is not None and _can_call_next_year(detail):
             menu.addSeparator()
-            menu.addAction(_("Call the next year"), self.next_year_requested.emit)
+            menu.addAction(_("Call the next year"), self.next_year_requested.emit, needs=Permission.MONEY)
         return menu
 
     def build_more_menu(self) -> QMenu:
@@ -188,7 +193,7 @@ class CampaignCard(CardPanel):
         detail = self._campaign_detail
         campaign = detail.campaign if detail is not None else None
         if detail is not None and campaign in detail.campaigns[:1] and _can_call_next_year(detail):
-            menu.addAction(_("Call the next year"), self.next_year_requested.emit)
+            menu.addAction(_("Call the next year"), self.next_year_requested.emit, needs=Permission.MONEY)
         menu.addAction(_("Print the list"), self.print_requested.emit)
         if self._has_headcounts:
             menu.addAction(self.headcounts.text(), lambda: self.route_requested.emit(HeadcountsRoute()))
@@ -200,14 +205,16 @@ class CampaignCard(CardPanel):
                 (_("Give formal notice to pay"), SendFormalNoticeRoute()),
                 (_("Certificates of membership and payment"), SendDuesCertificatesRoute(campaign.year)),
             ):
-                menu.addAction(text).triggered.connect(lambda _checked=False, to=route: self.route_requested.emit(to))
+                menu.addAction(text, partial(self.route_requested.emit, route))
             for text, call in self.extra_actions():
-                menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+                menu.addAction(text, call)
         if campaign is not None and campaign.is_open:
             menu.addSeparator()
             if campaign.sent_on is None:
-                menu.addAction(_("Note that the calls were sent"), self.mark_sent_requested.emit)
-            menu.addAction(_("Close the year…"), self.close_requested.emit)
+                menu.addAction(
+                    _("Note that the calls were sent"), self.mark_sent_requested.emit, needs=Permission.MONEY
+                )
+            menu.addAction(_("Close the year…"), self.close_requested.emit, needs=Permission.MONEY)
         return menu
 
     def _show_more(self) -> None:
@@ -390,7 +397,6 @@ class CampaignView(QWidget):
         self._split = ListWithSidePanel(self.card, self.list, empty=self._empty, record=self.payment)
         self.setLayout(column(self._split, spacing=0))
         self.has_paid = button(_("Has paid"), icon="check", on=self.mark_selection_paid)
-        self.has_paid.setEnabled(not self._context.opened.store.is_read_only)
         self.list.bar.insertWidget(self.list.bar.indexOf(self.list.columns), self.has_paid)
         self.list.select_filter("all")
 
@@ -518,6 +524,7 @@ class CampaignView(QWidget):
         self._split.show_record()
         self._draft_job = self._payment_controller.load_member(party_id)
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Start entering a payment for the selected member, or open batch entry if none is selected."""
         row, was_shown = self.list.table.current_row(), self._split.is_panel_shown
@@ -532,6 +539,7 @@ class CampaignView(QWidget):
         else:
             self._begin_payment(row.party_id)
 
+    @needs(Permission.MONEY)
     def enter_payment(self, party_id: int) -> None:
         """Start entering a payment for a member, whether or not it has a due in this campaign."""
         row = next((row for row in self.list.model.rows if row.party_id == party_id), None)
@@ -540,6 +548,7 @@ class CampaignView(QWidget):
             self.list.table.select_id(row.id)
         self._begin_payment(party_id)
 
+    @needs(Permission.MONEY)
     def mark_selection_paid(self) -> None:
         """Ask how and when the selected members paid what they owe."""
         if rows := self.list.table.selected_rows():
@@ -547,6 +556,7 @@ class CampaignView(QWidget):
         else:
             self._context.notify(_("Select the members who have paid first."), kind="refused")
 
+    @needs(Permission.MONEY)
     def edit_record(self) -> None:
         """Open the form that changes the amount of the selected due."""
         row = get_single_row(self.list.table, self._context)
@@ -577,6 +587,7 @@ class CampaignView(QWidget):
             self._split.show_record()
         self._draft_job = self._payment_controller.load_member(row.party_id)
 
+    @needs(Permission.MONEY)
     def _begin_payment(self, party_id: int) -> None:
         self._split.show_record()
         self._selection_timer.stop()
@@ -587,6 +598,7 @@ class CampaignView(QWidget):
         self._split.hide_panel()
         self.list.table.setFocus()
 
+    @needs(Permission.MONEY)
     def _open_form(self, form: SideForm) -> None:
         self._show_form(form)
         form.recorded.connect(partial(submit_due_command, self._context, form))
@@ -625,12 +637,13 @@ class CampaignView(QWidget):
         if len(rows) == 1:
             actions.append((_("Open the member"), partial(self._context.go_to, MemberRoute(rows[0].party_id))))
         for text, call in actions:
-            menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+            menu.addAction(text, call)
         return menu
 
     def _build_extra_actions(self, rows: Sequence[DueRow]) -> list[DueMenuAction]:
         return [action for build_actions in self._extra_menus for action in build_actions(rows)]
 
+    @needs(Permission.MONEY)
     def _cancel_rows(self, rows: object) -> None:
         chosen = [row for row in rows if not row.is_cancelled] if isinstance(rows, (tuple, list)) else []
         if chosen:

@@ -22,6 +22,7 @@ from secretariat.core.locale_formatting import (
     format_short_money,
     join_details,
 )
+from secretariat.core.roles import Permission
 from secretariat.core.routes import BankLinesRoute, DuesRoute, MemberRoute, NewPaymentRoute, Route
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.dues.routes import (
@@ -62,6 +63,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -255,8 +257,8 @@ class DebtorInspector(Inspector):
         self._avatar = Avatar(size=40, square=True)
         self.name, self._about = ElidedLabel("", "title"), ElidedLabel("", "small")
         self.amount, self._since = label("", "fig"), label("", "small", wrap=True)
-        self.pay = button(_("Collect"), "primary", icon="euro", on=self.pay_requested.emit)
-        self.remind = button("", icon="send", on=self.remind_requested.emit)
+        self.pay = button(_("Collect"), "primary", icon="euro", on=self.pay_requested.emit, needs=Permission.MONEY)
+        self.remind = button("", icon="send", on=self.remind_requested.emit, needs=Permission.MONEY)
         self.more = icon_button("more", _("Other actions"), on=self.more_requested.emit, kind="secondary")
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
         top.add(
@@ -266,8 +268,13 @@ class DebtorInspector(Inspector):
         )
         self._dues, self._facts, self.history = column(spacing=6), column(spacing=6), TimelineWidget()
         self.panel.add_section(top, rule=False)
-        link = "" if context.opened.store.is_read_only else _("Note an exchange")
-        follow = SidePanelSection(_("Follow-up"), link=link, on_link=self.note_requested.emit, icon="plus")
+        follow = SidePanelSection(
+            _("Follow-up"),
+            link=_("Note an exchange"),
+            on_link=self.note_requested.emit,
+            needs=Permission.MONEY,
+            icon="plus",
+        )
         for section, content in (
             (SidePanelSection(_("Amounts owed")), self._dues),
             (follow, self._facts),
@@ -321,7 +328,10 @@ class DebtorInspector(Inspector):
                 _("Use its credit of {amount}", amount=format_money(debt.credit, code)),
             )
             use = button(
-                message, "link", on=lambda: act(self._context, lambda _p: dues.use_credit(party_id), owner=self)
+                message,
+                "link",
+                on=lambda: act(self._context, lambda _p: dues.use_credit(party_id), owner=self),
+                needs=Permission.MONEY,
             )
             self._facts.addWidget(wrap_layout(row(use, None)))
         if debt.held is not None and debt.held.hold in _HOLD_LINKS:
@@ -330,7 +340,12 @@ class DebtorInspector(Inspector):
             self._facts.addWidget(wrap_layout(row(see, None)))
         left_on = debt.held.day if debt.held is not None and debt.held.hold is ReminderHoldReason.LEFT else None
         if left_on is not None and left_on < last.starts_on and self.pay.isEnabled():
-            drop = button(_("Cancel the dues of {year}…", year=last.label), "link", on=self.cancel_requested.emit)
+            drop = button(
+                _("Cancel the dues of {year}…", year=last.label),
+                "link",
+                on=self.cancel_requested.emit,
+                needs=Permission.MONEY,
+            )
             self._facts.addWidget(wrap_layout(row(drop, None)))
         if debt.id != self.party_id:
             self.party_id = debt.id
@@ -453,8 +468,10 @@ class DebtsCard(CardPanel):
         self._is_compact, self._left_out = False, 0
         self.title, self.detail = label("", "title"), ElidedLabel("", "small")
         self.left_out_link = button("", "link", on=self.left_out_requested.emit)
-        self.pay = button(_("Type payments"), icon="euro", on=self.payment_requested.emit)
-        self.notice = button("", icon="sign", on=lambda: self.write_requested.emit(SendFormalNoticeRoute()))
+        self.pay = button(_("Type payments"), icon="euro", on=self.payment_requested.emit, needs=Permission.MONEY)
+        self.notice = button(
+            "", icon="sign", on=lambda: self.write_requested.emit(SendFormalNoticeRoute()), needs=Permission.MONEY
+        )
         self.remind = button("", "primary", icon="send", on=self._remind)
         self._reminders: list[tuple[str, Route]] = []
         self.bar = StackBar(thickness=12)
@@ -516,6 +533,7 @@ class DebtsCard(CardPanel):
         self.bar.set_parts(parts, sentence=", ".join(widget.accessibleName() for widget in self.figures.values()))
         self.set_compact(self._is_compact)
 
+    @needs(Permission.MONEY)
     def _remind(self) -> None:
         """Open today's reminders, asking which ones if both dues and other amounts are late."""
         if len(self._reminders) == 1:
@@ -523,7 +541,7 @@ class DebtsCard(CardPanel):
             return
         menu = PlainMenu(self)
         for text, route in self._reminders:
-            menu.addAction(text).triggered.connect(lambda _checked=False, to=route: self.write_requested.emit(to))
+            menu.addAction(text, partial(self.write_requested.emit, route))
         menu.popup(self.remind.mapToGlobal(self.remind.rect().bottomLeft()))
 
     def set_compact(self, is_compact: bool) -> None:
@@ -567,8 +585,6 @@ class DebtsView(QWidget):
             several=True,
         )
         self.inspector = DebtorInspector(context, self.column_context)
-        for pay_button in (self.card.pay, self.inspector.pay):
-            pay_button.setEnabled(not context.opened.store.is_read_only)
         self._record, self._empty = make_stack(self.inspector), EmptyState("euro", "")
         self._split = ListWithSidePanel(self.card, self.list, empty=self._empty, record=self._record)
         self.setLayout(column(self._split, spacing=0))
@@ -660,13 +676,22 @@ class DebtsView(QWidget):
                 year=detail.label,
             )
             self._empty.set_texts(_("Everything is paid"), message)
-            entry_button = button(_("Type payments"), icon="euro", on=lambda: go(NewPaymentRoute()))
-            entry_button.setEnabled(self.inspector.pay.isEnabled())
+            entry_button = button(
+                _("Type payments"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
+            )
             self._empty.set_actions([button(_("See the campaign"), on=lambda: go(DuesRoute())), entry_button])
         else:
             self._empty.set_texts(_("No dues called yet"))
             self._empty.set_actions(
-                [button(_("Call the dues"), "primary", icon="send", on=lambda: go(NewCampaignRoute()))]
+                [
+                    button(
+                        _("Call the dues"),
+                        "primary",
+                        icon="send",
+                        on=lambda: go(NewCampaignRoute()),
+                        needs=Permission.MONEY,
+                    )
+                ]
             )
 
     def _show_load_error(self, error: UserError) -> None:
@@ -714,6 +739,7 @@ class DebtsView(QWidget):
             self._split.hide_panel()
         self.list.table.setFocus()
 
+    @needs(Permission.MONEY)
     def _open_form(self, form: SideForm) -> None:
         self._show_form(form)
         form.recorded.connect(partial(submit_due_command, self._context, form))
@@ -726,6 +752,7 @@ class DebtsView(QWidget):
 
     # User actions
 
+    @needs(Permission.MONEY)
     def enter_payment(self) -> None:
         """Open the payment form for the selected debtor; focus then returns to the list."""
         if (row := get_single_row(self.list.table, self._context)) is None or not self.inspector.pay.isEnabled():
@@ -740,10 +767,12 @@ class DebtsView(QWidget):
             self._split.show_record()
             self.payment_controller.begin_entry(row.id)
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Open batch payment entry (Ctrl+N); Enter opens the selected debtor's payment instead."""
         self._context.go_to(NewPaymentRoute())
 
+    @needs(Permission.MONEY)
     def edit_record(self) -> None:
         """Open the promise or dispute form for the due that has one, or else the oldest overdue due."""
         if (row := get_single_row(self.list.table, self._context)) is not None:
@@ -753,16 +782,19 @@ class DebtsView(QWidget):
             )
             self._open_form(build_follow_up_form(due, self.column_context.today, self._context.drafts))
 
+    @needs(Permission.MONEY)
     def _open_note_form(self) -> None:
         if (row := get_single_row(self.list.table, self._context)) is not None and row.party_id is None:
             self.edit_record()  # there is no record to keep a note
         elif row is not None:
             self._open_form(build_debtor_note_form(row, self.column_context.today, self._context.drafts))
 
+    @needs(Permission.MONEY)
     def _cancel_latest_due(self) -> None:
         if (row := get_single_row(self.list.table, self._context)) is not None:
             self._open_form(build_cancel_due_form(row.dues[-1:], self._context.drafts))
 
+    @needs(Permission.MONEY)
     def _remind(self) -> None:
         rows = self.list.table.select_action_rows()
         if len({row.is_for_dues for row in rows}) > 1:
@@ -777,7 +809,9 @@ class DebtsView(QWidget):
 
     def _build_selection_menu(self, rows: Sequence[DebtRow]) -> QMenu:
         menu, party_ids = self.list.table.create_context_menu(rows), [row.id for row in rows]
-        mark_paid = menu.addAction(_("Has paid…"), lambda: ask_and_mark_paid(self, self._context, party_ids))
+        mark_paid = menu.addAction(
+            _("Has paid…"), lambda: ask_and_mark_paid(self, self._context, party_ids), needs=Permission.MONEY
+        )
         mark_paid.setEnabled(self.inspector.pay.isEnabled() and all(row.is_for_dues for row in rows))
         menu.addAction(pgettext("dues", "Remind"), self._remind).setEnabled(any(row.late for row in rows))
         return menu
@@ -788,21 +822,23 @@ class DebtsView(QWidget):
         if not self._split.is_panel_shown:
             keys = QKeySequence(_DETAIL_SHORTCUT).toString(QKeySequence.SequenceFormat.NativeText)
             menu.addAction(_("See the detail") + f"\t{keys}", self._show_debtor)
-        menu.addAction(_("Record a payment"), self.enter_payment).setEnabled(self.inspector.pay.isEnabled())
-        menu.addAction(_("Note an exchange"), self._open_note_form).setEnabled(self.inspector.pay.isEnabled())
+        menu.addAction(_("Record a payment"), self.enter_payment)
+        menu.addAction(_("Note an exchange"), self._open_note_form)
         if row.late:
             menu.addAction(
                 _("Give notice") if row.level is ReminderLevel.NOTICE else pgettext("dues", "Remind"), self._remind
             )
         for due in reversed(row.dues):
-            due_menu = menu if len(row.dues) == 1 else menu.addMenu(f"{due.label} · {due.reference}")
+            due_menu = menu if len(row.dues) == 1 else PlainMenu(f"{due.label} · {due.reference}", menu)
+            if due_menu is not menu:
+                menu.addMenu(due_menu)
             actions = build_due_actions(
                 due, self.column_context.currency, self.column_context.today, self._context, self._open_form
             )
             if self.inspector.pay.isEnabled():
                 actions += (action for build_actions in self._extra_menus for action in build_actions([due]))
             for text, call in actions:
-                due_menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+                due_menu.addAction(text, call)
         if row.number:
             menu.addAction(_("Open the member"), partial(self._context.go_to, MemberRoute(row.dues[0].party_id)))
         return menu

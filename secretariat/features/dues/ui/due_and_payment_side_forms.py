@@ -14,6 +14,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import (
     AdjustDue,
     AgreeInstalments,
@@ -38,6 +39,7 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.kit.side_panel_form import SideForm
+from secretariat.ui.permissions import with_permission
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
@@ -379,18 +381,19 @@ def build_due_actions(
     actions: list[DueMenuAction] = [
         (_("Promise, debit or dispute…"), lambda: show(build_follow_up_form(due, today, drafts)))
     ]
-    if not due.is_due:  # its amount is changed where it comes from
-        return actions
-    if due.balance > 0:
-        actions.append((_("Pay in instalments…"), lambda: show(build_instalments_form(due, code, today, drafts))))
-    if due.balance > 0 and due.instalments:
-        end_plan = AgreeInstalments(id=due.id, version=due.version)
-        actions.append((_("End the instalments"), partial(act, context, lambda _p: dues.agree_instalments(end_plan))))
-    return [
-        *actions,
-        (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, drafts))),
-        (_("Cancel the due…"), lambda: show(build_cancel_due_form([due], drafts))),
-    ]
+    if due.is_due:  # otherwise its amount is changed where it comes from
+        if due.balance > 0:
+            actions.append((_("Pay in instalments…"), lambda: show(build_instalments_form(due, code, today, drafts))))
+        if due.balance > 0 and due.instalments:
+            end_plan = AgreeInstalments(id=due.id, version=due.version)
+            actions.append(
+                (_("End the instalments"), partial(act, context, lambda _p: dues.agree_instalments(end_plan)))
+            )
+        actions += [
+            (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, drafts))),
+            (_("Cancel the due…"), lambda: show(build_cancel_due_form([due], drafts))),
+        ]
+    return [(text, with_permission(Permission.MONEY, call)) for text, call in actions]
 
 
 def get_single_row(table: RowTableView, context: UiContext) -> Any:

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QCheckBox, QMenu, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_money, format_short_money
+from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, MemberRoute
 from secretariat.features.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.features.dues.routes import (
@@ -40,6 +41,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -213,6 +215,7 @@ class HeadcountEntryForm(CardPanel):
         self._detail, self._rows = detail, {entry.id: entry for entry in detail.rows}
         self._update_hints()
 
+    @needs(Permission.MONEY)
     def begin_entry(self, chosen: DueHeadcountRow) -> None:
         """Start entering a member's headcount, or choosing the member for an unmatched imported line."""
         self.count.set_value(chosen.declared)
@@ -351,7 +354,7 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         self._steps_title, self._steps = label(_("What will be done"), "strong"), column()
         self.with_letter = QCheckBox()
         self.with_letter.setChecked(True)
-        self.letters = button(_("Write"), icon="mail", on=self.letters_requested.emit)
+        self.letters = button(_("Write"), icon="mail", on=self.letters_requested.emit, needs=Permission.MONEY)
         top, sums, steps = SidePanelSection(), SidePanelSection(), SidePanelSection()
         top.add(self.figure, self.shares)
         self._after = wrap_layout(row(label(_("After correction")), None, self.after))
@@ -360,13 +363,19 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         for section in (top, sums, steps):
             self.add_section(section)
         self.body.add(None)
-        self.correct = button(format_correct_calls_label(0), "primary", icon="check", on=self.correct_requested.emit)
+        self.correct = button(
+            format_correct_calls_label(0),
+            "primary",
+            icon="check",
+            on=self.correct_requested.emit,
+            needs=Permission.MONEY,
+        )
         self.set_foot(self.correct, None)
         for keys in ("Ctrl+Return", "Ctrl+Enter"):
             within = Qt.ShortcutContext.WidgetWithChildrenShortcut
             QShortcut(QKeySequence(keys), self, autoRepeat=False, context=within).activated.connect(self.correct.click)
 
-    def show_detail(self, headcounts: HeadcountDetail, *, is_read_only: bool) -> None:
+    def show_detail(self, headcounts: HeadcountDetail) -> None:
         """Show the totals and kinds of the pending corrections; there must be a campaign."""
         assert headcounts.campaign is not None
         rows, code = headcounts.to_correct, headcounts.currency
@@ -402,7 +411,7 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         self.letters.setText(ngettext("Write to the one corrected", "Write to the {count} corrected", corrected_count))
         self.letters.setVisible(bool(corrected_count) and not count)
         self.correct.setText(format_correct_calls_label(count))
-        self.correct.setEnabled(bool(count) and not is_read_only)
+        self.correct.setEnabled(bool(count))
 
 
 def _iter_steps(
@@ -451,7 +460,7 @@ class HeadcountsView(QWidget):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._context, self._is_read_only = context, context.opened.store.is_read_only
+        self._context = context
         self._headcounts: HeadcountDetail | None = None
         self._unmatched: tuple[DueHeadcountRow, ...] = ()
         self.column_context = DuesColumnContext()
@@ -477,7 +486,7 @@ class HeadcountsView(QWidget):
         self.setLayout(column(self._split, spacing=0))
         self._connect()
         self.list.select_filter("all")
-        self.entry.setEnabled(not self._is_read_only)
+        restrict(Permission.MONEY, self.entry)
         self.live = LiveQuery(self, context, lambda app: app.dues.headcount_detail(), self._show_detail)
 
     def _make_card(self) -> CardPanel:
@@ -486,9 +495,8 @@ class HeadcountsView(QWidget):
         self.title, self.detail = ElidedLabel("", "title"), ElidedLabel("", "small")
         self.back = icon_button("back", _("Back to the campaign"), on=lambda: go(DuesRoute()), key="Esc")
         self.import_button = button(_("Import answers"), icon="upload", on=self.import_answers)
-        self.import_button.setEnabled(not self._is_read_only)
         self.request_button = button(
-            pgettext("headcounts", "Ask"), icon="send", on=lambda: go(RequestHeadcountsRoute())
+            pgettext("headcounts", "Ask"), icon="send", on=lambda: go(RequestHeadcountsRoute()), needs=Permission.MONEY
         )
         self.review = button("", on=self._open_review_panel)
         self.bar, self.legend = StackBar(thickness=8), Legend()
@@ -560,7 +568,7 @@ class HeadcountsView(QWidget):
         self._update_title()
         self.list.table.setAccessibleName(self.title.whole_text())
         self.entry.show_detail(detail)
-        self.panel.show_detail(detail, is_read_only=self._is_read_only)
+        self.panel.show_detail(detail)
         self.review.setText(f"{format_correct_calls_label(len(detail.to_correct))}…")
         self._show_rows()
         if was_empty:
@@ -571,7 +579,15 @@ class HeadcountsView(QWidget):
         if detail.campaign is None:
             self._empty.set_texts(_("No dues called yet"), _("Headcounts are asked for with the call."))
             self._empty.set_actions(
-                [button(_("Call the dues"), "primary", icon="send", on=lambda: go(NewCampaignRoute()))]
+                [
+                    button(
+                        _("Call the dues"),
+                        "primary",
+                        icon="send",
+                        on=lambda: go(NewCampaignRoute()),
+                        needs=Permission.MONEY,
+                    )
+                ]
             )
         else:
             self._empty.set_texts(_("No due of {year} depends on a headcount", year=detail.campaign.label))
@@ -629,6 +645,7 @@ class HeadcountsView(QWidget):
 
     # User actions
 
+    @needs(Permission.MONEY)
     def correct_calls(self, rows: Sequence[DueHeadcountRow]) -> None:
         """Apply the displayed corrections to these dues, then open the notification letter if ticked."""
         app, command = (
@@ -645,6 +662,7 @@ class HeadcountsView(QWidget):
 
         act(self._context, lambda _progress: app.dues.correct_calls(command), on_done=on_done, owner=self)
 
+    @needs(Permission.MONEY)
     def import_answers(self) -> None:
         """Import headcounts from a spreadsheet chosen by the user; unmatched lines are listed first."""
         app, kinds = self._context.opened, ((_("Tables"), _SPREADSHEET_PATTERNS), (_("All files"), "*"))
@@ -669,6 +687,7 @@ class HeadcountsView(QWidget):
         app, command = self._context.opened, RecordHeadcounts(counts=answers.counts)
         act(self._context, lambda _progress: app.dues.record_headcounts(command), on_done=show, owner=self)
 
+    @needs(Permission.MONEY)
     def _remove_unmatched(self, *lines: DueHeadcountRow | None) -> None:
         """Remove imported lines that have been matched or dismissed."""
         if any(entry in self._unmatched for entry in lines):
@@ -678,11 +697,9 @@ class HeadcountsView(QWidget):
     def build_row_menu(self, rows: Sequence[DueHeadcountRow]) -> QMenu:
         """Build the context menu for the selected headcount rows."""
         menu, first = PlainMenu(self), rows[0]
-        if len(rows) == 1 and not self._is_read_only:
+        if len(rows) == 1:
             menu.addAction(_("Record a headcount…"), partial(self.entry.begin_entry, first))
-        if (
-            correctable := [entry for entry in rows if entry.outcome in INDIVIDUALLY_CORRECTABLE]
-        ) and not self._is_read_only:
+        if correctable := [entry for entry in rows if entry.outcome in INDIVIDUALLY_CORRECTABLE]:
             menu.addAction(format_correct_calls_label(len(correctable)), partial(self.correct_calls, correctable))
         if any(entry in self._unmatched for entry in rows):
             menu.addAction(_("Not a member: forget it"), partial(self._remove_unmatched, *rows))

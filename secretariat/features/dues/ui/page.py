@@ -11,6 +11,7 @@ from typing import TypeVar
 
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
+from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, NewPaymentRoute, PaymentsRoute, Route
 from secretariat.features.dues.routes import (
     BouncedPaymentRoute,
@@ -35,6 +36,7 @@ from secretariat.features.dues.ui.scale_editor import ScaleView
 from secretariat.features.dues.ui.season_view import SeasonView
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import add_page, column
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
@@ -147,7 +149,7 @@ class DuesPage(Page):
     def activate(self) -> None:
         """Focus the list of the current sub-tab, or start an entry in a nested view."""
         view = self._get_current_view()
-        if self._nested_view:
+        if self._nested_view and self.context.can_write(Permission.MONEY):
             self.new_record()
         else:
             (view.list.table if isinstance(view, _ListView) else view).setFocus()
@@ -157,6 +159,7 @@ class DuesPage(Page):
         view = self._get_current_view()
         return view.list.search if isinstance(view, _ListView) else None
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Start a new record in the current view: a scale, headcount or payment."""
         view = self._get_current_view()
@@ -165,6 +168,7 @@ class DuesPage(Page):
         else:
             view.new_record()
 
+    @needs(Permission.MONEY)
     def edit_record(self) -> None:
         """Edit the selected record of the current view; for a payment, change its member."""
         if isinstance(view := self._get_current_view(), (DebtsView, CampaignView, SeasonView, PaymentBatchView)):

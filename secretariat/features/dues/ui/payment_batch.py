@@ -13,6 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import CorrectPayment, RecordPayment
 from secretariat.features.dues.rows import DueRow
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
@@ -44,8 +45,10 @@ from secretariat.features.members.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, label, make_stack, row, wrap_layout
+from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.list_panel_splitter import NARROW
 from secretariat.ui.widgets.notice_and_footer_bars import StatusFooter
@@ -65,7 +68,7 @@ class PaymentBatchView(QWidget):
 
     def __init__(self, context: UiContext) -> None:
         super().__init__()
-        self._context, self._app, self._is_read_only = context, context.opened, context.opened.store.is_read_only
+        self._context, self._app = context, context.opened
         self._cache, self.column_context = PayerCache(), DuesColumnContext()
         self._detail: PaymentBatchDetail | None = None
         self._ids, self._added_ids = set[int](), set[int]()
@@ -75,7 +78,7 @@ class PaymentBatchView(QWidget):
         self.row = BatchEntryRow(self._cache, self, context.today)
         self.model = RowTableModel(batch_columns(self.column_context))
         self.table = RowTableView(self.model, row_height=48, name=_("Payments typed"))
-        self.total = PaymentBatchSummary(self, is_read_only=self._is_read_only)
+        self.total = PaymentBatchSummary(self)
         self._build()
         self._connect()
         self._payers = LiveQuery(self, context, lambda app: app.dues.payers(), self._show_payers)
@@ -112,7 +115,7 @@ class PaymentBatchView(QWidget):
         self._side = wrap_layout(row(divider_line(vertical=True), self.total.panel, spacing=0))
         self.setLayout(column((row((left, 1), self._side, spacing=0), 1), self.total.bar, spacing=0))
         self.total.bar.hide()
-        self.row.setEnabled(not self._is_read_only)
+        restrict(Permission.MONEY, self.row, *self.findChildren(DateEdit), self.total.control_total_edit)
 
     def _connect(self) -> None:
         entry_row, total = self.row, self.total
@@ -140,8 +143,7 @@ class PaymentBatchView(QWidget):
         ):
             shortcut = QShortcut(QKeySequence(key), self)
             shortcut.setContext(Qt.ShortcutContext.WidgetWithChildrenShortcut)
-            shortcut.setEnabled(not self._is_read_only)
-            shortcut.activated.connect(call)
+            shortcut.activated.connect(lambda call=call: self._context.check_permission(Permission.MONEY) and call())
             shortcut.activatedAmbiguously.connect(call)  # while the menus are shown
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -214,7 +216,7 @@ class PaymentBatchView(QWidget):
         self._lists.setCurrentIndex(1 if lines else 0)
         prompt = _("Take the first cheque: type the beginning of the name")
         prompt = prompt if is_cheques else _("Take the first payment: type the beginning of the name")
-        self.empty.set_texts(_("This copy can only be read") if self._is_read_only else prompt)
+        self.empty.set_texts(self._context.find_refusal(Permission.MONEY) or prompt)
         count = ngettext("{count} cheque", "{count} cheques", len(lines))
         count = count if is_cheques else ngettext("{count} payment", "{count} payments", len(lines))
         keys = _("↓ goes to the lines · Del takes one away · F2 corrects it") if lines else ""
@@ -320,15 +322,17 @@ class PaymentBatchView(QWidget):
         if chosen is not None:
             self._begin_correction(chosen.line)
 
+    @needs(Permission.MONEY)
     def _begin_correction(self, line: PaymentBatchLine) -> None:
         if not can_correct_in_row(line):
             self._context.notify(_("Correct this payment in “Accounts”, where it was entered."), kind="refused")
-        elif not self._is_read_only:
+        else:
             if self.row.read_entry().corrected is None:
                 self._deferred.append((self.row.read_entry(), None))
             self.row.show_entry(build_correction_entry(line, self._cache))
             self._load_accounts(line.id)
 
+    @needs(Permission.MONEY)
     def _remove_line(self, line: PaymentBatchLine) -> None:
         if line.id in self._added_ids:
             self._added_ids.discard(line.id)
@@ -404,6 +408,7 @@ class PaymentBatchView(QWidget):
     def _undo(self, deposit_slip: DepositSlipRow) -> None:
         act(self._context, lambda _progress: self._app.dues.undo_deposit_slip(deposit_slip.id), owner=self)
 
+    @needs(Permission.MONEY)
     def _mark_deposited(self, ids: Sequence[int]) -> None:
         act(self._context, lambda _progress: self._app.dues.mark_cheques_deposited(ids), owner=self)
 
@@ -416,16 +421,16 @@ class PaymentBatchView(QWidget):
             menu.addAction(_("This cheque is at the bank already"), partial(self._mark_deposited, [line.id]))
             if len(ids) > 1:
                 menu.addAction(_("All are at the bank already"), partial(self._mark_deposited, ids))
-        menu.setEnabled(not self._is_read_only)
         return menu
 
     def build_more_menu(self) -> QMenu:
         """Build the menu of the actions that do not fit in a narrow window."""
         menu = PlainMenu(self)
-        if not self._is_read_only:
-            menu.addAction(f"{self.row.other_member_link.text()}\tAlt+A", self.row.add_other_member)
-            menu.addAction(f"{self.row.income_link.text()}\tAlt+D", self.row.add_income)
-            menu.addAction(f"{self.row.defer_link.text()}\tAlt+P", self.row.defer_deposit).setEnabled(self.is_cheques)
+        menu.addAction(f"{self.row.other_member_link.text()}\tAlt+A", self.row.add_other_member, needs=Permission.MONEY)
+        menu.addAction(f"{self.row.income_link.text()}\tAlt+D", self.row.add_income, needs=Permission.MONEY)
+        menu.addAction(
+            f"{self.row.defer_link.text()}\tAlt+P", self.row.defer_deposit, needs=Permission.MONEY
+        ).setEnabled(self.is_cheques)
         self.total.fill_menu(menu)
         return menu
 
@@ -447,7 +452,7 @@ class PaymentBatchView(QWidget):
         if self.row.read_entry().corrected is not None:
             self.row.show_entry(BatchEntry(method=self.row.method.value(), paid_on=None))
             self._restore_deferred()
-        elif self.table.hasFocus() and not self._is_read_only:
+        elif self.table.hasFocus() and self._context.can_write(Permission.MONEY):
             self.new_record()
         else:
             self.closed.emit()

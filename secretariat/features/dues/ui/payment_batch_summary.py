@@ -11,11 +11,12 @@ from functools import partial
 from itertools import accumulate
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QMenu, QPushButton, QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
 from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
 from secretariat.features.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
     HeldCheque,
@@ -31,6 +32,7 @@ from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart, PillSpec
 from secretariat.ui.icons import set_icon
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     KeyCap,
@@ -207,9 +209,9 @@ class PaymentBatchSummary(QObject):
     undo_requested = Signal(object)
     payment_requested = Signal(str)
 
-    def __init__(self, parent: QWidget, *, is_read_only: bool) -> None:
+    def __init__(self, parent: QWidget) -> None:
         super().__init__(parent)
-        self._is_read_only, self._currency_code = is_read_only, "EUR"
+        self._currency_code = "EUR"
         self._listed: object = None
         self._batch: PaymentBatchDetail | None = None
         self.gap = ZERO  # between the control total and the entered payments
@@ -230,7 +232,7 @@ class PaymentBatchSummary(QObject):
             edit.returnPressed.connect(self.entered)
 
     def _build_print_button(self) -> QPushButton:
-        return button(_("Print the slip"), icon="printer", on=self.print_requested.emit)
+        return button(_("Print the slip"), icon="printer", on=self.print_requested.emit, needs=Permission.MONEY)
 
     def _build_panel(self) -> SidePanel:
         panel = SidePanel(SIDE_PANEL_WIDTH)
@@ -261,7 +263,9 @@ class PaymentBatchSummary(QObject):
             self.checks_label,
         )
         self.waiting, self._waiting_total = label("", "medium", wrap=True), label("", "small")
-        self.add_waiting_button = button(_("Join"), compact=True, on=self.add_waiting_requested.emit)
+        self.add_waiting_button = button(
+            _("Join"), compact=True, on=self.add_waiting_requested.emit, needs=Permission.MONEY
+        )
         self._waiting_section, self._latest, self._deposit_slips = (
             SidePanelSection(),
             SidePanelSection(_("Latest slips")),
@@ -289,7 +293,7 @@ class PaymentBatchSummary(QObject):
 
     def _build_bar(self) -> QWidget:
         self._bar_entered, self._bar_status = label("", "strong"), ElidedLabel("", "small")
-        self._bar_add_button = button("", icon="cheque", on=self.add_waiting_requested.emit)
+        self._bar_add_button = button("", icon="cheque", on=self.add_waiting_requested.emit, needs=Permission.MONEY)
         self.more = icon_button("more", _("Other actions"), on=self.more_requested.emit, kind="secondary")
         bar = Panel("surface", margins=(0,), spacing=0)
         figures = column(row(self._bar_entered, (self._bar_status, 1)), self._bars[1], spacing=2)
@@ -408,7 +412,7 @@ class PaymentBatchSummary(QObject):
         kind = "primary" if is_done and to_deposit else "secondary"
         for print_button in self.print_buttons:
             print_button.setVisible(is_cheques)
-            print_button.setEnabled(bool(to_deposit) and not self._is_read_only)
+            print_button.setEnabled(bool(to_deposit))
             if print_button.property("kind") != kind:
                 theme.set_prop(print_button, kind=kind)
                 set_icon(print_button, "printer")
@@ -433,17 +437,23 @@ class PaymentBatchSummary(QObject):
             )
         )
         reprint = icon_button(
-            "printer", format_reprint_label(deposit_slip), on=partial(self.reprint_requested.emit, deposit_slip)
+            "printer",
+            format_reprint_label(deposit_slip),
+            on=partial(self.reprint_requested.emit, deposit_slip),
+            needs=Permission.MONEY,
         )
         title = row(label(deposit_slip.number, "medium"), None, spacing=8)
         layout = row((column(title, ElidedLabel(text, "small"), spacing=0), 1), reprint, spacing=2)
         if deposit_slip.is_matched:
             title.insertWidget(1, credited := label(pgettext("slip", "Credited"), "small"))
             theme.set_prop(credited, tone="ok")
-        elif not self._is_read_only:
+        else:
             layout.addWidget(
                 icon_button(
-                    "undo", format_undo_deposit_label(deposit_slip), on=partial(self.undo_requested.emit, deposit_slip)
+                    "undo",
+                    format_undo_deposit_label(deposit_slip),
+                    on=partial(self.undo_requested.emit, deposit_slip),
+                    needs=Permission.MONEY,
                 )
             )
         return wrap_layout(layout)
@@ -455,7 +465,7 @@ class PaymentBatchSummary(QObject):
         texts = column(ElidedLabel(cheque.name, "medium"), detail, spacing=0)
         return wrap_layout(row((texts, 1), with_accessible_name(see, f"{see.text()}, {cheque.name}")))
 
-    def fill_menu(self, menu: QMenu) -> None:
+    def fill_menu(self, menu: PlainMenu) -> None:
         """Add to a menu the held cheques and deposit slip actions that do not fit in the bar."""
         if (batch := self._batch) is None:
             return
@@ -465,9 +475,17 @@ class PaymentBatchSummary(QObject):
             menu.addAction(text, partial(self.payment_requested.emit, cheque.number))
         for deposit_slip in batch.deposit_slips:
             menu.addSeparator()
-            menu.addAction(format_reprint_label(deposit_slip), partial(self.reprint_requested.emit, deposit_slip))
-            if not deposit_slip.is_matched and not self._is_read_only:
-                menu.addAction(format_undo_deposit_label(deposit_slip), partial(self.undo_requested.emit, deposit_slip))
+            menu.addAction(
+                format_reprint_label(deposit_slip),
+                partial(self.reprint_requested.emit, deposit_slip),
+                needs=Permission.MONEY,
+            )
+            if not deposit_slip.is_matched:
+                menu.addAction(
+                    format_undo_deposit_label(deposit_slip),
+                    partial(self.undo_requested.emit, deposit_slip),
+                    needs=Permission.MONEY,
+                )
 
 
 def format_reprint_label(deposit_slip: DepositSlipRow) -> str:

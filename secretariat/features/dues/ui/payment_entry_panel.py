@@ -18,6 +18,7 @@ from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.rows import OpenDue, PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentDestinations
@@ -30,6 +31,7 @@ from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import get_permission, needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
@@ -272,8 +274,7 @@ class PaymentPanel(SidePanel):
         self.strip = ResultStrip("bad")
         self.record = button(pgettext("payment", "Record"), "primary", icon="check", on=self.submit)
         self.form = self._build_form()
-        for widget in (self.form, self.record):
-            widget.setEnabled(not context.opened.store.is_read_only)
+        restrict(Permission.MONEY, self.form, self.record)
         self._tasks = QVBoxLayout()
         self._task_rows: list[_TaskRow] = []
         self._build()
@@ -525,7 +526,7 @@ class _TaskRow(QWidget):
     def __init__(self, task: TreasurerTask) -> None:
         super().__init__()
         self._task, self.appearance = task, (task.icon, task.tone, task.verb)
-        self._button = button(task.verb, compact=True, on=self._on_clicked)
+        self._button = button(task.verb, compact=True, on=self._on_clicked, needs=get_permission(task.call))
         self._title, self._detail = label(task.title, "medium", wrap=True), label(task.detail, "small", wrap=True)
         texts = column(self._title, self._detail, spacing=0)
         self.setLayout(row(IconTile(task.icon, task.tone, 32), (texts, 1), self._button, spacing=10))
@@ -567,6 +568,7 @@ class PaymentPanelController(QObject):
             owner=self._view,
         )
 
+    @needs(Permission.MONEY)
     def begin_entry(self, party_id: int) -> None:
         """Load a member's open dues into the payment panel and focus its first field."""
 

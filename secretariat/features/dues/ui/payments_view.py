@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.routes import SendReceiptsRoute
@@ -43,6 +44,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import SIDE_PANEL_WIDTH, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -80,15 +82,25 @@ class PaymentInspector(SidePanel):
         self.amount = label("", "fig")
         self.name = button("", "link", on=self._open_member)
         self.lines = label("", "", wrap=True)
-        self.cancel = button(_("Cancel the payment…"), "danger", icon="x", on=self.cancel_requested.emit)
-        self.receipt = button(_("Write the receipt"), icon="mail", on=self.receipt_requested.emit)
+        self.cancel = button(
+            _("Cancel the payment…"), "danger", icon="x", on=self.cancel_requested.emit, needs=Permission.MONEY
+        )
+        self.receipt = button(
+            _("Write the receipt"), icon="mail", on=self.receipt_requested.emit, needs=Permission.MONEY
+        )
         self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
         self.deposit_slip = button(_("Print its slip"), icon="printer", on=self.deposit_slip_requested.emit)
-        self.assign = button(_("Change the member…"), icon="people", on=self.assign_requested.emit)
-        self.refund = button(_("Refund the credit…"), icon="undo", on=self.refund_requested.emit)
+        self.assign = button(
+            _("Change the member…"), icon="people", on=self.assign_requested.emit, needs=Permission.MONEY
+        )
+        self.refund = button(
+            _("Refund the credit…"), icon="undo", on=self.refund_requested.emit, needs=Permission.MONEY
+        )
         self.withdraw = button(_("Take the refund away"), "danger", icon="x", on=self._withdraw)
-        self.gift = button(_("Turn the credit into a gift…"), icon="plus", on=self.gift_requested.emit)
-        self.bounce = button(_("Returned unpaid…"), icon="alert", on=self.bounce_requested.emit)
+        self.gift = button(
+            _("Turn the credit into a gift…"), icon="plus", on=self.gift_requested.emit, needs=Permission.MONEY
+        )
+        self.bounce = button(_("Returned unpaid…"), icon="alert", on=self.bounce_requested.emit, needs=Permission.MONEY)
         body = Panel("surface", margins=(16, 4, 16, 14), spacing=10)
         self.edit_buttons = (self.assign, self.credit, self.gift, self.refund, self.withdraw, self.bounce, self.cancel)
         body.add(row(self.amount, None, self.pill), row(self.name, None), self.lines)
@@ -140,10 +152,12 @@ class PaymentInspector(SidePanel):
         if self._row is not None and self._row.party_id is not None:
             self.member_requested.emit(self._row.party_id)
 
+    @needs(Permission.MONEY)
     def _withdraw(self) -> None:
         if self._row is not None and self._row.refunds:
             self.refund_removal_requested.emit(self._row.refunds[-1].id)
 
+    @needs(Permission.MONEY)
     def _use_credit(self) -> None:
         if self._row is not None and self._row.party_id is not None:
             self.use_credit_requested.emit(self._row.party_id)
@@ -197,8 +211,7 @@ class PaymentsView(QWidget):
         make_entry_button = partial(button, _("Type payments"), "primary", icon="plus", on=self.record_requested.emit)
         self.entry_button, empty_button = make_entry_button(), make_entry_button()
         empty.set_actions([empty_button])
-        for widget in (self.entry_button, empty_button, *self.inspector.edit_buttons):
-            widget.setEnabled(not self._app.store.is_read_only)
+        restrict(Permission.MONEY, self.entry_button, empty_button, *self.inspector.edit_buttons)
         self.list.bar.insertWidget(1, self.year)
         fill_layout(
             self.list.bar,
@@ -282,6 +295,7 @@ class PaymentsView(QWidget):
             return False
         return True
 
+    @needs(Permission.MONEY)
     def write_receipts(self) -> None:
         """Open the receipts of the chosen payments, to send or to print."""
         rows = self.list.table.selected_rows() or filter(None, [self.list.table.current_row()])
@@ -292,6 +306,7 @@ class PaymentsView(QWidget):
         if (payment := get_single_row(self.list.table, self._context)) is not None and payment.slip_id is not None:
             print_deposit_slip(self._context, self, payment.slip_id, payment.deposit_slip)
 
+    @needs(Permission.MONEY)
     def cancel_current(self) -> None:
         """Ask for the reason, then cancel the chosen payment."""
         payment = get_single_row(self.list.table, self._context)
@@ -306,6 +321,7 @@ class PaymentsView(QWidget):
         )
         self._open_form(form, self._app.dues.cancel_payment)
 
+    @needs(Permission.MONEY)
     def assign_current(self) -> None:
         """Open the form that assigns the selected payment to another member."""
         payment = get_single_row(self.list.table, self._context)
@@ -319,6 +335,7 @@ class PaymentsView(QWidget):
 
         act(self._context, lambda _progress: self._app.dues.payers(), on_done=open_form, owner=self)
 
+    @needs(Permission.MONEY)
     def bounce_current(self) -> None:
         """Ask when the chosen payment came back unpaid and what the bank charged."""
         if self.inspector.bounce.isEnabled():
@@ -329,6 +346,7 @@ class PaymentsView(QWidget):
             code, today = self.column_context.currency, self.column_context.today
             self._open_form(build_form(payment, code, today, self._context.drafts), record)
 
+    @needs(Permission.MONEY)
     def _open_form(self, form: SideForm, record: Callable[[Any], object]) -> None:
         def submit(command: object) -> None:
             submit_form_command(
@@ -349,6 +367,7 @@ class PaymentsView(QWidget):
         self.list.table.setFocus()
         self._split.leave_form()
 
+    @needs(Permission.MONEY)
     def _withdraw_refund(self, refund_id: int) -> None:
         act(self._context, lambda _progress: self._app.dues.withdraw_refund(refund_id), owner=self)
 
@@ -357,6 +376,7 @@ class PaymentsView(QWidget):
         if self.list.table.select_id(payment_id):
             (self.bounce_current if has_bounced else self.cancel_current)()
 
+    @needs(Permission.MONEY)
     def _use_credit(self, party_id: int) -> None:
         app = self._app
 

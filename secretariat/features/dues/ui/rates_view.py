@@ -10,6 +10,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.money import get_currency
+from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import StartSeason
 from secretariat.features.dues.rows import SeasonDraft
 from secretariat.features.dues.rules import Prorata
@@ -21,6 +22,7 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, set_shown
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
@@ -63,9 +65,11 @@ class RatesView(QWidget):
         self.unsaved = label(_("Not saved"), "small", tone="warn")
         card = CardPanel(margins=(20, 16, 20, 16), spacing=12)
         card.setMaximumWidth(_CARD_WIDTH)
-        card.setEnabled(not context.opened.store.is_read_only)
+        restrict(Permission.MONEY, card)
         hint = label(_("A new amount applies to the whole season, also for those who have paid."), "small", wrap=True)
-        self.new_season = button(_("New season…"), icon="plus", on=lambda: open_new_season_dialog(self, context))
+        self.new_season = button(
+            _("New season…"), icon="plus", on=lambda: open_new_season_dialog(self, context), needs=Permission.MONEY
+        )
         card.add(
             column(row(self.title, None, self.new_season), hint, spacing=2),
             self.editor,
@@ -112,6 +116,7 @@ class RatesView(QWidget):
             self.editor.set_rates(self._season.rates)
             self._show_season(self._season)
 
+    @needs(Permission.MONEY)
     def save(self) -> None:
         """Save the rates, or go to the first one to correct."""
         if self._season is None or not self.save_button.isEnabled() or not self.editor.validate():
@@ -128,6 +133,7 @@ class RatesView(QWidget):
         self._set_dirty(False)
         self.live.reload()
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Add a blank rate."""
         self.editor.add_rate()
@@ -147,6 +153,7 @@ class RatesView(QWidget):
             super().keyPressEvent(event)
 
 
+@needs(Permission.MONEY)
 def open_new_season_dialog(parent: QWidget, context: UiContext) -> None:
     """Load the season to prepare, then open its dialog."""
     dues = context.opened.dues

@@ -9,12 +9,14 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.features.dues.commands import LinkScaleResolution
 from secretariat.features.dues.rows import ScaleRow
 from secretariat.features.dues.rows.scales_and_headcounts import AssemblyResolution, AssemblyVotes
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import Pill, button, row
 
@@ -71,7 +73,7 @@ class ScaleAdoptionStatus(QWidget):
         else:
             self.pill.set_state(_("Not adopted on {day}", day=format_date(linked.held_on)), "bad", "act")
         self.pill.setToolTip(_format_resolution(linked) if linked else "")
-        can_link = scale is not None and not self._is_changed and not self._context.opened.store.is_read_only
+        can_link = scale is not None and not self._is_changed
         self.choose.setVisible(can_link and bool(self._votes.resolutions))
 
     def build_menu(self) -> QMenu:
@@ -86,6 +88,7 @@ class ScaleAdoptionStatus(QWidget):
             action.setChecked(candidate == linked)
         return menu
 
+    @needs(Permission.MONEY)
     def _show_menu(self) -> None:
         self.build_menu().popup(self.choose.mapToGlobal(self.choose.rect().bottomLeft()))
 

@@ -19,6 +19,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import UndatedMembersRoute
 from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
@@ -41,6 +42,7 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -83,7 +85,7 @@ class ScaleFrame(QWidget):
         self._body, self._head, self._is_narrow, self.can_save = body, head, False, False
         self._scales: Sequence[ScaleRow] = ()
         self._group, self._list = QButtonGroup(self), column(spacing=2)
-        self.new = button(_("New scale"), icon="plus", on=self.new_requested.emit)
+        self.new = button(_("New scale"), icon="plus", on=self.new_requested.emit, needs=Permission.MONEY)
         side = Panel("surface", margins=(12, 14, 12, 12), spacing=8)
         side.setFixedWidth(_LIST_WIDTH)
         self.draft = button("", "nav", tip=_("It is not recorded yet."))
@@ -92,10 +94,14 @@ class ScaleFrame(QWidget):
         self._group.addButton(self.draft)
         side.add(column(self.draft, self._list, spacing=2), self.new, None)
         self._side = wrap_layout(row(side, divider_line(vertical=True), spacing=0))
-        self.delete = icon_button("trash", _("Delete the scale"), kind="danger", on=self.delete_requested.emit)
-        self.copy = button(_("Duplicate"), icon="file", on=self.copy_requested.emit)
+        self.delete = icon_button(
+            "trash", _("Delete the scale"), kind="danger", on=self.delete_requested.emit, needs=Permission.MONEY
+        )
+        self.copy = button(_("Duplicate"), icon="file", on=self.copy_requested.emit, needs=Permission.MONEY)
         self.print = button(_("Print for the assembly"), icon="printer", on=self.print_requested.emit)
-        self._save = button(_("Save the scale"), "primary", icon="check", on=self.save_requested.emit)
+        self._save = button(
+            _("Save the scale"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
+        )
         self._cap = KeyCap("Ctrl+Return")
         foot = Panel("surface", margins=(16, 10, 16, 10))
         foot.add(row(vote, None, self.delete, self.copy, self.print, self._save, self._cap))
@@ -110,9 +116,13 @@ class ScaleFrame(QWidget):
     def _make_bar(self) -> QWidget:
         self.choice = with_accessible_name(ComboField(), _("Scale"), width=172)
         self.choice.activated.connect(lambda index: self.chosen.emit(self._scales[index]))
-        self._add = icon_button("plus", _("New scale"), on=self.new_requested.emit, kind="secondary")
+        self._add = icon_button(
+            "plus", _("New scale"), on=self.new_requested.emit, kind="secondary", needs=Permission.MONEY
+        )
         self.total, self.detail = ForecastTotalLabel(is_line=True), button(_("Detail"), "link", on=self._toggle_detail)
-        self._short_save = button(_("Save"), "primary", icon="check", on=self.save_requested.emit)
+        self._short_save = button(
+            _("Save"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
+        )
         bar = Panel("surface", margins=(16, 8, 16, 8))
         bar.add(row(self.choice, self._add, 8, (self.total, 1), self.detail, self._short_save))
         self._bar = wrap_layout(column(bar, divider_line(), spacing=0))
@@ -149,9 +159,9 @@ class ScaleFrame(QWidget):
     def _on_scale_clicked(self, scale: ScaleRow, _checked: bool = False) -> None:
         self.chosen.emit(scale)
 
-    def update_buttons(self, *, is_saved: bool, is_used: bool, is_read_only: bool) -> None:
+    def update_buttons(self, *, is_saved: bool, is_used: bool) -> None:
         """Show the save, delete and duplicate buttons that apply to the current scale."""
-        self.can_save = not (is_used or is_read_only)
+        self.can_save = not is_used
         self.copy.setVisible(is_used)  # an unused scale can be edited, or copied with « Nouveau barème »
         self.delete.setVisible(is_saved and self.can_save)
         self._update_save_buttons()
@@ -242,7 +252,7 @@ class ScaleView(QWidget):
         head = CardPanel(margins=(16, 10, 16, 12))
         head.add(self.form)
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
-        self.amounts.add_rate.setEnabled(not self._app.store.is_read_only)
+        restrict(Permission.MONEY, self.form, self.amounts)
         body.add(self.strip, head, self.amounts, None)
         self.frame = ScaleFrame(body, head, self.vote)
         self.setLayout(column(self.frame, spacing=0))
@@ -291,7 +301,7 @@ class ScaleView(QWidget):
         if selected is None and detail.scales:
             selected = detail.scales[0]
         if selected is None:
-            self.new_record()
+            self._start_scale()
         else:
             self._open_scale(selected)
 
@@ -319,7 +329,11 @@ class ScaleView(QWidget):
 
     # Editing
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
+        self._start_scale()
+
+    def _start_scale(self) -> None:
         """Start a scale from the amounts of the latest one, or with one amount per category."""
         if self._detail is None or not self._confirm_discard():
             return
@@ -334,6 +348,7 @@ class ScaleView(QWidget):
         )
         self._begin_new_scale(self._context.today(), Prorata.NONE, (lines, ()))
 
+    @needs(Permission.MONEY)
     def open_new_rate_dialog(self) -> None:
         """Ask for a rate and add it to the scale shown. If that has unsaved edits, the amount joins them."""
         if self._detail is not None:
@@ -353,6 +368,7 @@ class ScaleView(QWidget):
             self.live.reload()
             self.live.call_when_loaded(append_line)
 
+    @needs(Permission.MONEY)
     def duplicate(self) -> None:
         """Start a new scale from the one shown."""
         if self._current_scale is not None and self._confirm_discard():
@@ -401,7 +417,8 @@ class ScaleView(QWidget):
         self.amounts.set_amounts(self._detail, amounts, is_used=is_used)
         self._initial_amounts = self.amounts.value()
         self.frame.update_buttons(
-            is_saved=self._current_scale is not None, is_used=is_used, is_read_only=self._app.store.is_read_only
+            is_saved=self._current_scale is not None,
+            is_used=is_used,
         )
         self._update_vote()
         self._request_forecast()
@@ -499,6 +516,7 @@ class ScaleView(QWidget):
             self._show_error(error)
             return None
 
+    @needs(Permission.MONEY)
     def save(self) -> None:
         """Save the scale, or go to the first bracket to correct."""
         if self.frame.can_save and (command := self._build_command()) is not None:
@@ -517,6 +535,7 @@ class ScaleView(QWidget):
         self._next_scale_id = scale_id
         self.live.reload()
 
+    @needs(Permission.MONEY)
     def remove(self) -> None:
         """Delete the displayed scale; the notification offers to undo this."""
         if self._current_scale is None:

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
+from secretariat.core.roles import Permission
 from secretariat.core.routes import DuesRoute, MemberRoute, MembersRoute, NewPaymentRoute, Route
 from secretariat.features.dues.routes import (
     CampaignYearRoute,
@@ -41,6 +42,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.filtered_list_card import FilteredListCard
 from secretariat.ui.kit.side_panel_form import ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, icon_button, label, make_stack, row
 from secretariat.ui.widgets.card_figure import CardFigure
@@ -132,7 +134,7 @@ class SeasonView(QWidget):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._context, self._can_edit = context, not context.opened.store.is_read_only
+        self._context = context
         self._season: SeasonList | None = None
         self.column_context = DuesColumnContext()
         self.title = label("", "title")
@@ -176,8 +178,6 @@ class SeasonView(QWidget):
         chips.add_widget(self.remind)
         for widget in (self.has_left, self.has_paid):
             bar.addWidget(widget)
-        for widget in (self.has_left, self.has_paid, self.new_season):
-            widget.setEnabled(self._can_edit)
         for widget in (self.has_left, self.new_season, self.seasons):
             widget.hide()
 
@@ -290,20 +290,24 @@ class SeasonView(QWidget):
             self._context.notify(missing, kind="refused")
         return members
 
+    @needs(Permission.MONEY)
     def mark_selection_paid(self) -> None:
         """Ask how and when the selected members paid what they owe."""
-        if self._can_edit and (members := self._get_selection(_("Select the members who have paid first."))):
+        if members := self._get_selection(_("Select the members who have paid first.")):
             ask_and_mark_paid(self, self._context, [member.id for member in members])
 
+    @needs(Permission.MONEY)
     def remind_unpaid(self) -> None:
         """Write to the ticked members who have not paid, or else to all who have not."""
         table = self.list.table
         ticked = () if table.is_selection_unticked() else table.selected_rows()
         self._remind(ticked if any(member.owed for member in ticked) else self.list.model.rows)
 
+    @needs(Permission.MONEY)
     def _remind(self, members: Sequence[SeasonMemberRow]) -> None:
         self._context.go_to(SendRemindersRoute(tuple(member.id for member in members if member.owed)))
 
+    @needs(Permission.COMMON)
     def record_departures(self) -> None:
         """Ask for confirmation, then end the membership of the selected members who did not renew."""
         members = self._get_selection(_("Select the members who have left first."))
@@ -327,10 +331,12 @@ class SeasonView(QWidget):
             command = BulkChange(party_ids=party_ids, state=State.RESIGNED, since=season.on)
             act(self._context, lambda _progress: service.bulk_change(command), owner=self)
 
+    @needs(Permission.MONEY)
     def start_new_season(self) -> None:
         """Open the dialog that prepares the next season."""
         open_new_season_dialog(self, self._context)
 
+    @needs(Permission.MONEY)
     def enter_payment(self, party_id: int) -> None:
         """Open the full payment form for a member."""
         self._select_member(party_id)
@@ -340,6 +346,7 @@ class SeasonView(QWidget):
         self._split.show_record()
         self.payment_controller.begin_entry(party_id)
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
         """Open the payment form for the selected member, or batch entry if none is selected."""
         member = self.list.table.current_row()
@@ -348,10 +355,11 @@ class SeasonView(QWidget):
         else:
             self.enter_payment(member.id)
 
+    @needs(Permission.MONEY)
     def edit_record(self) -> None:
         """Open the form that changes the amount owed by the selected member."""
         member = get_single_row(self.list.table, self._context)
-        if member is not None and member.due is not None and self._can_edit:
+        if member is not None and member.due is not None:
             self._open_form(build_adjust_due_form(member.due, self.column_context.currency, self._context.drafts))
 
     # The side panel
@@ -360,6 +368,7 @@ class SeasonView(QWidget):
     def _is_paying(self) -> bool:
         return self._split.is_panel_shown and self._record.currentIndex() > 0
 
+    @needs(Permission.MONEY)
     def _open_form(self, form: SideForm) -> None:
         self._show_form(form)
         form.recorded.connect(partial(submit_due_command, self._context, form))
@@ -391,26 +400,25 @@ class SeasonView(QWidget):
     def _build_menu(self, actions: Sequence[DueMenuAction]) -> QMenu:
         menu = PlainMenu(self)
         for text, call in actions:
-            menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+            menu.addAction(text, call)
         return menu
 
     def build_row_menu(self, members: Sequence[SeasonMemberRow]) -> QMenu:
         """Build the context menu of the selected members."""
         first, is_single, context = members[0], len(members) == 1, self.column_context
         actions: list[DueMenuAction] = []
-        if self._can_edit:
-            if is_owed := any(member.owed for member in members):
-                actions.append((_("Has paid…"), self.mark_selection_paid))
-            if is_single:
-                actions.append((_("Record another amount…"), partial(self.enter_payment, first.id)))
-            if is_owed:
-                actions.append((pgettext("dues", "Remind"), partial(self._remind, members)))
-            if any(member.has_not_renewed for member in members):
-                actions.append((_("Record the departure…"), self.record_departures))
-            if is_single and first.due is not None:
-                actions += build_due_actions(first.due, context.currency, context.today, self._context, self._open_form)
-            dues = list({member.due.id: member.due for member in members if member.due is not None}.values())
-            actions += (action for build_actions in self._extra_menus if dues for action in build_actions(dues))
+        if is_owed := any(member.owed for member in members):
+            actions.append((_("Has paid…"), self.mark_selection_paid))
+        if is_single:
+            actions.append((_("Record another amount…"), partial(self.enter_payment, first.id)))
+        if is_owed:
+            actions.append((pgettext("dues", "Remind"), partial(self._remind, members)))
+        if any(member.has_not_renewed for member in members):
+            actions.append((_("Record the departure…"), self.record_departures))
+        if is_single and first.due is not None:
+            actions += build_due_actions(first.due, context.currency, context.today, self._context, self._open_form)
+        dues = list({member.due.id: member.due for member in members if member.due is not None}.values())
+        actions += (action for build_actions in self._extra_menus if dues for action in build_actions(dues))
         if is_single:
             actions.append((_("Open the member"), partial(self._context.go_to, MemberRoute(first.id))))
         return self._build_menu(actions)
@@ -427,8 +435,7 @@ class SeasonView(QWidget):
                 (_("Send a call for dues…"), partial(go, SendDuesCallRoute(year))),
                 (_("Certificates of membership and payment"), partial(go, SendDuesCertificatesRoute(year))),
             ]
-        if self._can_edit:
-            actions.append((_("New season…"), self.start_new_season))
+        actions.append((_("New season…"), self.start_new_season))
         return self._build_menu(actions)
 
     def _show_more_menu(self) -> None:

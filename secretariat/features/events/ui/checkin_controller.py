@@ -11,6 +11,7 @@ from PySide6.QtCore import QObject, Signal
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
 from secretariat.db.change_feed import Changes
 from secretariat.features.events.commands import RegisterParticipant
 from secretariat.features.events.letter_templates import REGISTRATION
@@ -29,6 +30,7 @@ from secretariat.features.events.ui.participant_actions import ParticipantAction
 from secretariat.features.events.ui.shared import checkin_messages
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.permissions import needs
 
 
 class EventCheckInController(QObject):
@@ -56,16 +58,19 @@ class EventCheckInController(QObject):
         self._last_checked_in_id = None
         self._result.show_message(*message, **follow_up)
 
+    @needs(Permission.SECRETARIAT)
     def identify(self, text: str) -> None:
         """Look up the holder of a card or member number and emit ``identified``."""
         detail = self.detail
         if detail is not None:
             self._run(lambda app: app.events.identify_card_holder(detail.row.id, text), self._on_identified)
 
+    @needs(Permission.SECRETARIAT)
     def check_in(self, registration_id: int, **error_follow_up: Any) -> None:
         """Check in a participant; ``error_follow_up`` defines the link shown with an error."""
         self._run(lambda app: app.events.check_in(registration_id), self._on_checked_in, **error_follow_up)
 
+    @needs(Permission.SECRETARIAT)
     def add(self, command: RegisterParticipant, *, is_here: bool) -> None:
         """Register a person, as a checked-in walk-in if ``is_here``."""
         if is_here:
@@ -76,12 +81,14 @@ class EventCheckInController(QObject):
                 lambda placed: self._finish_with_message(checkin_messages.build_registered_message(placed)),
             )
 
+    @needs(Permission.SECRETARIAT)
     def withdraw_check_in(self, registration_id: int) -> None:
         """Undo a check-in; offer to check in a person who only attended an earlier half-day."""
         self._result.hide()
         instead = {"next_text": pgettext("door", "Check in"), "on_next": partial(self.check_in, registration_id)}
         self._run(lambda app: app.events.undo_check_in(registration_id), self._on_registration_changed, **instead)
 
+    @needs(Permission.SECRETARIAT)
     def withdraw(self, registration: RegistrationRow) -> None:
         """Cancel a registration."""
         self._run(
@@ -89,6 +96,7 @@ class EventCheckInController(QObject):
             self._on_registration_changed,
         )
 
+    @needs(Permission.SECRETARIAT)
     def mark(self, registration: RegistrationRow, state: RegistrationState) -> None:
         """Mark a participant as expected, confirmed, excused or absent."""
         self._run(
@@ -132,6 +140,7 @@ class EventCheckInController(QObject):
         self._result.show_message(*message, can_undo=True, **follow_up)
         self.done.emit()
 
+    @needs(Permission.MONEY)
     def _open_payment_form(self, registration_id: int) -> None:
         for row in self.detail.registrations if self.detail is not None else ():
             if row.id == registration_id and self.detail is not None:
@@ -153,6 +162,7 @@ class EventCheckInController(QObject):
         self.show_message(checkin_messages.CheckInMessage("warn", str(error)), **follow_up)
         self.refused.emit()
 
+    @needs(Permission.SECRETARIAT)
     def _undo_last(self) -> None:
         if self._last_checked_in_id is not None:
             last, self._last_checked_in_id = self._last_checked_in_id, None

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_card_number, is_scanned_code
 from secretariat.core.text_normalization import starts_name_words
 from secretariat.features.events.commands import RegisterParticipant
@@ -37,6 +38,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, row
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -204,14 +206,16 @@ class EventCheckInPanel(QWidget):
 
     @property
     def can_import(self) -> bool:
-        return self._detail is not None and self.field.isEnabled() and self.participant_actions.may_record
+        return self._detail is not None and self.field.isEnabled()
 
+    @needs(Permission.SECRETARIAT)
     def open_import(self, source: Path | str) -> None:
         """Open the participant import preview for a file or pasted text."""
         if self._detail is not None and self.can_import:
             self.result.hide()  # its undo link would refer to another person
             self.participant_actions.open_import(self._detail, source)
 
+    @needs(Permission.SECRETARIAT)
     def _edit(self, registration: RegistrationRow) -> None:
         if self._detail is not None:
             self.participant_actions.edit(self._detail, registration)
@@ -255,6 +259,7 @@ class EventCheckInPanel(QWidget):
         else:
             self._search(text)
 
+    @needs(Permission.SECRETARIAT)
     def _check_in_one_of(self, matches: Sequence[RegistrationRow]) -> None:
         if len(matches) == 1:
             self._check_in(matches[0])
@@ -328,6 +333,7 @@ class EventCheckInPanel(QWidget):
         self.field.selectAll()
         self._search(text)
 
+    @needs(Permission.SECRETARIAT)
     def _add_person(self, choice: ParticipantSuggestion) -> None:
         assert self._detail is not None
         if self.is_check_in and (registration := self._find_registration(choice)):
@@ -345,6 +351,7 @@ class EventCheckInPanel(QWidget):
             is_here=self.is_check_in,
         )
 
+    @needs(Permission.SECRETARIAT)
     def _add_guest(self, name: str, organisation: str) -> None:
         assert self._detail is not None
         self._consume_input()
@@ -365,6 +372,7 @@ class EventCheckInPanel(QWidget):
             self.field.selectAll()
         self.field.setFocus()
 
+    @needs(Permission.SECRETARIAT)
     def _check_in(self, registration: RegistrationRow) -> None:
         self._consume_input()
         text = self._sent.strip() or registration.name
@@ -381,6 +389,7 @@ class EventCheckInPanel(QWidget):
         else:
             self._check_in(registration)
 
+    @needs(Permission.SECRETARIAT)
     def _withdraw(self, rows: Sequence[RegistrationRow]) -> None:
         if rows:
             self.controller.withdraw(rows[0])

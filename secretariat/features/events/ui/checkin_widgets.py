@@ -10,6 +10,7 @@ from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QApplication, QFrame, QLineEdit, QMenu, QWidget
 
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.features.events.rows import ParticipantSuggestion, RegistrationRow
 from secretariat.features.events.rules import RegistrationState
 from secretariat.features.events.rules.participant_import.participant_line import is_participant_list
@@ -17,6 +18,7 @@ from secretariat.features.events.ui.participant_actions import ParticipantMenuEn
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.icons import icon
+from secretariat.ui.permissions import get_permission, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
@@ -103,6 +105,7 @@ class CheckInResultBanner(QFrame):
         self.next.setText(next_text)
         self.next.setVisible(bool(next_text))
         self._next = on_next
+        restrict(get_permission(on_next), self.next)
         self.setAccessibleName(f"{text}. {detail}" if detail else text)
         self.show()
 
@@ -111,7 +114,7 @@ class CheckInResultBanner(QFrame):
             self._next()
 
 
-def create_checkin_menu(panel: QWidget) -> QMenu:
+def create_checkin_menu(panel: QWidget) -> PlainMenu:
     """Create an empty popup menu that is deleted when it closes."""
     menu = PlainMenu(panel)
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
@@ -132,7 +135,7 @@ def build_participant_menu(
     is_here = registration.state is RegistrationState.PRESENT
     if toggle is not None:
         toggle_text = _("Withdraw the check-in") if is_here else _("Check in")
-        menu.addAction(toggle_text).triggered.connect(lambda _checked=False: toggle(registration))
+        menu.addAction(toggle_text, lambda: toggle(registration), needs=Permission.SECRETARIAT)
     marks = (
         (RegistrationState.CONFIRMED, _("Confirm")),
         (RegistrationState.EXCUSED, _("Mark as excused")),
@@ -141,13 +144,13 @@ def build_participant_menu(
     )
     for state, text in marks:
         if state is not registration.state and not (is_here and state is not RegistrationState.ABSENT):
-            menu.addAction(text).triggered.connect(lambda _checked=False, state=state: mark(registration, state))
+            menu.addAction(text, partial(mark, registration, state), needs=Permission.SECRETARIAT)
     menu.addSeparator()
     for text, _picture, call in extra_actions:
-        menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+        menu.addAction(text, call)
     if registration.state is not RegistrationState.CANCELLED:
         menu.addSeparator()
-        menu.addAction(_("Withdraw the registration")).triggered.connect(lambda _checked=False: withdraw(registration))
+        menu.addAction(_("Withdraw the registration"), lambda: withdraw(registration), needs=Permission.SECRETARIAT)
     return menu
 
 

@@ -9,6 +9,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.features.events.routes import WriteToParticipantsRoute
 from secretariat.features.events.rows import EventDetail, EventRow
 from secretariat.features.events.rules import EventKind, EventState, EventStatus, RegistrationState
@@ -21,6 +22,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -49,9 +51,10 @@ def open_badges(parent: QWidget, context: UiContext, detail: EventDetail | None)
 def can_tick_attendance(context: UiContext, event: EventRow) -> bool:
     """Return whether attendance can be ticked: from the day of an event that was not called off."""
     is_called_off = event.state in (EventState.CANCELLED, EventState.POSTPONED)
-    return event.starts_on <= context.today() and not is_called_off and not context.opened.store.is_read_only
+    return event.starts_on <= context.today() and not is_called_off
 
 
+@needs(Permission.SECRETARIAT)
 def open_attendance(parent: QWidget, context: UiContext, detail: EventDetail | None) -> None:
     """Load the members, then open the dialog in which those who came to an event are ticked."""
     from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
@@ -95,7 +98,9 @@ class EventPanel(SidePanel):
         self.detail: EventDetail | None = None
         self._kind = Pill()
         self._state = Pill()
-        self.edit = icon_button("edit", _("Edit the event"), on=self.edit_requested.emit, key="F2")
+        self.edit = icon_button(
+            "edit", _("Edit the event"), on=self.edit_requested.emit, key="F2", needs=Permission.SECRETARIAT
+        )
         self.more = icon_button("more", _("More actions"), on=self._open_more)
         self.set_head(4, self._kind, self._state, None, self.edit, self.more)
         self._title = label("", "title", wrap=True)
@@ -136,7 +141,7 @@ class EventPanel(SidePanel):
 
     def _build_book_link(self, text: str, new: CategoryKind | None = None) -> QPushButton:
         link = button(text, "link", compact=True, on=lambda: open_event_transactions(self._context, self.detail, new))
-        link.setEnabled(new is None or not self._context.opened.store.is_read_only)
+        restrict(None if new is None else Permission.MONEY, link)
         return link
 
     def _build_body(self) -> None:
@@ -164,6 +169,7 @@ class EventPanel(SidePanel):
             "primary",
             icon="check",
             on=lambda: open_attendance(self, self._context, self.detail),
+            needs=Permission.SECRETARIAT,
         )
         self._tick_row = wrap_layout(row((self.tick, 1), margins=(16, 0, 16, 10)))
         self._tick_row.hide()
@@ -221,6 +227,7 @@ class EventPanel(SidePanel):
             return False
         return day < self.detail.row.starts_on.replace(day=1) or day.replace(day=1) > self.detail.row.ends_on
 
+    @needs(Permission.COMMON)
     def _write_to_participants(self) -> None:
         """Open the composer with the message now due to the participants."""
         if self.detail is not None:

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.features.events.commands import PostponeEvent
 from secretariat.features.events.rows import EventDetail
 from secretariat.features.events.rules import CLUB_KINDS, EventGroup, EventState, EventStatus
@@ -30,6 +31,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon
 from secretariat.ui.list_export import ExportableList, ExtraExportFormat, export_list_to_file
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 
@@ -60,30 +62,28 @@ class EventActions(QObject):
             _("Half-days and attendance…"): _("attestation of attendance half-days trainees"),
         }
 
-        def add_action(text: str, icon_name: str, call: Callable[[], object]) -> None:
-            action = menu.addAction(icon(icon_name), text)
-            action.setData(keywords.get(text))
-            action.triggered.connect(lambda _checked=False: call())
+        def add_action(text: str, icon_name: str, call: Callable[[], object], needs: Permission | None = None) -> None:
+            menu.addAction(icon(icon_name), text, call, needs=needs).setData(keywords.get(text))
 
-        add_action(_("Edit"), "edit", edit)
-        add_action(_("Duplicate…"), "copy", lambda: self.repeat_requested.emit([event.id]))
+        add_action(_("Edit"), "edit", edit, Permission.SECRETARIAT)
+        add_action(_("Duplicate…"), "copy", lambda: self.repeat_requested.emit([event.id]), Permission.SECRETARIAT)
         for group in (group for group in groups if group.id == event.body_id):
             add_action(_("Page of “{name}”", name=group.name), "people", partial(self._context.go_to, group.route))
         if event.state is EventState.DRAFT:
-            add_action(_("Open registrations"), "check", lambda: self._run_on_event(app.events.open_event, detail))
+            add_action(_("Open registrations"), "check", partial(self._run_on_event, app.events.open_event, detail))
         elif event.state in (EventState.CANCELLED, EventState.POSTPONED):
-            add_action(_("Restore the event"), "refresh", lambda: self._run_on_event(app.events.open_event, detail))
+            add_action(_("Restore the event"), "refresh", partial(self._run_on_event, app.events.open_event, detail))
         elif event.state is EventState.CLOSED:
-            add_action(_("Reopen registrations"), "check", lambda: self._run_on_event(app.events.open_event, detail))
+            add_action(_("Reopen registrations"), "check", partial(self._run_on_event, app.events.open_event, detail))
         elif event.status is not EventStatus.HELD:
             add_action(
-                _("Close registrations"), "lock", lambda: self._run_on_event(app.events.close_registrations, detail)
+                _("Close registrations"), "lock", partial(self._run_on_event, app.events.close_registrations, detail)
             )
         if event.status not in (EventStatus.HELD, EventStatus.CANCELLED, EventStatus.POSTPONED):
-            add_action(_("Postpone without a date"), "pause", lambda: self._postpone(detail))
+            add_action(_("Postpone without a date"), "pause", partial(self._postpone, detail))
         menu.addSeparator()
         if can_tick_attendance(self._context, event):
-            add_action(_("Tick who was present…"), "check", lambda: open_attendance(self._page, self._context, detail))
+            add_action(_("Tick who was present…"), "check", partial(open_attendance, self._page, self._context, detail))
         for entry in self.participant_actions.iter_event_actions(detail):
             add_action(*entry)
         add_action(_("Badges…"), "card", lambda: open_badges(self._page, self._context, detail))
@@ -97,27 +97,31 @@ class EventActions(QObject):
             add_action(*entry)
         menu.addSeparator()
         if event.state is not EventState.CANCELLED:
-            add_action(_("Cancel the event"), "x", lambda: self.cancel([event.id]))
+            add_action(_("Cancel the event"), "x", partial(self.cancel, [event.id]))
         if not detail.registrations:
-            add_action(_("Delete the event"), "trash", lambda: self._run_on_event(app.events.delete_event, detail))
+            add_action(_("Delete the event"), "trash", partial(self._run_on_event, app.events.delete_event, detail))
         return menu
 
     def add_bulk_actions(
-        self, menu: QMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[EventOrganiser]
+        self, menu: PlainMenu, entries: Sequence[EventCalendarEntry], groups: Sequence[EventOrganiser]
     ) -> None:
         """Add the actions for several selected entries to a menu, ignoring meetings."""
         events, ids = self._app.events, [entry.record_id for entry in entries if entry.is_event]
 
-        def add_action(target_menu: QMenu, text: str, call: Callable[[], None]) -> None:
-            target_menu.addAction(text, lambda: act(self._context, lambda _progress: call()))
+        def add_action(target_menu: PlainMenu, text: str, call: Callable[[], None]) -> None:
+            target_menu.addAction(
+                text, lambda: act(self._context, lambda _progress: call()), needs=Permission.SECRETARIAT
+            )
 
         if not ids:
             return
-        menu.addAction(icon("copy"), _("Duplicate…"), lambda: self.repeat_requested.emit(ids))
+        menu.addAction(
+            icon("copy"), _("Duplicate…"), lambda: self.repeat_requested.emit(ids), needs=Permission.SECRETARIAT
+        )
         add_action(menu, _("Open registrations"), partial(events.open_events, ids))
         if groups:
             choice = PlainMenu(_("Club or commission"), menu)
-            menu.addMenu(choice)
+            restrict(Permission.SECRETARIAT, menu.addMenu(choice))
             for body_id, name in (*((group.id, group.name) for group in groups), (None, pgettext("body", "None"))):
                 add_action(choice, name, partial(events.assign_events_to_committee, ids, body_id))
         menu.addSeparator()
@@ -127,14 +131,17 @@ class EventActions(QObject):
         ):
             add_action(menu, text, partial(call, ids))
 
+    @needs(Permission.SECRETARIAT)
     def cancel(self, event_ids: Sequence[int]) -> None:
         """Cancel events; they keep their registrations."""
         events, (first, *others) = self._app.events, event_ids
         act(self._context, lambda _progress: events.cancel_events(event_ids) if others else events.cancel_event(first))
 
+    @needs(Permission.SECRETARIAT)
     def _run_on_event(self, call: Callable[[int, int | None], None], detail: EventDetail) -> None:
         act(self._context, lambda _progress: call(detail.row.id, detail.row.version))
 
+    @needs(Permission.SECRETARIAT)
     def _postpone(self, detail: EventDetail) -> None:
         app = self._app
         command = PostponeEvent(event_id=detail.row.id, version=detail.row.version)

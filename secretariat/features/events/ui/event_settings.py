@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.events.commands import SaveEventKind
 from secretariat.features.events.rows import EventKindRow
 from secretariat.features.events.rules import EventGroup
@@ -25,6 +26,8 @@ if TYPE_CHECKING:
 
 class EventsSection(SettingsSection):
     """Edit the kinds of event; each card has its own Save button."""
+
+    permission = Permission.SECRETARIAT
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(context, _("Events"))

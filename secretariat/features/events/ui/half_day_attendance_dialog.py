@@ -16,6 +16,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_day_month, format_time_range, format_weekday
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.features.events.commands import SaveHalfDay
 from secretariat.features.events.documents import last_name_sort_key
 from secretariat.features.events.documents.certificates import format_total_duration
@@ -30,6 +31,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
@@ -250,9 +252,10 @@ class HalfDaysDialog(ModalDialog):
         super().__init__(page, _("Half-days and attendance"), size=QSize(940, 620))
         self._page, self.context, self._event_id = page, page.context, event_id
         self._service = self.context.opened.attendance
-        self._is_writable = not self.context.opened.store.is_read_only
         self.grid, self.problems = PresenceGrid(), FormErrorSummary()
-        self.add = button(_("Add a half-day…"), icon="plus", on=lambda: self._edit(None), compact=True)
+        self.add = button(
+            _("Add a half-day…"), icon="plus", on=lambda: self._edit(None), compact=True, needs=Permission.SECRETARIAT
+        )
         self.change = button(_("Change its hours…"), icon="edit", on=self._change, compact=True)
         self.remove = button(_("Remove it"), icon="trash", on=self._remove, compact=True)
         self.hint = label(_("Space ticks who signed."), "small")
@@ -286,10 +289,10 @@ class HalfDaysDialog(ModalDialog):
 
     def _update_buttons(self) -> None:
         """Enable the buttons according to the half-day of the current cell."""
-        self.add.setEnabled(self._is_writable and self.grid.presences.detail is not None)
+        self.add.setEnabled(self.grid.presences.detail is not None)
         for control in (self.change, self.remove):
-            control.setEnabled(self._is_writable and self._get_current_half_day() is not None)
-        self.hint.setVisible(self._is_writable)
+            control.setEnabled(self._get_current_half_day() is not None)
+        self.hint.setVisible(self.context.can_write(Permission.SECRETARIAT))
 
     def _get_current_half_day(self) -> HalfDayHours | None:
         return self.grid.presences.get_half_day(self.grid.currentIndex())
@@ -306,17 +309,20 @@ class HalfDaysDialog(ModalDialog):
         (people, half_days), is_present = model.get_cell_scope(index), not model.is_ticked(index)
         if not people:
             self.problems.show_message(_("Nobody has registered yet."))
-        elif self._is_writable:
+        elif self.context.check_permission(Permission.SECRETARIAT):
             self._run(lambda: self._service.record_attendance(self._event_id, people, half_days, is_present=is_present))
 
+    @needs(Permission.SECRETARIAT)
     def _remove(self) -> None:
         if (hours := self._get_current_half_day()) is not None:
             self._run(lambda: self._service.remove_half_day(self._event_id, hours))
 
+    @needs(Permission.SECRETARIAT)
     def _change(self) -> None:
         if (hours := self._get_current_half_day()) is not None:
             self._edit(hours)
 
+    @needs(Permission.SECRETARIAT)
     def _edit(self, hours: HalfDayHours | None) -> None:
         if (detail := self.grid.presences.detail) is not None:
             self.problems.hide()

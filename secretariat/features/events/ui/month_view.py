@@ -26,6 +26,7 @@ from PySide6.QtWidgets import QSizePolicy, QStackedWidget, QToolTip, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months, clamp_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.events.ui.calendar_entries import group_entries_by_date, shorten_similar_titles
 from secretariat.features.events.ui.event_and_participant_columns import build_event_columns
 from secretariat.features.events.ui.shared import event_text
@@ -500,7 +501,7 @@ class EventViewSwitcher(QStackedWidget):
             self._empty.set_texts(_("No event this month"), _("Look at another month, or create one."))
         else:
             self._empty.set_texts(_("No event yet"), _("Create the first one: it appears in the month and here."))
-        create = button(_("New event"), icon="plus", on=self.create_requested.emit)
+        create = button(_("New event"), icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT)
         remove = button(_("Remove the filter"), icon="x", on=self.all_requested.emit)
         self._empty.set_actions([remove, create] if family else [create])
 

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute, Route
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.events.commands import CreateEvent, EditEvent
@@ -41,6 +42,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import column, make_stack
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
@@ -136,10 +138,12 @@ class EventsPage(Page, ScanHandler):
             check_in.controller.identify(code)
         return is_open
 
+    @needs(Permission.SECRETARIAT)
     def new_record(self) -> None:
         """Open the form of a new event on the selected date."""
         self._create_on(self.month.day)
 
+    @needs(Permission.SECRETARIAT)
     def edit_record(self) -> None:
         """Open the form of the event shown in the side panel."""
         detail = self.panel.detail
@@ -147,6 +151,7 @@ class EventsPage(Page, ScanHandler):
             self.editor.open_existing(detail, self._loaded)
             self._show_right(self.editor)
 
+    @needs(Permission.SECRETARIAT)
     def repeat_record(self) -> None:
         """Open the dialog that duplicates the selected rows, or else the displayed event."""
         self.live.call_when_loaded(lambda: self._repeat(self._get_selected_ids()))
@@ -402,6 +407,7 @@ class EventsPage(Page, ScanHandler):
         self._right.addWidget(editor)
         return editor
 
+    @needs(Permission.SECRETARIAT)
     def _create_on(self, day: date, body_id: int | None = None) -> None:
         if self._loaded is not None:
             self.editor.open_new(self._loaded, day, body_id)
@@ -434,6 +440,7 @@ class EventsPage(Page, ScanHandler):
 
     # Actions
 
+    @needs(Permission.SECRETARIAT)
     def _remove(self, entries: Sequence[EventCalendarEntry]) -> None:
         """Handle the Delete key by cancelling the events, which keeps their registrations."""
         events = [entry for entry in entries if entry.is_event and entry.state.tone != "bad"]
@@ -445,6 +452,7 @@ class EventsPage(Page, ScanHandler):
         selected = [entry.record_id for entry in rows if entry.is_event]
         return selected or ([] if self._selected_event_id is None else [self._selected_event_id])
 
+    @needs(Permission.SECRETARIAT)
     def _repeat(self, event_ids: Sequence[int]) -> None:
         if self._loaded is None:
             return

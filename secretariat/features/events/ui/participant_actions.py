@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.features.dues.routes import SendReceivableReceiptsRoute, SendReceivableRemindersRoute
 from secretariat.features.events.rows import EventDetail, RegistrationRow
 from secretariat.features.events.rules import CHARGED_STATES, OCCUPYING_STATES, EventState, EventStatus
@@ -30,6 +31,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs, with_permission
 from secretariat.ui.widgets.table_column import TableColumn
 
 
@@ -128,17 +130,15 @@ class ParticipantActions(QObject):
         assert widget is not None
         return widget
 
-    @property
-    def may_record(self) -> bool:
-        return not self._context.opened.store.is_read_only
-
     def iter_event_actions(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
         """Yield the entries of an event's menu that concern its participants."""
-        if self.may_record and detail.row.state is not EventState.CANCELLED:
+        if detail.row.state is not EventState.CANCELLED:
             yield (
                 _("Paste participants…"),
                 "people",
-                lambda: self.open_import(detail, QGuiApplication.clipboard().text()),
+                with_permission(
+                    Permission.SECRETARIAT, lambda: self.open_import(detail, QGuiApplication.clipboard().text())
+                ),
             )
             yield _("Import participants…"), "upload", partial(self._choose_file, detail)
             yield _("Tariffs and options…"), "euro", partial(self.edit_ticket_types, detail)
@@ -154,11 +154,17 @@ class ParticipantActions(QObject):
         if "bookkeeping" in self._context.features:
             open_book = partial(open_event_transactions, self._context, detail)
             yield _("See the income and expenses"), "list", open_book
-            if self.may_record:
-                yield _("Add an income…"), "plus", partial(open_book, CategoryKind.INCOME)
-                yield _("Add an expense…"), "plus", partial(open_book, CategoryKind.EXPENSE)
-        if self.may_record:
-            yield from self._iter_letter_actions(detail, detail.registrations)
+            yield (
+                _("Add an income…"),
+                "plus",
+                with_permission(Permission.MONEY, partial(open_book, CategoryKind.INCOME)),
+            )
+            yield (
+                _("Add an expense…"),
+                "plus",
+                with_permission(Permission.MONEY, partial(open_book, CategoryKind.EXPENSE)),
+            )
+        yield from self._iter_letter_actions(detail, detail.registrations)
 
     def _iter_letter_actions(
         self, detail: EventDetail, rows: Sequence[RegistrationRow]
@@ -177,9 +183,7 @@ class ParticipantActions(QObject):
             yield text, "mail", partial(go_to, SendReceivableRemindersRoute(unpaid))
 
     def iter_registration_actions(self, detail: EventDetail, row: RegistrationRow) -> Iterator[ParticipantMenuEntry]:
-        """Yield the menu entries that edit one registration or its payments; none if read-only."""
-        if not self.may_record:
-            return
+        """Yield the menu entries that edit one registration or its payments."""
         tickets = self._context.opened.tickets
         yield _("Edit the registration…"), "edit", partial(self.edit, detail, row)
         if row.left > 0 or (row.state not in CHARGED_STATES and row.price > row.paid):
@@ -202,25 +206,28 @@ class ParticipantActions(QObject):
                 )
                 yield text, "trash", partial(self._run, tickets.delete_payment, payment.id)
 
+    @needs(Permission.SECRETARIAT)
     def open_import(self, detail: EventDetail, source: Path | str) -> None:
         """Open the participant import preview for a file or pasted text."""
         from secretariat.features.events.ui.participant_import.dialog import ParticipantImportDialog
 
         ParticipantImportDialog(self._owner, self._context, detail.row.id, source).begin()
 
+    @needs(Permission.SECRETARIAT)
     def edit(self, detail: EventDetail, row: RegistrationRow) -> None:
         """Open the form of a registration."""
         from secretariat.features.events.ui.registration_and_ticket_forms import open_registration_form
 
-        if self.may_record:
-            open_registration_form(self._page, detail, row)
+        open_registration_form(self._page, detail, row)
 
+    @needs(Permission.MONEY)
     def record_payment(self, detail: EventDetail, row: RegistrationRow, *, is_refund: bool = False) -> None:
         """Open the form that records a ticket payment or refund."""
         from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_payment_form
 
         open_ticket_payment_form(self._page, detail, row, is_refund=is_refund)
 
+    @needs(Permission.SECRETARIAT)
     def edit_ticket_types(self, detail: EventDetail) -> None:
         """Open the form of an event's tariffs and options."""
         from secretariat.features.events.ui.registration_and_ticket_forms import open_ticket_types_form
@@ -228,9 +235,11 @@ class ParticipantActions(QObject):
         tickets, show = self._context.opened.tickets, partial(open_ticket_types_form, self._page, detail)
         act(self._context, lambda _progress: tickets.late_pay_as_guests(), on_done=show, owner=self)
 
+    @needs(Permission.MONEY)
     def _run(self, call: Callable[[int], None], id_: int) -> None:
         act(self._context, lambda _progress: call(id_))
 
+    @needs(Permission.SECRETARIAT)
     def _choose_file(self, detail: EventDetail) -> None:
         kinds = (
             (_("Lists of participants"), " ".join(f"*{suffix}" for suffix in PARTICIPANT_FILE_SUFFIXES)),

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.events.rows import YearCounts
 from secretariat.features.events.ui.shared import event_text
@@ -60,14 +61,25 @@ class EventsBar(Toolbar):
         self.search.setFixedWidth(220)
         self.search.hide()
         self.year = label("", "small")
-        self.new = button(_("New event"), "primary", icon="plus", on=self.create_requested.emit)
+        self.new = button(
+            _("New event"), "primary", icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT
+        )
         self.add_left(self.previous, self.month, self.next, 4, self.today, self.span, 10, self.chips, self.family)
         self.add_left(self.search)
         self.repeat = icon_button(
-            "copy", _("Duplicate…"), on=self.repeat_requested.emit, kind="secondary", key="Ctrl+D"
+            "copy",
+            _("Duplicate…"),
+            on=self.repeat_requested.emit,
+            kind="secondary",
+            key="Ctrl+D",
+            needs=Permission.SECRETARIAT,
         )
         self.repeat_with_text = button(
-            _("Duplicate…"), icon="copy", on=self.repeat_requested.emit, tip=self.repeat.toolTip()
+            _("Duplicate…"),
+            icon="copy",
+            on=self.repeat_requested.emit,
+            tip=self.repeat.toolTip(),
+            needs=Permission.SECRETARIAT,
         )
         self.repeat_with_text.hide()
         self.add_right(self.year, self.repeat, self.repeat_with_text, self.new)

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QPushButton, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.evoting import VOTE_FILE_EXTENSIONS
 from secretariat.features.evoting.commands import ImportOnlineVotes
@@ -38,6 +39,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -111,7 +113,9 @@ class EvotingDialog(ModalDialog):
         self.import_view.file_requested.connect(self.choose_file)
         self.import_view.cards_requested.connect(self._show_cards)
         self.import_view.ready.connect(self.main.setFocus)
-        FileDropFilter(self, self.read_files, lambda: not self._app.store.is_read_only, extensions=("",))
+        FileDropFilter(
+            self, self.read_files, lambda: self._app.store.can_write(Permission.SECRETARIAT), extensions=("",)
+        )
         self._live = LiveQuery(self, context)
         self._refresh()
         act(
@@ -135,7 +139,7 @@ class EvotingDialog(ModalDialog):
 
     def _create_resolutions(self, _progress: Progress) -> None:
         """Create the resolutions of voted agenda items, as opening the meeting does."""
-        if not self._app.store.is_read_only:
+        if self._app.store.can_write(Permission.SECRETARIAT):
             with suppress(UserError):
                 self._app.voting.create_resolutions_from_agenda(self._meeting_id)
 
@@ -183,7 +187,7 @@ class EvotingDialog(ModalDialog):
         is_over = import_context is not None and {poll.blocked_reason for poll in import_context.polls} == {
             VOTE_OVER_REASON
         }
-        can_import = import_context is not None and not is_over and not self._app.store.is_read_only
+        can_import = import_context is not None and not is_over and self._app.store.can_write(Permission.SECRETARIAT)
         if is_over:
             self.empty.set_texts(_("These votes are over"), _("Nothing is taken in any more."))
         else:
@@ -255,6 +259,7 @@ class EvotingDialog(ModalDialog):
 
     # Files
 
+    @needs(Permission.SECRETARIAT)
     def choose_file(self) -> None:
         """Ask for a vote file and read it."""
         kinds = [(_("Files of votes"), " ".join(f"*{extension}" for extension in VOTE_FILE_EXTENSIONS))]

@@ -10,6 +10,7 @@ from functools import partial
 from PySide6.QtCore import Signal
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.evoting.rules.ballot_parsing_and_validity import (
     SET_ASIDE,
     UNRESOLVED_BALLOT_STATUSES,
@@ -76,7 +77,9 @@ class VoteImportView(EvotingSplitView):
         )
         self.filter = with_accessible_name(ComboField(), _("Lines shown"), min_width=150)
         self.unread = button("", "link", icon="columns", compact=True, on=self._toggle_unread)
-        self.other = button(_("Another file"), icon="upload", compact=True, on=self.file_requested.emit)
+        self.other = button(
+            _("Another file"), icon="upload", compact=True, on=self.file_requested.emit, needs=Permission.SECRETARIAT
+        )
         self.chips = ChipBar(wraps=True)
         for key, (title, _statuses) in evoting_text.FILTERS.items():
             self.chips.add_state(key, _(title))

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QBoxLayout
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.features.finance.routes import TransactionsRoute
@@ -36,6 +37,7 @@ from secretariat.ui.kit.record_inspector import RecordSummary
 from secretariat.ui.kit.side_panel_form import SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, set_shown, wrap_layout
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
@@ -49,6 +51,7 @@ R = TypeVar("R", bound=ListedRow)
 class _BookList(ListPage[R]):
     """Show one part of the ``book``, which the page loads once for its three lists."""
 
+    permission = Permission.MONEY
     new_label = N_("Gift")
     empty_icon = "euro"
     book: GiftBook | None = None
@@ -93,7 +96,7 @@ class _BookList(ListPage[R]):
             form = forms.build_tax_receipt_form(self.context, donor, gift, is_yearly=is_yearly)
             self.show_form(form, self.service.issue_receipt, self.send_receipts)
 
-        return [(_("Issue the receipt…"), open_form, self.can_write)]
+        return [(_("Issue the receipt…"), open_form, self.permission)]
 
     def list_receipt_actions(self, receipt: TaxReceiptRow) -> list[MenuItem]:
         def cancel() -> None:
@@ -102,12 +105,12 @@ class _BookList(ListPage[R]):
         write, number = partial(self.service.write_receipt, receipt.id), receipt.number
         preview = partial(preview_print, self.context, self, write, title=number, file_name=f"{number}.pdf")
         printing: MenuItem = (_("Print…"), preview, True)
-        cancelling: MenuItem = (_("Cancel the receipt…"), cancel, self.can_write)
+        cancelling: MenuItem = (_("Cancel the receipt…"), cancel, self.permission)
         if receipt.cancelled_on is not None:
             return [printing]
         if receipt.must_be_cancelled:
             return [cancelling]
-        return [(_("Send the receipt"), partial(self.send_receipts, receipt.id), self.can_write), printing, cancelling]
+        return [(_("Send the receipt"), partial(self.send_receipts, receipt.id), self.permission), printing, cancelling]
 
 
 class GiftList(_BookList[GiftRow]):
@@ -267,8 +270,6 @@ class GiftsPage(ListGroupPage):
         layout.insertWidget(1, self._banner)
         self.toolbar.add_left(self.year)
         self.toolbar.add_left(self.issue_button)
-        for action in (self.issue_button, self.enable_button, self.declared_button, self.settings_button):
-            action.setEnabled(self.gifts.can_write)
         self._update_banner()
         self.live = LiveQuery(self, context)
         self._load(None)
@@ -329,12 +330,14 @@ class GiftsPage(ListGroupPage):
             self._load(saved[1])
         self.gifts.select_row(saved[0])
 
+    @needs(Permission.MONEY)
     def edit_entitlement(self) -> None:
         if self.book is not None and self.book.entitlement is not None:
             self._show_list("receipts")
             form = forms.build_entitlement_form(self.context, self.book.entitlement)
             self.receipts.show_form(form, self.receipts.service.save_entitlement)
 
+    @needs(Permission.MONEY)
     def issue_yearly_receipts(self) -> None:
         if self.book is not None:
             self._show_list("donors")
@@ -344,6 +347,7 @@ class GiftsPage(ListGroupPage):
                 lambda ids: self.donors.send_receipts(*ids),
             )
 
+    @needs(Permission.MONEY)
     def _mark_declared(self) -> None:
         mark, year = self.receipts.service.mark_declared, self.year.value()
         act(self.context, lambda _progress: mark(year), owner=self)

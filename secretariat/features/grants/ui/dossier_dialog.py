@@ -15,6 +15,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_file_size, format_long_date, format_short_date
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.documents import build_dossier_file_name
 from secretariat.features.grants.rows import DossierDocumentRow, DossierFile, GrantDetail, GrantDossier, GrantFileRow
@@ -41,6 +42,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, icon_button, label, make_stack, row
@@ -120,7 +122,7 @@ class GrantFilesDialog(ModalDialog):
 
     def __init__(self, parent: QWidget, context: UiContext, detail: GrantDetail) -> None:
         super().__init__(parent, _("Files of the subsidy"), detail.row.title, size=QSize(820, 480))
-        self._context, self._detail, can_write = context, detail, not context.opened.store.is_read_only
+        self._context, self._detail = context, detail
         self.model = RowTableModel(
             [
                 TableColumn(key="name", title=lambda: _("Name"), kind="strong", stretch=1, width=240),
@@ -139,17 +141,18 @@ class GrantFilesDialog(ModalDialog):
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.body.addWidget(label(_("Files may be dropped here, many at once."), "small"))
         self.body.addWidget(self.problem)
-        self.attach_button = button(_("Add a paper"), icon="plus", on=lambda: self._ask_document_kind(()))
+        self.attach_button = button(
+            _("Add a paper"), icon="plus", on=lambda: self._ask_document_kind(()), needs=Permission.MONEY
+        )
         self.remove_button = button(_("Take it off"), "danger", icon="trash", on=self._remove)
         for index, footer_button in enumerate((self.attach_button, self.remove_button)):
             self.footer.insertWidget(index, footer_button)
-        self.attach_button.setEnabled(can_write)
         self.open_button = self.add_button(_("Open"), on=self._open)
         self.add_button(_("Close"), on=self.accept)
         self.table.activated_row.connect(self._open)
         self.table.remove_requested.connect(self._remove)
         self.table.current_changed.connect(self._update_buttons)
-        FileDropOverlay(self, lambda: detail.row.title if can_write else "", self._ask_document_kind)
+        FileDropOverlay(self, lambda: detail.row.title, self._ask_document_kind)
         self._show(detail)
         (self.table if detail.files else self.attach_button).setFocus()
         LiveQuery(self, context, lambda app: app.service(GrantsService).detail(detail.row.id), self._show)
@@ -168,6 +171,7 @@ class GrantFilesDialog(ModalDialog):
         line = next((cost.label for cost in self._detail.costs if cost.id == file.expense_id), _(file.step.label))
         return f"{_(file.paper.label)} · {line}"
 
+    @needs(Permission.MONEY)
     def _ask_document_kind(self, paths: Sequence[Path]) -> None:
         show_document_kind_menu(
             self._context,
@@ -178,6 +182,7 @@ class GrantFilesDialog(ModalDialog):
             paths,
         )
 
+    @needs(Permission.MONEY)
     def _remove(self) -> None:
         if (file := self.table.current_row()) is not None and self.attach_button.isEnabled():
             service = self._context.opened.service(GrantsService)
@@ -226,7 +231,6 @@ class GrantDossierDialog(ModalDialog):
             dossier,
             document_kind,
         )
-        self._can_write = not context.opened.store.is_read_only
         self.files: Sequence[DossierFile] | None = None
         self._collected_for: GrantDossier | None = None
         self._collect_job: Job | None = None
@@ -235,7 +239,7 @@ class GrantDossierDialog(ModalDialog):
         self._last_saved: tuple[GrantDossier, str, int] | None = None
         self._file_index = 0  # among the files of the selected document
         self._build()
-        FileDropOverlay(self, lambda: grant.title if self._can_write else "", self._ask_file)
+        FileDropOverlay(self, lambda: grant.title, self._ask_file)
         self._show(dossier)
         LiveQuery(self, context, lambda app: app.service(GrantsService).dossier(grant.id, dossier.step), self._show)
         self.finished.connect(self._cancel_collection)
@@ -243,9 +247,8 @@ class GrantDossierDialog(ModalDialog):
     def _build(self) -> None:
         self.count, self.remark, self.problem = label("", "sub"), label("", "small", wrap=True), ResultStrip("bad")
         self.add_document_button = button(
-            _("Add a paper"), "link", icon="plus", on=lambda: self._ask_file(()), compact=True
+            _("Add a paper"), "link", icon="plus", on=lambda: self._ask_file(()), compact=True, needs=Permission.MONEY
         )
-        self.add_document_button.setEnabled(self._can_write)
         self.table = CheckableTableView(
             RowTableModel(self._build_columns(), parent=self),
             lambda document: document.is_wanted,
@@ -408,7 +411,7 @@ class GrantDossierDialog(ModalDialog):
         self.size_label.setText(
             f"{length}, {format_file_size(sum(len(file.content) for file in files))}" if files else ""
         )
-        self.complete.setEnabled(self._can_write and dossier.detail.row.standing is not GrantStatus.SETTLED)
+        self.complete.setEnabled(dossier.detail.row.standing is not GrantStatus.SETTLED)
 
     def _get_selected_document(self) -> DossierDocumentRow:
         return next(
@@ -441,7 +444,7 @@ class GrantDossierDialog(ModalDialog):
         elif self.files is not None:
             message = _("No preview: it goes into the ZIP as it is.") if chosen.is_available else chosen.detail
             self.absent.set_texts(chosen.title, message[:1].upper() + message[1:])
-            self.supply.setVisible(self._can_write and not chosen.is_available)
+            self.supply.setVisible(not chosen.is_available)
 
     def _on_page_changed(self, page: int, count: int) -> None:
         readable = [file for file in self._get_files(self.document_kind) if file.preview_pdf]
@@ -465,7 +468,7 @@ class GrantDossierDialog(ModalDialog):
     def _set_required(self, documents: Sequence[DossierDocumentRow], is_wanted: bool) -> None:
         service, dossier = self._context.opened.service(GrantsService), self.dossier
         requirements = {document.kind: is_wanted for document in documents}
-        if self._can_write:
+        if self._context.check_permission(Permission.MONEY):
             act(
                 self._context,
                 lambda _progress: service.set_required_documents(dossier.detail.row.id, dossier.step, requirements),
@@ -473,6 +476,7 @@ class GrantDossierDialog(ModalDialog):
                 owner=self,
             )
 
+    @needs(Permission.MONEY)
     def _ask_file(self, paths: Sequence[Path]) -> None:
         show_document_kind_menu(
             self._context,
@@ -483,9 +487,11 @@ class GrantDossierDialog(ModalDialog):
             paths,
         )
 
+    @needs(Permission.MONEY)
     def _attach_missing_file(self) -> None:
         attach_grant_files(self._context, self, self.dossier.detail, self.dossier.step, self.document_kind)
 
+    @needs(Permission.MONEY)
     def _open_answers(self) -> None:
         (open_grant_narrative_form if self.document_kind is GrantDocumentKind.STORY else open_grant_answers_form)(
             self._page, self.dossier, self
@@ -538,8 +544,9 @@ class GrantDossierDialog(ModalDialog):
             message,
             pending_text if pending_count else _("Send it to the funder yourself."),
         )
-        self.sent_button.setVisible(self._can_write and not grant.step(self.dossier.step).done_on)
+        self.sent_button.setVisible(not grant.step(self.dossier.step).done_on)
 
+    @needs(Permission.MONEY)
     def _on_sent_clicked(self) -> None:
         self.accept()
         self._on_sent()

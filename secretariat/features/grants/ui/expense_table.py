@@ -13,9 +13,11 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.rows import GrantDetail, GrantExpenseRow, GrantStatementLine
 from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
 from secretariat.ui.widgets.inspector_items import draw_elided_text
@@ -133,13 +135,14 @@ class ActionBudgetCard(_AmountsCard):
     """Show the budget of a grant's action beside what it spent, by category."""
 
     def __init__(self, on_copy_last_year: Callable[[], object]) -> None:
-        carry_button = button("", "link", icon="copy", on=on_copy_last_year, compact=True)
+        carry_button = button("", "link", icon="copy", on=on_copy_last_year, compact=True, needs=Permission.MONEY)
         edit_button = button(_("Type the budget"), "link", icon="edit", on=self._request_edit, compact=True)
         super().__init__(
             _("Budget of the action"), _("Type what you plan to spend in each category."), carry_button, edit_button
         )
         self.carry_button, self.edit_button = carry_button, edit_button
 
+    @needs(Permission.MONEY)
     def _request_edit(self) -> None:
         self.edit_requested.emit(None)
 
@@ -163,12 +166,12 @@ class ActionBudgetCard(_AmountsCard):
             self._build_amount_column("kept", lambda: _("Spent in fact"), lambda line: line.kept, kind="strong"),
         ]
 
-    def show_detail(self, detail: GrantDetail, *, can_write: bool) -> None:
+    def show_detail(self, detail: GrantDetail, *, is_editable: bool) -> None:
         """Show the budget of a grant."""
         self._show_rows(detail, detail.lines, planned=detail.planned, kept=detail.actual_cost)
-        self.edit_button.setVisible(can_write)
+        self.edit_button.setVisible(is_editable)
         self.carry_button.setText(_("Take over {year}", year=str(detail.row.year_from - 1)))
-        self.carry_button.setVisible(can_write and detail.can_carry)
+        self.carry_button.setVisible(is_editable and detail.can_carry)
 
 
 def build_day_column() -> TableColumn:
@@ -186,8 +189,8 @@ class GrantExpensesCard(_AmountsCard):
     """Show the expenses charged to a grant's action; a click on a bar emits ``edit_requested`` too."""
 
     def __init__(self, on_add: Callable[[], object], on_import: Callable[[], object]) -> None:
-        add_button = button(_("Choose expenses"), "link", icon="plus", on=on_add, compact=True)
-        import_button = button(_("Import…"), "link", icon="upload", on=on_import, compact=True)
+        add_button = button(_("Choose expenses"), "link", icon="plus", on=on_add, compact=True, needs=Permission.MONEY)
+        import_button = button(_("Import…"), "link", icon="upload", on=on_import, compact=True, needs=Permission.MONEY)
         hint = _("Choose them among your transactions: nothing is typed twice.")
         super().__init__(_("Expenses of the action"), hint, import_button, add_button)
         self.add_button, self.import_button, self.legend = add_button, import_button, Legend()
@@ -246,7 +249,7 @@ class GrantExpensesCard(_AmountsCard):
         if self.model.columns[index.column()].key == "shares":
             self.edit_requested.emit(self.model.row_at(index.row()))
 
-    def show_detail(self, detail: GrantDetail, *, can_write: bool) -> None:
+    def show_detail(self, detail: GrantDetail, *, is_editable: bool) -> None:
         """Show the expenses of a grant."""
         names = {
             share.action_id: share.action for cost in detail.costs for share in cost.shares if share is not cost.own
@@ -260,8 +263,8 @@ class GrantExpensesCard(_AmountsCard):
         self.legend.set_parts(parts)
         self._show_rows(detail, detail.costs, kept=detail.actual_cost)
         self.legend.setVisible(len(parts) > 1)
-        self.add_button.setVisible(can_write)
-        self.import_button.setVisible(can_write)
+        self.add_button.setVisible(is_editable)
+        self.import_button.setVisible(is_editable)
 
 
 def format_shares(cost: GrantExpenseRow) -> str:

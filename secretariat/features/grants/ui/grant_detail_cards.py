@@ -9,6 +9,7 @@ from PySide6.QtCore import Signal
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.grants import text as grants_text
 from secretariat.features.grants.rows import DossierDocumentRow, GrantDetail, GrantDossier, GrantRow
 from secretariat.features.grants.rules import (
@@ -141,15 +142,15 @@ class GrantNarrativeCard(CardPanel):
     def __init__(self, edit: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=4)
         self.origin, self.text = label("", "small"), label("", wrap=True)
-        self.edit_button = button(_("Read it over"), "link", icon="edit", on=edit, compact=True)
+        self.edit_button = button(_("Read it over"), "link", icon="edit", on=edit, compact=True, needs=Permission.MONEY)
         self.add(row(label(_("Story of the action"), "sub"), self.origin, None, self.edit_button), self.text)
 
-    def show_dossier(self, dossier: GrantDossier, *, can_write: bool) -> None:
+    def show_dossier(self, dossier: GrantDossier, *, is_editable: bool) -> None:
         """Show the dossier's narrative, and say if it was proposed from the figures."""
         is_proposed = dossier.story and dossier.story != dossier.detail.answers.get(STORY_KEY)
         self.origin.setText(_("proposed from the figures") if is_proposed else "")
         self.text.setText(dossier.story or _("Say in a few lines what was done."))
-        self.edit_button.setVisible(can_write)
+        self.edit_button.setVisible(is_editable)
 
 
 class GrantDeadlineCard(CardPanel):
@@ -182,14 +183,14 @@ class GrantDossierCard(CardPanel):
     def __init__(self, on_sent: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=8)
         self.count, self.entries = label("", "small"), EntryList(spacing=8, line=WrappedEntryButton)
-        self.sent_button = button(_("Sent on…"), "link", icon="send", on=on_sent, compact=True)
+        self.sent_button = button(_("Sent on…"), "link", icon="send", on=on_sent, compact=True, needs=Permission.MONEY)
         self._documents: tuple[DossierDocumentRow, ...] = ()
         self.copy = label("", "small", wrap=True)
         self.add(
             row(label(_("The dossier"), "sub"), None, self.count), self.entries, self.copy, row(self.sent_button, None)
         )
 
-    def show_dossier(self, dossier: GrantDossier, *, can_write: bool) -> None:
+    def show_dossier(self, dossier: GrantDossier) -> None:
         """List the required documents with their readiness, or show the sending date once sent."""
         self._documents, connected_count = dossier.required_documents, len(self.entries.lines())
         ready = sum(document.readiness is DocumentReadiness.READY for document in self._documents)
@@ -215,7 +216,6 @@ class GrantDossierCard(CardPanel):
             part.setVisible(sent_on is None)
         text = _("Dossier sent on {day}", day=locale_formatting.format_date(sent_on)) if sent_on else _("Sent on…")
         self.sent_button.setText(text)
-        self.sent_button.setEnabled(can_write)
 
     def _on_entry_clicked(self, index: int, _checked: bool = False) -> None:
         self.chosen.emit(self._documents[index].kind)

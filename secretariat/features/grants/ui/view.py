@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QApplication, QFrame, QMenu, QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_money, format_short_date, join_details
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.core.text_normalization import search_key
 from secretariat.features.grants import text as grants_text
@@ -44,6 +45,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page, SearchInput
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -235,7 +237,7 @@ class GrantsView(Page):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.context, self._can_write = context, not context.opened.store.is_read_only
+        self.context = context
         self.overview: GrantsOverview | None = None
         self.dossier: GrantDossier | None = None
         self._selected_id: int | None = None
@@ -252,8 +254,7 @@ class GrantsView(Page):
         empty = make_centred_panel(EmptyState("folder", _("No subsidy yet"), hint, [self.first_grant_button]), "window")
         self._stack = make_stack(wrap_layout(row(self.list, (self._right, 1), spacing=0)), empty)
         self.setLayout(column(self._stack))
-        for create_button in (self.first_grant_button, self.list.create_button):
-            create_button.setEnabled(self._can_write)
+        restrict(Permission.MONEY, self.list.create_button)
         self.list.table.current_changed.connect(self._on_current_changed)
         self.list.table.activated_row.connect(self.open_selected)
         self.list.table.clicked.connect(self._enter_if_narrow)
@@ -267,9 +268,7 @@ class GrantsView(Page):
             QShortcut(
                 QKeySequence(keys), self, self.open_dossier, context=Qt.ShortcutContext.WidgetWithChildrenShortcut
             ).setAutoRepeat(False)
-        FileDropOverlay(
-            self.detail, lambda: self.row.title if self.row and self._can_write else "", self._on_files_dropped
-        )
+        FileDropOverlay(self.detail, lambda: self.row.title if self.row else "", self._on_files_dropped)
         self.live = LiveQuery(self, context, lambda app: app.service(GrantsService).overview(), self._show_overview)
         self.detail_query = LiveQuery(self, context)
 
@@ -410,13 +409,13 @@ class GrantsView(Page):
         for index, strip in enumerate(self.strips):
             strip.set_result(*(warnings[index] if index < len(warnings) else ("info", "")))
         self.renew_button.setText(_("Ask again for {year}", year=str(grant.year_to + 1)))
-        self.renew_button.setVisible(self._can_write and bool(grant.refusal))
-        self.budget.show_detail(detail, can_write=self._is_editable)
-        self.costs.show_detail(detail, can_write=self._is_editable)
+        self.renew_button.setVisible(bool(grant.refusal))
+        self.budget.show_detail(detail, is_editable=self._is_editable)
+        self.costs.show_detail(detail, is_editable=self._is_editable)
         self.payers.show_detail(detail)
-        self.story.show_dossier(dossier, can_write=self._is_editable)
+        self.story.show_dossier(dossier, is_editable=self._is_editable)
         self.deadline.show_detail(detail)
-        self.dossier_card.show_dossier(dossier, can_write=self._can_write)
+        self.dossier_card.show_dossier(dossier)
         self.payers.setVisible(not grant.refusal)
         self.story.setVisible(bool(grant.granted))
         self.deadline.setVisible(bool(grant.granted) and not grant.step(GrantStepKind.REPORT).done_on)
@@ -425,11 +424,11 @@ class GrantsView(Page):
 
     @property
     def _is_editable(self) -> bool:
-        return self._can_write and self.row is not None and self.row.standing is not GrantStatus.SETTLED
+        return self.row is not None and self.row.standing is not GrantStatus.SETTLED
 
     def _find_unlinked_income(self) -> GrantIncomeRow | None:
         """Return the latest unlinked income that could be a payment of this grant, or None."""
-        if (grant := self.row) is None or self.overview is None or not self._can_write:
+        if (grant := self.row) is None or self.overview is None:
             return None
         since = grant.step(GrantStepKind.DECISION).done_on or grant.today
         return next(
@@ -498,11 +497,13 @@ class GrantsView(Page):
             if widget.isVisible()
         ]
 
+    @needs(Permission.MONEY)
     def new_record(self) -> None:
-        """Open the form for a new grant, if the user may write."""
-        if self.overview is not None and self._can_write:
+        """Open the form for a new grant."""
+        if self.overview is not None:
             application_and_step_forms.open_grant_form(self, self.overview, None, self.show_grant)
 
+    @needs(Permission.MONEY)
     def edit_record(self) -> None:
         """Edit the budget or the selected expense if its table has focus, otherwise the grant."""
         if self.costs.table.hasFocus():
@@ -512,19 +513,23 @@ class GrantsView(Page):
         elif self.overview is not None and self._is_editable:
             application_and_step_forms.open_grant_form(self, self.overview, self.row, self.show_grant)
 
+    @needs(Permission.MONEY)
     def repeat_record(self) -> None:
         self._run_on_grant(lambda service, id_: service.renew_grant(id_), self.show_grant)
 
     # Actions
 
+    @needs(Permission.MONEY)
     def _run_on_grant(self, call: Callable[[Any, int], Any], on_done: Callable[[Any], object] | None = None) -> None:
-        if (grant := self.row) is not None and self._can_write:
+        if (grant := self.row) is not None:
             service = self.context.opened.service(GrantsService)
             act(self.context, lambda _progress: call(service, grant.id), on_done=on_done, owner=self)
 
+    @needs(Permission.MONEY)
     def _copy_last_year_budget(self) -> None:
         self._run_on_grant(lambda service, id_: service.copy_last_year_budget(id_))
 
+    @needs(Permission.MONEY)
     def import_expenses(self) -> None:
         """Ask for a spreadsheet and import its expenses into the selected grant."""
         kinds = [(_("Tables of expenses"), "*.xlsx *.ods *.csv")]
@@ -536,7 +541,7 @@ class GrantsView(Page):
         menu = PlainMenu(self)
         menu.aboutToHide.connect(menu.deleteLater)
         for text, call in actions:
-            menu.addAction(text).triggered.connect(lambda _checked=False, call=call: call())
+            menu.addAction(text, call)
         menu.popup(position)
         return menu
 
@@ -545,19 +550,18 @@ class GrantsView(Page):
             return
         party_id, actions = self.dossier.detail.party_id, []
         actions += [(_("Change the subsidy"), self.edit_record)] * self._is_editable
-        actions += [(self.renew_button.text(), self.repeat_record)] * self._can_write
+        actions += [(self.renew_button.text(), self.repeat_record)]
         actions += [(_("Record of the funder"), partial(self.context.go_to, MemberRoute(party_id or 0)))] * bool(
             party_id
         )
         actions.append((_("Export the list…"), self.export_rows))
-        actions += [
-            (_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_)))
-        ] * self._can_write
+        actions += [(_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_)))]
         self._show_menu(get_position_below(self.more), actions)
 
+    @needs(Permission.MONEY)
     def open_step(self, key: str) -> None:
         """Open the form of a grant step. If advances exist, first ask which one to open."""
-        if (grant := self.row) is None or not self._can_write:
+        if (grant := self.row) is None:
             return
         kind = GrantStepKind(key)
         if kind not in (GrantStepKind.REQUEST, GrantStepKind.DECISION, GrantStepKind.CONVENTION) and not grant.granted:
@@ -574,10 +578,12 @@ class GrantsView(Page):
             actions.append((_("Another advance…"), partial(self._open_instalment, GrantStepRow(kind=kind))))
             self._show_menu(get_position_below(self.steps) + QPoint(self.steps.width() // 2, 0), actions)
 
+    @needs(Permission.MONEY)
     def _open_instalment(self, step: GrantStepRow) -> None:
         if self.row is not None and self.dossier is not None and self.overview is not None:
             application_and_step_forms.open_grant_instalment_form(self, self.overview, self.dossier.detail, step)
 
+    @needs(Permission.MONEY)
     def _link_income(self) -> None:
         if (grant := self.row) is not None and (income := self._find_unlinked_income()) is not None:
             is_last = income.amount == grant.awaited or grant.current is GrantStepKind.BALANCE
@@ -595,11 +601,13 @@ class GrantsView(Page):
                 )
             )
 
+    @needs(Permission.MONEY)
     def open_sent_date_form(self) -> None:
         """Open the form that records when the dossier was sent, which alone completes the step."""
         if self.row is not None:
             application_and_step_forms.open_grant_step_form(self, self.row, self.row.dossier_step, is_sent=True)
 
+    @needs(Permission.MONEY)
     def edit_budget(self, _line: object = None) -> None:
         """Open the form of the action's budget. For a grant over several years, first ask for which."""
         if not (self._is_editable and self.dossier and self.overview) or QApplication.activeModalWidget():
@@ -614,6 +622,7 @@ class GrantsView(Page):
             actions = [(str(year), partial(open_form, year)) for year in range(grant.year_from, grant.year_to + 1)]
             self._show_menu(get_position_below(self.budget.edit_button), actions)
 
+    @needs(Permission.MONEY)
     def edit_expense(self, cost: GrantExpenseRow | None = None) -> None:
         """Open the shares of an expense, or else the choice of expenses; a double click opens only one form."""
         if self._is_editable and self.dossier and self.overview and not QApplication.activeModalWidget():
@@ -646,6 +655,7 @@ class GrantsView(Page):
         if self.dossier is not None:
             GrantFilesDialog(self, self.context, self.dossier.detail).open()
 
+    @needs(Permission.MONEY)
     def _on_files_dropped(self, paths: Sequence[Path]) -> None:
         if self.dossier is not None:
             show_document_kind_menu(

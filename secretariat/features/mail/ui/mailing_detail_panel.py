@@ -7,13 +7,14 @@ from functools import partial
 from typing import Any
 
 from PySide6.QtCore import QPoint, Qt, Signal
-from PySide6.QtWidgets import QApplication, QLineEdit, QMenu, QWidget
+from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
 from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.features.mail.rows import MailingRow, MessageRow
@@ -36,6 +37,7 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -69,9 +71,9 @@ def _open_uncertain_menu(anchor: QWidget, actions: MailingActions, messages: Seq
     menu, ids = PlainMenu(anchor), [message.id for message in messages]
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
     again = ngettext("It did not arrive: send it again", "They did not arrive: send them again", len(ids))
-    menu.addAction(again, lambda: actions.resend(messages))
+    menu.addAction(again, lambda: actions.resend(messages), needs=Permission.COMMON)
     arrived = ngettext("It arrived", "They arrived", len(ids))
-    menu.addAction(arrived, lambda: actions.mark_sent(messages[0].mailing_id, message_ids=ids))
+    menu.addAction(arrived, lambda: actions.mark_sent(messages[0].mailing_id, message_ids=ids), needs=Permission.COMMON)
     menu.popup(anchor.mapToGlobal(QPoint(0, anchor.height())))
 
 
@@ -97,7 +99,12 @@ class FailedDeliveryRow(QWidget):
         self.fix_button.setText(verbs.get(message.state, _("Correct")))
         sign = ThemedIcon(mailing_text.get_channel_icon(message), "warn" if is_deferred else "bad")
         self.by_post = button(
-            _("Send it by post"), "link", icon="printer", compact=True, on=lambda: actions.send_by_post(message)
+            _("Send it by post"),
+            "link",
+            icon="printer",
+            compact=True,
+            on=lambda: actions.send_by_post(message),
+            needs=Permission.COMMON,
         )
         self.by_post.setAccessibleDescription(message.name)
         can_post = message.state is MessageState.REFUSED and message.party_id > 0 and message.reply != TOO_LARGE_REPLY
@@ -108,6 +115,7 @@ class FailedDeliveryRow(QWidget):
         self.setLayout(self._main_layout)
         self.form: FormWidget | None = None
 
+    @needs(Permission.COMMON)
     def _on_fix_clicked(self) -> None:
         if self.message.state is MessageState.UNCERTAIN:
             self._ask_if_arrived()
@@ -212,8 +220,12 @@ class FailedDeliveriesSection(SidePanelSection):
         self._messages: tuple[MessageRow, ...] = ()
         self._lines = column(spacing=8)
         self.resend_button = button("", "primary", icon="send", on=self._resend_ready)
-        self.returned = button(_("Letter returned"), icon="undo", on=self.record_return_requested.emit)
-        self.decide = button("", on=lambda: _open_uncertain_menu(self.decide, actions, self._list_uncertain()))
+        self.returned = button(
+            _("Letter returned"), icon="undo", on=self.record_return_requested.emit, needs=Permission.COMMON
+        )
+        self.decide = button(
+            "", on=lambda: _open_uncertain_menu(self.decide, actions, self._list_uncertain()), needs=Permission.COMMON
+        )
         self.decide.hide()
         self.add(
             self._title, self._lines, row(self.resend_button, None), row(self.decide, None), row(self.returned, None)
@@ -245,6 +257,7 @@ class FailedDeliveriesSection(SidePanelSection):
     def _list_uncertain(self) -> list[MessageRow]:
         return [message for message in self._messages if message.state is MessageState.UNCERTAIN]
 
+    @needs(Permission.COMMON)
     def _resend_ready(self) -> None:
         self._actions.resend([message for message in self._messages if message.is_ready])
 
@@ -318,7 +331,11 @@ class MailingPanel(SidePanel):
         self.moved = label("", "small", tone="warn", wrap=True)
         self.stale_warning = label("", "small", tone="warn", wrap=True)
         self.withdraw_button = button(
-            "", "link", compact=True, on=lambda: self._actions.withdraw_letters(self._stale_ids)
+            "",
+            "link",
+            compact=True,
+            on=lambda: self._actions.withdraw_letters(self._stale_ids),
+            needs=Permission.COMMON,
         )
         parts = []
         for count_label, extra_buttons, sent_button, state in (
@@ -407,7 +424,7 @@ class MailingPanel(SidePanel):
         self.withdraw_button.setText(
             ngettext("Do not post this letter", "Do not post these {count} letters", len(stale_names))
         )
-        self.withdraw_button.setVisible(bool(stale_names) and not self._context.opened.store.is_read_only)
+        self.withdraw_button.setVisible(bool(stale_names))
         self._to_post.setVisible(bool(printed))
         self._to_send.setVisible(bool(drafted))
 
@@ -492,17 +509,21 @@ class MailingPanel(SidePanel):
             self.fill_menu(menu, self._row)
             menu.popup(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
 
-    def fill_menu(self, menu: QMenu, mailing: MailingRow) -> None:
+    def fill_menu(self, menu: PlainMenu, mailing: MailingRow) -> None:
         """Add to a menu the actions available for a mailing in its current state."""
         topic, actions = mailing_text.find_topic(mailing, self._context.features), self._actions
         if topic is not None and (route := topic.find_route(mailing)) is not None:
             menu.addAction(_(topic.link_label), lambda: self._context.go_to(route))
         menu.addAction(_("All recipients…"), lambda: open_mailing_recipients(self, self._context, mailing))
         if any(state in mailing.letters for state in (MessageState.POSTED, MessageState.RETURNED)):
-            menu.addAction(_("A letter came back…"), lambda: open_returned_letter_dialog(self, self._context))
+            menu.addAction(
+                _("A letter came back…"),
+                lambda: open_returned_letter_dialog(self, self._context),
+                needs=Permission.COMMON,
+            )
         if mailing.count(mailing_text.OUTGOING_STATES):  # the card shows one mailing only
             menu.addSeparator()
             text, call = (_("Resume"), actions.resume) if mailing.is_paused else (_("Suspend"), actions.pause)
-            menu.addAction(text, lambda: call(mailing.id))
+            menu.addAction(text, lambda: call(mailing.id), needs=Permission.COMMON)
         if mailing.count(mailing_text.OUTGOING_STATES) and not mailing.count(SENT_STATES):
-            menu.addAction(_("Hold it back"), lambda: self._actions.withdraw(mailing.id))
+            menu.addAction(_("Hold it back"), lambda: self._actions.withdraw(mailing.id), needs=Permission.COMMON)

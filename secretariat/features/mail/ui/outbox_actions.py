@@ -14,6 +14,7 @@ from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.rows import MailingRow, MessageRow
 from secretariat.features.mail.rules import SEND_DELAY_S, MessageState, ReturnReason
@@ -29,6 +30,7 @@ from secretariat.ui.context import Notice, UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
@@ -57,14 +59,17 @@ class MailingActions(QObject):
         app = self._context.opened
         return act(self._context, lambda _progress: work(app), owner=self)
 
+    @needs(Permission.COMMON)
     def pause(self, mailing_id: int) -> None:
         """Pause a mailing; the e-mail in transmission is completed."""
         self._run(lambda app: app.outbox.pause(mailing_id))
 
+    @needs(Permission.COMMON)
     def resume(self, mailing_id: int) -> None:
         """Resume sending a paused mailing."""
         self._run(lambda app: app.outbox.resume(mailing_id))
 
+    @needs(Permission.COMMON)
     def cancel_remaining(self, mailing: MailingRow) -> None:
         """Cancel a mailing's unsent messages, asking first if letters may already have been posted."""
         letters = mailing.letters.get(MessageState.PRINTED, 0)
@@ -78,22 +83,27 @@ class MailingActions(QObject):
         if not letters or self._context.ask(self._page, title, warning, verb=_("Do not send the rest")):
             self._run(lambda app: app.outbox.cancel_remaining(mailing.id))
 
+    @needs(Permission.COMMON)
     def stop_retrying(self, message_id: int) -> None:
         """Stop retrying an e-mail that was deferred, for example by a full mailbox."""
         self._run(lambda app: app.outbox.stop_retrying(message_id))
 
+    @needs(Permission.COMMON)
     def withdraw_letters(self, message_ids: Collection[int]) -> None:
         """Mark printed letters as not to be posted."""
         self._run(lambda app: app.outbox.withdraw_letters(message_ids))
 
+    @needs(Permission.COMMON)
     def withdraw(self, mailing_id: int) -> None:
         """Withdraw a mailing of which nothing was sent yet."""
         self._run(lambda app: app.outbox.withdraw(mailing_id))
 
+    @needs(Permission.COMMON)
     def mark_sent(self, mailing_id: int, on: date | None = None, message_ids: Collection[int] | None = None) -> None:
         """Record a mailing's letters and drafts as sent; by default all of them, today."""
         self._run(lambda app: app.outbox.mark_sent(mailing_id, on=on, message_ids=message_ids))
 
+    @needs(Permission.COMMON)
     def resend(self, messages: Collection[MessageRow]) -> None:
         """Resend messages to the current addresses after a short delay, and preview any letters for printing."""
         job = self._run(lambda app: _resend(app, messages))
@@ -102,6 +112,7 @@ class MailingActions(QObject):
         if letters:
             job.finished.connect(partial(self._preview_resent_letters, letters[0]))
 
+    @needs(Permission.COMMON)
     def send_by_post(self, message: MessageRow) -> None:
         """Resend a failed e-mail as a paper letter and open its print preview."""
         job = self._run(lambda app: app.outbox.resend([message.id], by_post=True))
@@ -227,6 +238,7 @@ class MarkSentDialog(ModalDialog):
         self._date_row.set_state("error", str(error))
 
 
+@needs(Permission.COMMON)
 def open_mark_sent_dialog(parent: QWidget, context: UiContext, mailing_id: int) -> MarkSentDialog:
     """Open the dialog that marks some of a mailing's letters or drafts as sent."""
     dialog = MarkSentDialog(parent, context, mailing_id)
@@ -321,6 +333,7 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
         )
 
 
+@needs(Permission.COMMON)
 def open_returned_letter_dialog(parent: QWidget, context: UiContext) -> ReturnedLetterDialog:
     """Open the window-modal dialog that records letters returned by the post."""
     dialog = ReturnedLetterDialog(parent, context)

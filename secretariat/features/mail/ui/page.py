@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import ComposerRoute, FailedDeliveriesRoute, LettersToPostRoute, MailingRoute
 from secretariat.features.mail.rows import MailingRow
@@ -25,6 +26,7 @@ from secretariat.features.mail.ui.table_columns import build_mailing_columns
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
 from secretariat.ui.widgets.basic_controls import row as layout_row
@@ -131,6 +133,7 @@ class MailPage(Page):
     def search_field(self) -> SearchField:
         return self.search
 
+    @needs(Permission.COMMON)
     def new_record(self) -> None:
         """Open the composer."""
         self.context.go_to(ComposerRoute())

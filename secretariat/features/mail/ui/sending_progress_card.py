@@ -8,12 +8,14 @@ from PySide6.QtCore import QPoint, Qt, QTimer, Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailingRow
 from secretariat.features.mail.rules import SENT_STATES, MessageState, SendingHaltReason
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
 from secretariat.features.mail.ui.shared.background_sender import BackgroundMailSender
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.icons import set_icon
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -44,6 +46,7 @@ class MarkSentButton(QWidget):
         self.more = icon_button("down", _("Another day, or only some"), on=self._open_menu, compact=True)
         self.setLayout(row(self.all, self.more, spacing=0))
 
+    @needs(Permission.COMMON)
     def _open_menu(self) -> None:
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
@@ -71,7 +74,11 @@ class SendingProgressCard(CardPanel):
         self.pill = Pill()
         self.pause_button = button("", icon="pause", on=self._on_pause_clicked, compact=True)
         self.cancel_button = button(
-            _("Do not send the rest"), "quiet", on=lambda: self.cancel_requested.emit(self._row), compact=True
+            _("Do not send the rest"),
+            "quiet",
+            on=lambda: self.cancel_requested.emit(self._row),
+            compact=True,
+            needs=Permission.COMMON,
         )
         self.sent = MarkSentButton(_("Everything has left"), "secondary")
         self.bar = StackBar(thickness=12)
@@ -222,6 +229,7 @@ class SendingProgressCard(CardPanel):
         local = self._mail_sender.to_local_time
         return mailing_text.format_timestamp(local(at), local(self._mail_sender.now()).date())
 
+    @needs(Permission.COMMON)
     def _on_pause_clicked(self) -> None:
         if self._row is not None:
             (self.resume_requested if self._row.is_paused else self.pause_requested).emit(self._row.id)

@@ -10,6 +10,7 @@ from PySide6.QtCore import QModelIndex
 from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.roles import Permission
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.routes import EditTemplateRoute
 from secretariat.features.mail.templates import declare_member_letter, list_letter_templates
@@ -19,6 +20,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, label, row, set_shown
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
@@ -55,19 +57,21 @@ class TemplateList(Page):
         change = button(
             _("See the text") if is_read_only else _("Change the text"), icon="edit", on=self._open_template
         )
-        self.new = button(_("New model"), icon="plus", on=lambda: self._open_template(is_copy=True))
+        self.new = button(
+            _("New model"), icon="plus", on=lambda: self._open_template(is_copy=True), needs=Permission.COMMON
+        )
         self.new.setToolTip(_("Begins with the chosen letter to members, else with the free letter"))
         self.delete = button(_("Delete this model"), "quiet", icon="trash", on=self._delete)
         hint = label(_("One text serves the e-mail and the letter."), "muted")
         buttons = row(hint, None, self.delete, self.new, change)
         self.setLayout(column(buttons, (wrap_in_card(self.table), 1), spacing=12, margins=(16, 12, 16, 16)))
-        set_shown(self.new, not is_read_only)
         self._update_delete_button()
         self._live = LiveQuery(self, context, self._load_rows, self._show_rows)
 
     def activate(self) -> None:
         self.table.setFocus()
 
+    @needs(Permission.COMMON)
     def new_record(self) -> None:
         if not self.new.isHidden():
             self._open_template(is_copy=True)
@@ -91,11 +95,12 @@ class TemplateList(Page):
         """Return the name of the selected template if it can be deleted, else an empty string."""
         chosen = self.table.current_row()
         name = str(chosen.name) if chosen is not None else ""
-        return name if name.startswith(CUSTOM_TEMPLATE_PREFIX) and not self.context.opened.store.is_read_only else ""
+        return name if name.startswith(CUSTOM_TEMPLATE_PREFIX) else ""
 
     def _update_delete_button(self) -> None:
         set_shown(self.delete, bool(self._get_deletable_name()))
 
+    @needs(Permission.COMMON)
     def _delete(self) -> None:
         """Delete the selected custom template. The deletion can be undone."""
         app = self.context.opened

@@ -12,6 +12,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.core.signed_qr_codes import is_code_or_prefix, is_scanned_code
 from secretariat.core.text_normalization import is_name_prefix, search_key
 from secretariat.features.association.rules import ASSEMBLIES
@@ -26,6 +27,7 @@ from secretariat.ui.barcode_scanner import ScanHandler, set_accepts_scans
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -153,8 +155,14 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
         marks.addWidget(self.clear_button)
         self.guest = make_placeholder_edit(_("Guest or unexpected person"), width=248)
+        restrict(Permission.SECRETARIAT, self.holder, self.guest)
         guest = row(self.guest, button(_("Add as present"), icon="plus", on=self._add_guest), None, spacing=6)
-        self.tick_all = button(_("Tick all"), compact=True, on=lambda: self._tick(self.model.shown_rows(), True))
+        self.tick_all = button(
+            _("Tick all"),
+            compact=True,
+            on=lambda: self._tick(self.model.shown_rows(), True),
+            needs=Permission.SECRETARIAT,
+        )
         self.no_vote_strip = ResultStrip("warn", "")
         self.admit_ticked = button(_("They could vote"), compact=True, on=partial(self._admit, everybody=False))
         self.admit_all = button(_("All members could"), compact=True, on=partial(self._admit, everybody=True))
@@ -190,6 +198,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.header.set_texts(_("Attendance"), detail.title)
         self._live.set_query(lambda app: app.meetings.attendance(detail.id), self._show_attendance)
 
+    @needs(Permission.SECRETARIAT)
     def mark_selected(self, presence: AttendanceStatus) -> None:
         """Record the given presence for the selected rows, then move to the next row."""
         chosen = self.table.selected_rows() or ((self.table.current_row(),) if self.table.current_row() else ())
@@ -227,6 +236,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         act(self._context, work, owner=self)
         self.table.step(1)
 
+    @needs(Permission.SECRETARIAT)
     def _tick(self, lines: Sequence[_AttendanceTableRow], is_ticked: bool) -> None:
         """Mark rows as present, or clear their attendance. Rows that are already so keep their mark."""
         rows = [line.row for line in lines if _is_attending(line) != is_ticked]
@@ -238,6 +248,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         elif not is_ticked and (ids := [attendee.attendance_id for attendee in rows if attendee.attendance_id]):
             act(self._context, lambda _p: service.clear_presences(meeting_id, ids), owner=self)
 
+    @needs(Permission.SECRETARIAT)
     def _admit(self, *, everybody: bool) -> None:
         """Confirm the right to vote of the ticked members, or of all of them."""
         meeting_id = self._meeting_id
@@ -257,6 +268,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         detail = _("According to your records: {reasons}.", reasons=", ".join(list(dict.fromkeys(reasons))[:2]))
         self.no_vote_strip.set_result("warn", title if reasons and self._may_admit else "", detail)
 
+    @needs(Permission.SECRETARIAT)
     def _clear_attendance(self) -> None:
         """Remove the selected guest, or put the selected member back to « Not recorded »."""
         lines = self.table.selected_rows()
@@ -290,6 +302,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self.search.take_focus()
         self.search.insert(text)
 
+    @needs(Permission.SECRETARIAT)
     def _add_guest(self) -> None:
         name = self.guest.text().strip()
         if name:
@@ -297,6 +310,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             act(self._context, lambda _p: self._app.meetings.record_presence(command), owner=self)
             self.guest.clear()
 
+    @needs(Permission.SECRETARIAT)
     def _ask_members(self) -> None:
         if self._committee is not None:
             ask_officers(find_page(self), kind=self._committee[0], body_id=self._committee[1])
@@ -341,6 +355,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         else:
             self._focus_table()
 
+    @needs(Permission.SECRETARIAT)
     def _tick_sole_match(self) -> None:
         """Tick the only person that the search matches, and get ready for the next name."""
         lines = self.model.shown_rows()

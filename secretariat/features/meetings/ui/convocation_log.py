@@ -16,6 +16,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, format_time
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.service.delivery_status_and_resend import MessageStateError
@@ -30,6 +31,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import build_exportable_list, preview_list_print
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
     button,
     fill_layout,
@@ -148,6 +150,7 @@ class ConvocationLogView(MeetingSubview):
         self._stack = make_stack(self.table, empty_panel)
         card = wrap_in_card(self._stack)
         self.reason = make_placeholder_edit(_("Reason of the return"), max_width=280)
+        restrict(Permission.SECRETARIAT, self.reason)
         self.mark = button(_("Record as returned"), icon="back", on=self._mark_returned)
         self.correct = button(_("Send a corrected one…"), icon="send", on=self.send_corrected)
         print_button = icon_button(
@@ -159,7 +162,13 @@ class ConvocationLogView(MeetingSubview):
         )
         self.waiting = label("", "medium")
         self.sent_on = with_accessible_name(DateEdit(DateTense.PAST, today=self._today), _("Sent on"), width=140)
-        self.sent = button("", "primary", icon="send", on=lambda: self._mark_sent(self._find_rows_to_mark_sent()))
+        self.sent = button(
+            "",
+            "primary",
+            icon="send",
+            on=lambda: self._mark_sent(self._find_rows_to_mark_sent()),
+            needs=Permission.SECRETARIAT,
+        )
         self._sending = wrap_layout(row(self.waiting, self.sent_on, self.sent))
         fill_layout(
             self.body,
@@ -214,6 +223,7 @@ class ConvocationLogView(MeetingSubview):
         self.sent.setText(ngettext("Note {count} as sent", "Note {count} as sent", count))
         self.sent.setEnabled(bool(count))
 
+    @needs(Permission.SECRETARIAT)
     def _mark_sent(self, rows: Iterable[ConvocationLogRow]) -> None:
         """Record convocations as sent. Their recipients count as convened only from then on."""
         detail = self._detail
@@ -242,11 +252,12 @@ class ConvocationLogView(MeetingSubview):
         menu = self.table.create_context_menu(lines)
         waiting = [convocation for convocation in lines if convocation.awaits_manual_sending]
         if waiting:
-            menu.addAction(_("Note as sent"), lambda: self._mark_sent(waiting))
+            menu.addAction(_("Note as sent"), lambda: self._mark_sent(waiting), needs=Permission.SECRETARIAT)
         menu.addAction(_("Record as returned"), self._mark_returned)
         menu.addAction(_("Send a corrected one…"), self.send_corrected)
         menu.popup(position)
 
+    @needs(Permission.SECRETARIAT)
     def send_corrected(self) -> None:
         """Compose a corrected convocation for the selected rows or, without a selection, for the returned ones."""
         detail = self._detail
@@ -261,6 +272,7 @@ class ConvocationLogView(MeetingSubview):
             return
         self._context.go_to(SendConvocationRoute(detail.id, is_erratum=True, party_ids=ids))
 
+    @needs(Permission.SECRETARIAT)
     def _mark_returned(self) -> None:
         chosen = [convocation.id for convocation in self.table.selected_rows()]
         if not chosen:

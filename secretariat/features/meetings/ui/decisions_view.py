@@ -17,6 +17,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.core.text_normalization import search_key
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
@@ -35,6 +36,7 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import ExportableList, build_exportable_list, preview_list_print
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, fill_layout, make_stack, row, with_accessible_name
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -313,8 +315,12 @@ class DecisionsView(MeetingSubview):
         self._side_card = wrap_in_card(self._side)
         self._side_card.hide()
         self.start = button(_("Begin"), icon="play", on=self._start)
-        self.done = button(_("Done…"), icon="check", on=lambda: self._open_outcome_editor(is_done=True))
-        self.drop = button(_("Drop…"), icon="x", on=lambda: self._open_outcome_editor(is_done=False))
+        self.done = button(
+            _("Done…"), icon="check", on=lambda: self._open_outcome_editor(is_done=True), needs=Permission.SECRETARIAT
+        )
+        self.drop = button(
+            _("Drop…"), icon="x", on=lambda: self._open_outcome_editor(is_done=False), needs=Permission.SECRETARIAT
+        )
         self.reopen = button(_("Take up again"), icon="undo", on=self._reopen)
         self._action_bar = Panel("window", margins=(0,), spacing=0)
         self._action_bar.add(row(self.start, self.done, self.drop, self.reopen, None))
@@ -367,6 +373,7 @@ class DecisionsView(MeetingSubview):
     def search_field(self) -> SearchField:
         return self.search
 
+    @needs(Permission.SECRETARIAT)
     def new_record(self) -> None:
         self._live.call_when_loaded(self.new_decision)
 
@@ -399,10 +406,12 @@ class DecisionsView(MeetingSubview):
         """Open a print preview of the listed decisions."""
         preview_list_print(self._context, self, build_exportable_list(self.table))
 
+    @needs(Permission.SECRETARIAT)
     def new_decision(self) -> None:
         """Open the editor for a new decision of the meeting shown, or else of the last meeting held."""
         self._open_editor(None)
 
+    @needs(Permission.SECRETARIAT)
     def start_follow_up(self, detail: MeetingDetail) -> None:
         """Show the decisions of a meeting, then open the editor for a new one to follow up a resolution."""
         self._after_load = self.new_decision
@@ -505,6 +514,7 @@ class DecisionsView(MeetingSubview):
 
     # Editing
 
+    @needs(Permission.SECRETARIAT)
     def _open_editor(self, decision: DecisionRow | None) -> None:
         loaded = self._loaded
         if loaded is None:
@@ -547,22 +557,26 @@ class DecisionsView(MeetingSubview):
 
     # State changes
 
+    @needs(Permission.SECRETARIAT)
     def _start(self) -> None:
         decision = self.table.select_action_row()
         if decision is not None:
             self._run_action(partial(self._app.decisions.start, decision.id, decision.version))
 
+    @needs(Permission.SECRETARIAT)
     def _open_outcome_editor(self, *, is_done: bool) -> None:
         decision = self.table.select_action_row()
         if decision is not None and self._loaded is not None:
             self._open_side(self.outcome)
             self.outcome.open_outcome(decision, is_done=is_done, today=self._loaded.today)
 
+    @needs(Permission.SECRETARIAT)
     def _reopen(self) -> None:
         decision = self.table.select_action_row()
         if decision is not None:
             self._run_action(partial(self._app.decisions.reopen, decision.id, decision.version))
 
+    @needs(Permission.SECRETARIAT)
     def _remove(self, rows: Sequence[DecisionRow]) -> None:
         for decision in rows:
             self._run_action(partial(self._app.decisions.remove, decision.id, decision.version))
@@ -572,12 +586,12 @@ class DecisionsView(MeetingSubview):
             return
         decision = rows[0]
         menu = PlainMenu(self)
-        menu.addAction(_("Edit"), lambda: self._open_editor(decision))
+        menu.addAction(_("Edit"), lambda: self._open_editor(decision), needs=Permission.SECRETARIAT)
         for action_button in (self.start, self.done, self.drop, self.reopen):
             menu.addAction(action_button.text(), action_button.click).setEnabled(action_button.isEnabled())
         menu.addSeparator()
         menu.addAction(_("Show the meeting"), lambda: self._context.go_to(MeetingRoute(decision.meeting_id)))
-        menu.addAction(_("Remove (typed by mistake)"), lambda: self._remove(rows))
+        menu.addAction(_("Remove (typed by mistake)"), lambda: self._remove(rows), needs=Permission.SECRETARIAT)
         menu.popup(position)
 
     def _run_action(self, work: Callable[[], Any], on_refused: Callable[[UserError], Any] | None = None) -> None:
@@ -585,6 +599,7 @@ class DecisionsView(MeetingSubview):
 
     # Carrying decisions over to the next agenda
 
+    @needs(Permission.SECRETARIAT)
     def _show_carry_over_menu(self) -> None:
         menu = self.build_next_agenda_menu()
         if menu is None:
@@ -606,6 +621,7 @@ class DecisionsView(MeetingSubview):
             else None
         )
 
+    @needs(Permission.SECRETARIAT)
     def _carry_over(self, meeting_id: int) -> None:
         self._run_action(partial(self._app.decisions.add_follow_up_item, meeting_id))
 

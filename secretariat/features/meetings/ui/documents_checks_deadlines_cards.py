@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_weekday
+from secretariat.core.roles import Permission
 from secretariat.features.meetings.planning.rows import MeetingPlan
 from secretariat.features.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.features.meetings.planning.text import (
@@ -71,7 +72,12 @@ class DocumentsCard(CardPanel):
         self.setAcceptDrops(True)
         self.add(
             SectionTitle(
-                _("Documents to attach"), link=_("Add"), on_link=self.add_requested.emit, icon="plus", role="sub"
+                _("Documents to attach"),
+                link=_("Add"),
+                on_link=self.add_requested.emit,
+                needs=Permission.SECRETARIAT,
+                icon="plus",
+                role="sub",
             )
         )
         self._holder = QWidget()
@@ -81,7 +87,13 @@ class DocumentsCard(CardPanel):
         self._documents: tuple[DocumentRow, ...] = ()
         self._is_narrow = False
         self.empty = label(_("None. Add a document, or drop a file here."), "small", wrap=True)
-        self.announce = button(_("Announce a document to come"), "link", compact=True, on=self.announce_requested.emit)
+        self.announce = button(
+            _("Announce a document to come"),
+            "link",
+            compact=True,
+            on=self.announce_requested.emit,
+            needs=Permission.SECRETARIAT,
+        )
         self.add(self._holder, self.empty, row(self.announce, None))
 
     def show_documents(self, documents: tuple[DocumentRow, ...]) -> None:
@@ -139,9 +151,10 @@ class DocumentsCard(CardPanel):
         menu.addAction(
             _("Replace the file…") if document.digest else _("Attach a file…"),
             lambda: self.attach_requested.emit(document),
+            needs=Permission.SECRETARIAT,
         )
-        menu.addAction(_("Rename"), lambda: self.rename_requested.emit(document))
-        menu.addAction(_("Remove"), lambda: self.remove_requested.emit(document))
+        menu.addAction(_("Rename"), lambda: self.rename_requested.emit(document), needs=Permission.SECRETARIAT)
+        menu.addAction(_("Remove"), lambda: self.remove_requested.emit(document), needs=Permission.SECRETARIAT)
         menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
 
 

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_long_date, format_time
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.meetings.rows import MeetingDetail, RollDetail
@@ -25,6 +26,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import Pill, button, fill_layout, label, row
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
@@ -175,11 +177,13 @@ class ElectoralRollView(MeetingSubview):
         """Export the visible rows of the roll to a table file."""
         export_list_to_file(self._context, self, build_exportable_list(self.table))
 
+    @needs(Permission.SECRETARIAT)
     def _freeze(self) -> None:
         detail = self._detail
         if detail is not None:
             act(self._context, lambda _p: self._app.meetings.freeze_roll(detail.id), owner=self)
 
+    @needs(Permission.SECRETARIAT)
     def _add_newcomers(self) -> None:
         detail = self._detail
         if detail is not None:

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import YearReportRoute
 from secretariat.core.text_normalization import name_key
 from secretariat.db.attachments import read_attachment_file
@@ -38,6 +39,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, save_word_document, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
@@ -48,6 +50,7 @@ class MeetingAttachmentActions:
     def __init__(self, page: Page, view: MeetingView) -> None:
         self._page, self._view, self._context, self._app = page, view, page.context, page.context.opened
 
+    @needs(Permission.SECRETARIAT)
     def remove_document(self, document: DocumentRow) -> None:
         act(
             self._context,
@@ -55,11 +58,13 @@ class MeetingAttachmentActions:
             owner=self._page,
         )
 
+    @needs(Permission.SECRETARIAT)
     def add(self) -> None:
         """Ask for a file and attach it to the meeting."""
         if (path := self._choose_file()) is not None:
             self.attach_new(path)
 
+    @needs(Permission.SECRETARIAT)
     def attach(self, document: DocumentRow) -> None:
         """Ask for a file and attach it to an existing document of the meeting."""
         if (path := self._choose_file()) is not None:
@@ -68,6 +73,7 @@ class MeetingAttachmentActions:
     def _choose_file(self) -> Path | None:
         return self._context.ask_open(self._page, _("Attach a file"), [(_("All files"), "*")])
 
+    @needs(Permission.SECRETARIAT)
     def attach_new(self, path: Path) -> None:
         """Attach a file to the expected document of the same name, or else as a new document."""
         detail = self._view.detail
@@ -139,6 +145,7 @@ class MeetingActions(QObject):
         view.documents.report_requested.connect(self.open_report)
         view.earlier_statutes_requested.connect(self._apply_statutes_since_always)
 
+    @needs(Permission.SECRETARIAT)
     def _apply_statutes_since_always(self) -> None:
         act(self._context, lambda _progress: self._app.statutes.apply_since_always(), owner=self._page)
 
@@ -156,12 +163,15 @@ class MeetingActions(QObject):
 
     # Agenda
 
+    @needs(Permission.SECRETARIAT)
     def move_item(self, item_id: int, position: int) -> None:
         self._run_action(lambda: self._app.meetings.move_agenda_item(item_id, position))
 
+    @needs(Permission.SECRETARIAT)
     def remove_item(self, item: AgendaRow) -> None:
         self._run_action(lambda: self._app.meetings.remove_agenda_item(item.id, item.version))
 
+    @needs(Permission.SECRETARIAT)
     def add_suggested_items(self, keys: tuple[str, ...]) -> None:
         """Add to the agenda the given items left over from earlier meetings."""
         detail = self._detail
@@ -191,6 +201,7 @@ class MeetingActions(QObject):
             )
             self._run_action(lambda: self._app.meetings.save_agenda_item(command))
 
+    @needs(Permission.SECRETARIAT)
     def edit_resolution(self, item: AgendaRow) -> None:
         """Open the editor for an agenda item's resolution in the right column."""
         detail = self._detail
@@ -204,6 +215,7 @@ class MeetingActions(QObject):
 
         act(self._context, lambda _p: self._app.voting.resolutions(detail.id), on_done=show, owner=self._page)
 
+    @needs(Permission.SECRETARIAT)
     def edit_election(self, item: AgendaRow) -> None:
         """Open the dialog for the seats and candidates of an agenda item's election."""
         from secretariat.features.meetings.ui.election_setup_dialog import ElectionSetupDialog
@@ -255,10 +267,12 @@ class MeetingActions(QObject):
         page, detail = self._page, self._detail
         menu = PlainMenu(page)
         if detail is None:
-            menu.addAction(_("New meeting"), self.create_requested.emit)
+            menu.addAction(_("New meeting"), self.create_requested.emit, needs=Permission.SECRETARIAT)
             return menu
         is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
-        menu.addAction(_("Edit the meeting"), self.edit_requested.emit).setEnabled(not is_over)
+        menu.addAction(_("Edit the meeting"), self.edit_requested.emit, needs=Permission.SECRETARIAT).setEnabled(
+            not is_over
+        )
         if not detail.is_informal:
             menu.addAction(_("Electoral roll"), lambda: self.step_requested.emit(MeetingStep.ROLL))
         menu.addAction(_("Register of convocations"), lambda: self.step_requested.emit(MeetingStep.REGISTER))
@@ -276,7 +290,11 @@ class MeetingActions(QObject):
             other_label = _("Write formal minutes") if detail.has_short_minutes else _("Write simple meeting notes")
             menu.addAction(other_label, partial(self._choose_minutes_kind, detail))
         menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
-        menu.addAction(_("Follow up a decision…"), lambda: self.step_requested.emit(MeetingStep.FOLLOW))
+        menu.addAction(
+            _("Follow up a decision…"),
+            lambda: self.step_requested.emit(MeetingStep.FOLLOW),
+            needs=Permission.SECRETARIAT,
+        )
         menu.addSeparator()
         if detail.to_send_count:
             menu.addAction(
@@ -289,14 +307,20 @@ class MeetingActions(QObject):
         elif detail.state is MeetingState.CONVENED and detail.issued_count:
             menu.addAction(_("Send everybody a corrected convocation…"), self.compose_corrected_convocation)
         if not is_over and not awaits_closing(detail.state, detail.minutes_state):
-            held = menu.addAction(_("Record as held"), lambda: self.end_meeting(MeetingState.CLOSED))
+            held = menu.addAction(
+                _("Record as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
+            )
             failed = menu.addAction(
-                _("Record that the quorum failed"), lambda: self.end_meeting(MeetingState.QUORUM_FAILED)
+                _("Record that the quorum failed"),
+                lambda: self.end_meeting(MeetingState.QUORUM_FAILED),
+                needs=Permission.SECRETARIAT,
             )
             failed.setVisible(detail.shows_quorum)
             for action in (held, failed):
                 action.setEnabled(detail.held_on <= detail.today)
-            menu.addAction(_("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED))
+            menu.addAction(
+                _("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED), needs=Permission.SECRETARIAT
+            )
         if detail.state is MeetingState.DRAFT:
             menu.addAction(_("Remove the meeting"), self.remove_meeting)
         menu.addSeparator()
@@ -306,6 +330,7 @@ class MeetingActions(QObject):
             menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
         return menu
 
+    @needs(Permission.SECRETARIAT)
     def _choose_minutes_kind(self, detail: MeetingDetail) -> None:
         service = self._context.opened.short_minutes
         act(
@@ -335,6 +360,7 @@ class MeetingActions(QObject):
                     menu.addAction(document.title).triggered.connect(partial(self._open_from_menu, document))
         menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
 
+    @needs(Permission.SECRETARIAT)
     def record_convened(self) -> None:
         """Ask when and how the meeting shown was convened outside the program."""
         from secretariat.features.meetings.ui.minutes.fact_dialogs import open_convocation_dialog
@@ -342,17 +368,20 @@ class MeetingActions(QObject):
         if self._detail is not None:
             open_convocation_dialog(self._context, self._page, self._detail)
 
+    @needs(Permission.SECRETARIAT)
     def end_meeting(self, state: MeetingState) -> None:
         """End the meeting shown as held, cancelled or lacking a quorum, according to ``state``."""
         detail = self._detail
         if detail is not None:
             self._run_action(lambda: self._app.meetings.end_meeting(detail.id, state, detail.version))
 
+    @needs(Permission.SECRETARIAT)
     def remove_meeting(self) -> None:
         detail = self._detail
         if detail is not None:
             self._run_action(lambda: self._app.meetings.remove_meeting(detail.id, detail.version))
 
+    @needs(Permission.SECRETARIAT)
     def compose_corrected_convocation(self) -> None:
         """Open the composer to send a corrected convocation to everybody already convened.
 
@@ -361,6 +390,7 @@ class MeetingActions(QObject):
         if self._detail is not None:
             self._context.go_to(SendConvocationRoute(self._detail.id, is_erratum=True))
 
+    @needs(Permission.SECRETARIAT)
     def compose_convocations(self) -> None:
         """Open the composer for the convocations of the meeting shown, after asking for a missing sender."""
         from secretariat.features.meetings.ui.sender_dialog import ask_missing_sender
@@ -368,6 +398,7 @@ class MeetingActions(QObject):
         if (detail := self._detail) is not None:
             ask_missing_sender(self._page, detail, partial(self._context.go_to, SendConvocationRoute(detail.id)))
 
+    @needs(Permission.SECRETARIAT)
     def call_second_meeting(self) -> None:
         """Open the dialog that schedules a second meeting after a failed quorum."""
         from secretariat.features.meetings.ui.meeting_forms import SecondMeetingDialog

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QStyle, QStyledIte
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date, format_short_day_month, format_time
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
 from secretariat.features.association.rules import MEETING_KIND_LABELS, MeetingKind
 from secretariat.features.meetings.rows import MeetingRow
@@ -191,9 +192,16 @@ class MeetingList(QFrame):
         self._is_resetting = False
         self.search = SearchField(_("Meeting, resolution…"))
         self.create_button = icon_button(
-            "plus", _("New meeting"), on=self.create_requested.emit, kind="primary", key="Ctrl+N"
+            "plus",
+            _("New meeting"),
+            on=self.create_requested.emit,
+            kind="primary",
+            key="Ctrl+N",
+            needs=Permission.SECRETARIAT,
         )
-        self.write_button = button(_("New meeting notes"), icon="note", on=self.short_minutes_requested.emit)
+        self.write_button = button(
+            _("New meeting notes"), icon="note", on=self.short_minutes_requested.emit, needs=Permission.SECRETARIAT
+        )
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("meetings", "All"), checked=True)
         self.chips.add_state("assembly", _("GM"))
@@ -325,7 +333,9 @@ class MeetingList(QFrame):
             self.empty.set_actions([clear])
         else:
             self.empty.set_texts(_("No meeting"), _("Create the first one: an assembly, a board meeting…"))
-            self.empty.set_actions([button(_("New meeting"), on=self.create_requested.emit)])
+            self.empty.set_actions(
+                [button(_("New meeting"), on=self.create_requested.emit, needs=Permission.SECRETARIAT)]
+            )
 
     def _choose_chip(self, key: str) -> None:
         self._kind = ""

@@ -24,6 +24,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.features.meetings.live_meeting.rules import QuorumCount
@@ -51,6 +52,7 @@ from secretariat.features.meetings.ui.labels_and_status_pills import format_trun
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -316,26 +318,34 @@ class AgendaList(TextList):
     def build_item_menu(self, row: AgendaRow) -> QMenu:
         """Build the context menu of an agenda item."""
         menu = PlainMenu(self)
-        menu.addAction(_("Edit"), lambda: self.opened.emit(row))
+        menu.addAction(_("Edit"), lambda: self.opened.emit(row), needs=Permission.SECRETARIAT)
         if row.subject is AgendaSubject.ACTIVITY:
             menu.addAction(_("Open the year’s report"), self.report_requested.emit)
         if row.ballot is not Ballot.NONE:
-            menu.addAction(_("Resolution and its rule…"), lambda: self.resolution_requested.emit(row)).setEnabled(
-                not self._is_fixed
-            )
-            menu.addAction(_("Election and candidates…"), lambda: self.election_requested.emit(row)).setEnabled(
-                not self._is_fixed
-            )
+            menu.addAction(
+                _("Resolution and its rule…"), lambda: self.resolution_requested.emit(row), needs=Permission.SECRETARIAT
+            ).setEnabled(not self._is_fixed)
+            menu.addAction(
+                _("Election and candidates…"), lambda: self.election_requested.emit(row), needs=Permission.SECRETARIAT
+            ).setEnabled(not self._is_fixed)
         if self._is_mixed:
             is_ordinary = row.part is AssemblyPart.ORDINARY
             other = AssemblyPart.EXTRAORDINARY if is_ordinary else AssemblyPart.ORDINARY
             text = _("Move to the extraordinary part") if is_ordinary else _("Move to the ordinary part")
-            menu.addAction(text, lambda: self.part_requested.emit(row, other)).setEnabled(not self._is_fixed)
-        up = menu.addAction(_("Move up"), lambda: self.moved.emit(row.id, row.position - 1))
-        down = menu.addAction(_("Move down"), lambda: self.moved.emit(row.id, row.position + 1))
+            menu.addAction(text, lambda: self.part_requested.emit(row, other), needs=Permission.SECRETARIAT).setEnabled(
+                not self._is_fixed
+            )
+        up = menu.addAction(
+            _("Move up"), lambda: self.moved.emit(row.id, row.position - 1), needs=Permission.SECRETARIAT
+        )
+        down = menu.addAction(
+            _("Move down"), lambda: self.moved.emit(row.id, row.position + 1), needs=Permission.SECRETARIAT
+        )
         up.setEnabled(row.position > 1 and not self._is_fixed)
         down.setEnabled(row.position < self.count() and not self._is_fixed)
-        menu.addAction(_("Remove"), lambda: self.removed.emit(row)).setEnabled(not self._is_fixed)
+        menu.addAction(_("Remove"), lambda: self.removed.emit(row), needs=Permission.SECRETARIAT).setEnabled(
+            not self._is_fixed
+        )
         return menu
 
 
@@ -351,7 +361,12 @@ class AgendaCard(CardPanel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(0, 10, 0, 8), spacing=6, parent=parent)
         self.heading = SectionTitle(
-            _("Agenda"), link=_("Add an item"), on_link=self.add_requested.emit, icon="plus", role="sub"
+            _("Agenda"),
+            link=_("Add an item"),
+            on_link=self.add_requested.emit,
+            needs=Permission.SECRETARIAT,
+            icon="plus",
+            role="sub",
         )
         self.heading.setContentsMargins(16, 0, 16, 0)
         self.fixed = Pill(_("Fixed when sent"), "neutral", "none", small=True)
@@ -390,6 +405,7 @@ class AgendaCard(CardPanel):
             menu.addAction(text).triggered.connect(partial(self._on_suggestion_chosen, suggestion.key))
         return menu
 
+    @needs(Permission.SECRETARIAT)
     def _open_suggestions_menu(self) -> None:
         self.build_suggestions_menu().popup(
             self.suggestions_button.mapToGlobal(self.suggestions_button.rect().bottomLeft())
@@ -462,7 +478,9 @@ class MeetingView(QFrame):
             button(_("Open the record"), on=lambda: self.member_requested.emit(self._minor_id))
         )
         self.later_statutes = ResultStrip("warn")
-        self.later_statutes.add_action(button(_("Apply them"), on=self.earlier_statutes_requested.emit))
+        self.later_statutes.add_action(
+            button(_("Apply them"), on=self.earlier_statutes_requested.emit, needs=Permission.SECRETARIAT)
+        )
         self.show_later_statutes(None)
         left.add(self.later_statutes, self.statutes_offer, self.guardian_warning)
         self.show_advice(False, {})
@@ -585,6 +603,9 @@ class MeetingView(QFrame):
         else:
             self._main_step, text = MeetingStep.ATTEND, _("Sign in")
         self.main.setText(text)
+        is_first_sending = self._main_step is MeetingStep.CONVENE and not (detail.sending_id or detail.to_send_count)
+        is_change = is_first_sending or self._main_step in (MeetingStep.SECOND, MeetingStep.SITTING)
+        restrict(Permission.SECRETARIAT if is_change else None, self.main)
         self.main.show()
 
     def show_side(self, widget: QWidget | None) -> None:

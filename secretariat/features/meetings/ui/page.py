@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.mail.routes import MailingRoute
@@ -46,6 +47,7 @@ from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import make_stack, row
 from secretariat.ui.widgets.file_drop import FileDropFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
@@ -146,6 +148,7 @@ class MeetingsPage(Page, ScanHandler):
             return not self.editor.is_new
         return self.view.detail is not None and current is not built.get("decisions")
 
+    @needs(Permission.SECRETARIAT)
     def new_record(self) -> None:
         """Open the form for a new meeting, or for a new decision if those are shown."""
         if isinstance(current := self.right.currentWidget(), DecisionsView):
@@ -158,6 +161,7 @@ class MeetingsPage(Page, ScanHandler):
 
         act(self.context, read, on_done=self.editing.open_new, owner=self)
 
+    @needs(Permission.SECRETARIAT)
     def edit_record(self) -> None:
         """Edit the meeting shown or, in the minutes editor, the fact under the cursor."""
         detail, current = self.view.detail, self.right.currentWidget()
@@ -229,6 +233,7 @@ class MeetingsPage(Page, ScanHandler):
         elif shown is None or shown.meeting_id != row.id:
             self._open_short_minutes(partial(self.app.short_minutes.page, row.id), takes_focus=False)
 
+    @needs(Permission.SECRETARIAT)
     def new_short_minutes(self) -> None:
         """Open the page of a new « compte rendu »."""
         self._open_short_minutes(self.app.short_minutes.start)
@@ -591,12 +596,14 @@ class MeetingEditorController(QObject):
         super().__init__(page)
         self._page = page
 
+    @needs(Permission.SECRETARIAT)
     def open_new(self, loaded: Any) -> None:
         """Open the editor for a new meeting. ``loaded`` is ``(committees, today, last venues)``."""
         page = self._page
         page.editor.open_new(*loaded)
         page.right.setCurrentWidget(page.editor)
 
+    @needs(Permission.SECRETARIAT)
     def edit_meeting(self, committees: Any) -> None:
         """Open the editor for the meeting shown."""
         page = self._page
@@ -604,6 +611,7 @@ class MeetingEditorController(QObject):
             page.editor.open_existing(page.view.detail, committees)
             page.right.setCurrentWidget(page.editor)
 
+    @needs(Permission.SECRETARIAT)
     def edit_item(self, item: Any) -> None:
         """Open the agenda item editor in the right column; None starts a new item."""
         page = self._page
@@ -611,6 +619,7 @@ class MeetingEditorController(QObject):
             page.view.show_side(page.item_editor)
             page.item_editor.open_item(page.view.detail, item)
 
+    @needs(Permission.SECRETARIAT)
     def edit_document(self, document: Any) -> None:
         """Open the document title editor in the right column; None starts a new document."""
         page = self._page

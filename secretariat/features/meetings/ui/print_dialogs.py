@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list
+from secretariat.core.roles import Permission
 from secretariat.features.association.rows import SignatoryRow
 from secretariat.features.meetings.minute_book.rows import FilingPack
 from secretariat.features.meetings.rows import MeetingDetail
@@ -23,6 +24,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.autocomplete import make_completer
@@ -276,9 +278,11 @@ class PrefecturePackDialog(ModalDialog):
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)
         self.body.addWidget(ScrollColumn(content), 1)
-        if not pack.has_statutes and not context.opened.store.is_read_only:
+        if not pack.has_statutes:
             self.attach = self.add_button(
-                _("Attach the PDF of the statutes…"), on=lambda: self._attach_statutes(detail)
+                _("Attach the PDF of the statutes…"),
+                on=lambda: self._attach_statutes(detail),
+                needs=Permission.SECRETARIAT,
             )
         self.cancel = self.add_button(_("Cancel"), on=self.reject)
         self.submit_button = self.add_button(
@@ -286,6 +290,7 @@ class PrefecturePackDialog(ModalDialog):
         )
         self.submit_button.setFocus()
 
+    @needs(Permission.SECRETARIAT)
     def _attach_statutes(self, detail: MeetingDetail) -> None:
         """Attach the PDF of the statutes in force after the meeting, then generate the folder again."""
         context, owner = self._context, self._owner

@@ -138,7 +138,7 @@ def open_contact_dialog(
 
         dialog.footer.insertWidget(0, button(_("Personal data…"), "quiet", icon="lock", on=show_data))
         dialog.footer.insertWidget(0, button(_("Remove the contact"), "quiet", icon="trash", on=remove))
-        if contact.until is None and not app.store.is_read_only:
+        if contact.until is None:
             change_employer_button = button(
                 _("Changes organisation…"),
                 "quiet",

@@ -14,6 +14,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import name_key
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.merge_consequences import build_wrapped_label
@@ -26,6 +27,7 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
@@ -153,6 +155,7 @@ _HANDOVER_KEY = "settled"
 _LINE_HEIGHT = 52  # pixels per handover line
 
 
+@needs(Permission.SECRETARIAT)
 def open_employer_change_dialog(
     page: BaseMembersPage,
     contact_id: int,
@@ -219,6 +222,7 @@ def _show_employer_change_dialog(
         form.validate("organisation_id")
 
 
+@needs(Permission.SECRETARIAT)
 def open_death_dialog(page: BaseMembersPage, contact_id: int, then: Callable[[], Any] | None = None) -> None:
     """Open the dialog that records the death of a contact and hands over the contact's roles."""
     service = page.app.merge
@@ -298,6 +302,7 @@ def _start_dialog(
     reload_handover(keys[0])
 
 
+@needs(Permission.SECRETARIAT)
 def open_become_contact_dialog(
     page: BaseMembersPage, person: MemberRow, organisation_id: int | None = None
 ) -> FormDialog:

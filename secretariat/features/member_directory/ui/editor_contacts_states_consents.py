@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rows import ContactRow, MemberDetail
@@ -18,6 +19,7 @@ from secretariat.features.members.ui.shared.consent_history_and_dialog import (
     open_consent_dialog,
 )
 from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
 from secretariat.ui.widgets.layout_containers import SectionTitle
@@ -96,6 +98,7 @@ class MemberStatesBox(_EditorSection):
             text = f"{_(STATE_LABELS[state.state])} – {' · '.join(part for part in parts if part)}"
             self.box.addWidget(label(text, "small", wrap=True))
 
+    @needs(Permission.COMMON)
     def _change_state(self) -> None:
         from secretariat.features.member_directory.ui.status_and_headcount_dialogs import (
             open_readmission_dialog,

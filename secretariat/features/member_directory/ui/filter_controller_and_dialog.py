@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QMenu, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_number
+from secretariat.core.roles import Permission
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, is_state_offered
 from secretariat.features.member_directory.member_filter_evaluation import (
     ALL,
@@ -46,6 +47,7 @@ from secretariat.features.members.rules.filter_criteria import Criterion, Criter
 from secretariat.ui.actions import act
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
@@ -265,9 +267,11 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
         draft_name=f"list:{saved.id if saved else 'new'}",
     )
     dialog.footer.insertWidget(2, button(_("Show without saving"), on=show))
-    dialog.record.setEnabled(not page.app.store.is_read_only)
-    if saved is not None and not page.app.store.is_read_only:
-        dialog.footer.insertWidget(0, button(_("Remove the list"), "quiet", icon="trash", on=lambda: remove(saved.id)))
+    restrict(Permission.COMMON, dialog.record)
+    if saved is not None:
+        dialog.footer.insertWidget(
+            0, button(_("Remove the list"), "quiet", icon="trash", on=lambda: remove(saved.id), needs=Permission.COMMON)
+        )
     criteria, subjects = saved.criteria if saved else filtering.collect_active_criteria(), filtering.subjects
     typed = [
         (
@@ -447,10 +451,10 @@ class MemberFilterController(QObject):
             action.setCheckable(True)
             action.setChecked(self.saved is not None and self.saved.id == saved_list.id)
             action.triggered.connect(lambda on, id_=saved_list.id: self.show_list(id_) if on else self.clear_criteria())
-        if self.saved is not None and not self.page.app.store.is_read_only:
-            menu.addAction(_("Change this list…")).triggered.connect(lambda: open_saved_list_dialog(self, self.saved))
+        if self.saved is not None:
+            menu.addAction(_("Change this list…"), lambda: open_saved_list_dialog(self, self.saved))
         action_text = (
             _("Save as a list, or add criteria…") if self.collect_active_criteria() else _("New list, on any field…")
         )
-        menu.addAction(action_text).triggered.connect(lambda: open_saved_list_dialog(self, None))
+        menu.addAction(action_text, lambda: open_saved_list_dialog(self, None))
         menu.addSeparator()

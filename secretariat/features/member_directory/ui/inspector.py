@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES
 from secretariat.features.member_directory.rows import (
@@ -49,6 +50,7 @@ from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -95,7 +97,7 @@ class MemberInspector(Inspector):
 
     def __init__(self, page: Page) -> None:
         super().__init__(WIDTH)
-        self._page, self._can_write, self.is_large = page, not page.context.opened.store.is_read_only, False
+        self._page, self.is_large = page, False
         self.panel.head.setContentsMargins(12, 2, 12, 2)
         self.record: FullMemberRecord | None = None
         self.setting: MemberPageSettings = build_default_page_settings(page.context.member_kind)
@@ -120,12 +122,18 @@ class MemberInspector(Inspector):
         return part
 
     def _build_identity(self) -> None:
-        self.edit = button(_("Edit"), icon="edit", on=self.edit_requested.emit, compact=True, tip="F2")
-        self.email = button(pgettext("mail", "Write"), icon="mail", on=self.email_requested.emit, compact=True)
-        self.payment = button(_("Payment"), icon="euro", on=self.payment_requested.emit, compact=True)
-        self.payment.setEnabled(self._can_write)
-        self.paid = button(_("Has paid"), icon="euro", on=self.paid_requested.emit, compact=True)
-        self.paid.setEnabled(self._can_write)
+        self.edit = button(
+            _("Edit"), icon="edit", on=self.edit_requested.emit, compact=True, tip="F2", needs=Permission.COMMON
+        )
+        self.email = button(
+            pgettext("mail", "Write"), icon="mail", on=self.email_requested.emit, compact=True, needs=Permission.COMMON
+        )
+        self.payment = button(
+            _("Payment"), icon="euro", on=self.payment_requested.emit, compact=True, needs=Permission.MONEY
+        )
+        self.paid = button(
+            _("Has paid"), icon="euro", on=self.paid_requested.emit, compact=True, needs=Permission.MONEY
+        )
         self.paid.hide()
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
         self.identity = MemberHeader(self.edit, self.email, self.payment, self.paid, self.more)
@@ -133,9 +141,7 @@ class MemberInspector(Inspector):
         self.phone = PhoneSuggestionPanel(self.save_phone_requested.emit)
         self._first = wrap_layout(column(self.unfinished, self.pinned_box, self.phone, margins=(16, 0, 16, 10)))
         self.tasks = TaskList(self._page, most=_TASKS_SHOWN)
-        self._to_do = SidePanelSection(
-            _("To do"), link=_("Add") if self._can_write else "", icon="plus", on_link=self._add_task
-        )
+        self._to_do = SidePanelSection(_("To do"), link=_("Add"), icon="plus", on_link=self._add_task)
         self._to_do.add(self.tasks)
         self._to_do.content.setContentsMargins(16, 0, 16, 10)
         self.panel.body.add(self.identity, self._first, self._to_do)
@@ -198,11 +204,15 @@ class MemberInspector(Inspector):
     def _build_people(self) -> None:
         self._people = EntryList()
         self._no_contact = label(_("Nobody yet."), "small")
-        contacts = SidePanelSection(_("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_requested.emit)
+        contacts = SidePanelSection(
+            _("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_requested.emit, needs=Permission.COMMON
+        )
         contacts.add(self._people, self._no_contact)
         self.contacts_section = self._add_section(contacts)
         self.relatives, family = EntryList(), SidePanelSection(_("Family"))
-        self.no_guardian = button(_("Name the legal guardian…"), "link", compact=True, on=self.edit_requested.emit)
+        self.no_guardian = button(
+            _("Name the legal guardian…"), "link", compact=True, on=self.edit_requested.emit, needs=Permission.COMMON
+        )
         family.add(self.relatives, row(self.no_guardian, None))
         self._family_section = self._add_section(family)
         self.fields = CustomFieldValuesPanel()
@@ -227,7 +237,7 @@ class MemberInspector(Inspector):
         self._dues = EntryList(4)
         self._no_due = label(_("No dues called yet."), "small")
         dues = SidePanelSection(
-            _("Dues"), link=_("Payment") if self._can_write else "", on_link=self.payment_requested.emit
+            _("Dues"), link=_("Payment"), on_link=self.payment_requested.emit, needs=Permission.MONEY
         )
         dues.add(self._dues, self._no_due)
         self._add_section(dues)
@@ -426,6 +436,7 @@ class MemberInspector(Inspector):
     def _on_history_line_clicked(self, index: int) -> None:
         self.line_requested.emit(self._latest[index])
 
+    @needs(Permission.COMMON)
     def _add_task(self) -> None:
         if self.record is not None:
             open_task_editor(self._page, party=(self.record.overview.detail.id, self.record.overview.detail.name))

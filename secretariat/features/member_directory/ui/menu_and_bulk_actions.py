@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from functools import partial
+from functools import partial, update_wrapper
 from typing import Any
 
 from PySide6.QtCore import QObject, QPoint
@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QMenu
 
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute, Route, SavedListRoute
 from secretariat.features.dues.routes import SendRemindersRoute
 from secretariat.features.dues.rules import DuesStatus
@@ -31,6 +32,7 @@ from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 
 ActionCallback = Callable[[], Any]
@@ -51,16 +53,16 @@ class MemberActions(QObject):
         """Return the actions of the bulk bar as ``(text, icon name, callback)``."""
         if not self._has_organisations:
             return [
-                (_("Has paid"), "euro", lambda: self.mark_paid(self._selected_rows())),
-                (pgettext("mail", "Write"), "mail", lambda: self.write_to(self._selected_rows())),
-                (_("Cards"), "card", lambda: self.make_cards(self._selected_rows())),
-                (_("Labels"), "tag", lambda: self.make_labels(self._selected_rows())),
+                (_("Has paid"), "euro", self._bind_selection(self.mark_paid)),
+                (pgettext("mail", "Write"), "mail", self._bind_selection(self.write_to)),
+                (_("Cards"), "card", self._bind_selection(self.make_cards)),
+                (_("Labels"), "tag", self._bind_selection(self.make_labels)),
             ]
         return [
-            (_("Cards"), "card", lambda: self.make_cards(self._selected_rows())),
-            (_("Labels"), "tag", lambda: self.make_labels(self._selected_rows())),
-            (pgettext("mail", "Write"), "mail", lambda: self.write_to(self._selected_rows())),
-            (_("Export"), "download", lambda: self.export(self._selected_rows())),
+            (_("Cards"), "card", self._bind_selection(self.make_cards)),
+            (_("Labels"), "tag", self._bind_selection(self.make_labels)),
+            (pgettext("mail", "Write"), "mail", self._bind_selection(self.write_to)),
+            (_("Export"), "download", self._bind_selection(self.export)),
         ]
 
     def build_bulk_menu_actions(self) -> list[tuple[str, str, ActionCallback]]:
@@ -70,39 +72,43 @@ class MemberActions(QObject):
         """
         general_actions: list[tuple[str, str, ActionCallback]] = [
             (_("Change a custom field…"), "edit", self.change_custom_field),
-            (_("Mark as having left…"), "usercheck", lambda: self.mark_as_left(self._selected_rows())),
+            (_("Mark as having left…"), "usercheck", self._bind_selection(self.mark_as_left)),
         ]
         if self.page.context.member_kind.has_persons:
             general_actions.append((_("Group into one household"), "people", self.group_into_household))
         removals: list[tuple[str, str, ActionCallback]] = [
-            *([] if self.page.app.store.is_read_only else [(_("Merge…"), "link", self.merge)]),
-            (_("Archive"), "folder", lambda: self.archive(self._selected_rows())),
-            (_("Delete"), "trash", lambda: self.delete(self._selected_rows())),
+            (_("Merge…"), "link", self.merge),
+            (_("Archive"), "folder", self._bind_selection(self.archive)),
+            (_("Delete"), "trash", self._bind_selection(self.delete)),
         ]
         if not self._has_organisations:
             return [
                 *self.build_bulk_bar_actions(),
-                (pgettext("dues", "Remind"), "send", lambda: self.remind(self._selected_rows())),
-                (_("Export"), "download", lambda: self.export(self._selected_rows())),
-                (_("Print the list"), "printer", lambda: self.print_list(self._selected_rows())),
-                (_("Change the rate or state…"), "edit", lambda: self.open_bulk_change("category_id")),
+                (pgettext("dues", "Remind"), "send", self._bind_selection(self.remind)),
+                (_("Export"), "download", self._bind_selection(self.export)),
+                (_("Print the list"), "printer", self._bind_selection(self.print_list)),
+                (_("Change the rate or state…"), "edit", partial(self.open_bulk_change, "category_id")),
                 *general_actions,
                 *removals,
             ]
         return [
             *self.build_bulk_bar_actions(),
-            (_("Has paid"), "euro", lambda: self.mark_paid(self._selected_rows())),
-            (_("Export whole records…"), "download", lambda: self.export_records(self._selected_rows())),
-            (_("Print the list"), "printer", lambda: self.print_list(self._selected_rows())),
-            (_("Change category…"), "edit", lambda: self.open_bulk_change("category_id")),
-            (_("Change college…"), "edit", lambda: self.open_bulk_change("college_id")),
-            (_("Change how they are written to…"), "edit", lambda: self.open_bulk_change("channel")),
-            (_("Add or remove domains…"), "tag", lambda: self.open_bulk_change("domains")),
-            (_("Admit…"), "usercheck", lambda: self.admit(self._selected_rows())),
-            (_("Change state…"), "edit", lambda: self.open_bulk_change("state")),
+            (_("Has paid"), "euro", self._bind_selection(self.mark_paid)),
+            (_("Export whole records…"), "download", self._bind_selection(self.export_records)),
+            (_("Print the list"), "printer", self._bind_selection(self.print_list)),
+            (_("Change category…"), "edit", partial(self.open_bulk_change, "category_id")),
+            (_("Change college…"), "edit", partial(self.open_bulk_change, "college_id")),
+            (_("Change how they are written to…"), "edit", partial(self.open_bulk_change, "channel")),
+            (_("Add or remove domains…"), "tag", partial(self.open_bulk_change, "domains")),
+            (_("Admit…"), "usercheck", self._bind_selection(self.admit)),
+            (_("Change state…"), "edit", partial(self.open_bulk_change, "state")),
             *general_actions,
             *removals,
         ]
+
+    def _bind_selection(self, action: Callable[[Sequence[MemberRow]], object]) -> ActionCallback:
+        """Return a callback that runs an action on the members then selected, and needs the same permission."""
+        return update_wrapper(lambda: action(self._selected_rows()), action)
 
     def show_menu(self, position: QPoint, rows: Sequence[MemberRow]) -> None:
         """Show the context menu of the given members, if there are any."""
@@ -114,9 +120,7 @@ class MemberActions(QObject):
         menu = self.page.view.create_context_menu(rows)
 
         def add_action(text: str, name: str, call: ActionCallback, keywords: str = "") -> None:
-            action = menu.addAction(icon(name), text)
-            action.setData(keywords)  # extra keywords for the command palette
-            action.triggered.connect(lambda _checked=False: call())
+            menu.addAction(icon(name), text, call).setData(keywords)  # extra keywords for the command palette
 
         if len(rows) == 1:
             self._add_single_member_actions(add_action, menu, rows[0])
@@ -131,35 +135,34 @@ class MemberActions(QObject):
 
     def _add_single_member_actions(self, add_action: Callable[..., None], menu: QMenu, row: MemberRow) -> None:
         add_action(_("Edit"), "edit", self.page.edit_record)
-        add_action(pgettext("mail", "Write"), "mail", lambda: self.write_to((row,)))
+        add_action(pgettext("mail", "Write"), "mail", partial(self.write_to, (row,)))
         if row.standing is DuesStatus.LATE or (row.is_unpaid and not self._has_organisations):
-            add_action(pgettext("dues", "Remind"), "send", lambda: self.remind((row,)))
-        if not self.page.context.opened.store.is_read_only:
-            if row.is_unpaid or row.status is MemberStatus.NOT_CALLED:
-                add_action(_("Has paid"), "checkcircle", lambda: self.mark_paid((row,)))
-                add_action(_("Record another amount…"), "euro", self.record_payment)
-            else:
-                add_action(_("Record a payment"), "euro", self.record_payment)
-            if not self._filtering.is_archived:
-                add_action(
-                    _("Add a file…"),
-                    "upload",
-                    self._notes.choose_file,
-                    _("attach attachment document scan keep"),
-                )
+            add_action(pgettext("dues", "Remind"), "send", partial(self.remind, (row,)))
+        if row.is_unpaid or row.status is MemberStatus.NOT_CALLED:
+            add_action(_("Has paid"), "checkcircle", partial(self.mark_paid, (row,)))
+            add_action(_("Record another amount…"), "euro", self.record_payment)
+        else:
+            add_action(_("Record a payment"), "euro", self.record_payment)
+        if not self._filtering.is_archived:
+            add_action(
+                _("Add a file…"),
+                "upload",
+                self._notes.choose_file,
+                _("attach attachment document scan keep"),
+            )
         menu.addSeparator()
         if row.kind is PartyKind.ORGANISATION:
             add_action(_("Add a contact…"), "user", self.add_contact)
             self._add_contact_submenus(menu, row)
             add_action(_("Record a headcount…"), "people", self.record_headcount)
         if row.state in (State.PROSPECT, State.CANDIDATE):
-            add_action(_("Admit…"), "usercheck", lambda: self.admit((row,)))
+            add_action(_("Admit…"), "usercheck", partial(self.admit, (row,)))
         is_person = row.kind is PartyKind.PERSON
         if row.state in ENDED:
             add_action(_("Readmit…"), "undo", self.readmit, _("comes back joins again"))
         else:
             if not self._has_organisations:
-                add_action(_("Mark as having left…"), "usercheck", lambda: self.mark_as_left((row,)))
+                add_action(_("Mark as having left…"), "usercheck", partial(self.mark_as_left, (row,)))
             keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
             # for an organisation, a death is recorded on a contact
             death_keywords = _("death deceased died") if is_person else ""
@@ -168,14 +171,11 @@ class MemberActions(QObject):
             add_action(
                 _("It is an organisation") if is_person else _("It is a person"),
                 "building" if is_person else "user",
-                lambda: self.toggle_party_kind(row),
+                partial(self.toggle_party_kind, row),
             )
-        if not self.page.app.store.is_read_only:
-            if is_person and self._has_organisations:
-                add_action(
-                    _("Becomes the contact of an organisation…"), "building", lambda: self.convert_to_contact(row)
-                )
-            add_action(_("Merge with…"), "link", lambda: self.merge_with(row), _("merging duplicates twins twice"))
+        if is_person and self._has_organisations:
+            add_action(_("Becomes the contact of an organisation…"), "building", partial(self.convert_to_contact, row))
+        add_action(_("Merge with…"), "link", partial(self.merge_with, row), _("merging duplicates twins twice"))
         menu.addSeparator()
         add_action(_("Make a card…"), "card", lambda: self.make_cards((row,)))
         add_action(_("Label…"), "tag", lambda: self.make_labels((row,)))
@@ -184,10 +184,10 @@ class MemberActions(QObject):
         add_action(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
         menu.addSeparator()
         if self._filtering.is_archived:
-            add_action(_("Bring back"), "undo", lambda: self.archive((row,), archived=False))
+            add_action(_("Bring back"), "undo", partial(self.archive, (row,), archived=False))
         else:
-            add_action(_("Archive"), "folder", lambda: self.archive((row,)))
-        add_action(_("Delete"), "trash", lambda: self.delete((row,)))
+            add_action(_("Archive"), "folder", partial(self.archive, (row,)))
+        add_action(_("Delete"), "trash", partial(self.delete, (row,)))
 
     def _add_contact_submenus(self, menu: QMenu, row: MemberRow) -> None:
         from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import (
@@ -197,11 +197,10 @@ class MemberActions(QObject):
 
         page, today = self.page, self.page.context.today()
         contacts = page.member.detail.contacts if page.member is not None and page.member.detail.id == row.id else ()
-        if not page.app.store.is_read_only and (
-            present := [contact for contact in contacts if contact.is_present(today)]
-        ):
+        if present := [contact for contact in contacts if contact.is_present(today)]:
             employer_menu = menu.addMenu(icon("building"), _("A contact changes firm"))
             death_menu = menu.addMenu(icon("user"), _("Death of a contact"))
+            restrict(Permission.SECRETARIAT, employer_menu.menuAction(), death_menu.menuAction())
             for contact in present:
                 name = f"{contact.name.replace('&', '&&')}…"
                 employer_menu.addAction(name, partial(open_employer_change_dialog, page, contact.id))
@@ -217,6 +216,7 @@ class MemberActions(QObject):
 
     # Changing
 
+    @needs(Permission.COMMON)
     def archive(self, rows: Sequence[MemberRow], *, archived: bool = True) -> None:
         """Archive the members, or restore them if ``archived`` is false or the archive is displayed."""
         if self._filtering.is_archived and archived:
@@ -225,23 +225,27 @@ class MemberActions(QObject):
         members = self.page.app.members
         act(self.page.context, lambda _progress: members.archive_members(ids, archived=archived))
 
+    @needs(Permission.COMMON)
     def toggle_party_kind(self, row: MemberRow) -> None:
         """Convert an organisation into a person, or a person into an organisation. Can be undone."""
         members = self.page.app.members
         act(self.page.context, lambda _progress: members.toggle_member_kind(row.id))
 
+    @needs(Permission.COMMON)
     def delete(self, rows: Sequence[MemberRow]) -> None:
         """Delete the members. Can be undone."""
         ids = [row.id for row in rows]
         members = self.page.app.members
         act(self.page.context, lambda _progress: members.delete_members(ids))
 
+    @needs(Permission.COMMON)
     def open_bulk_change(self, field: str) -> None:
         """Open the dialog that changes all selected members, with the focus on ``field``."""
         from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 
         BulkEditDialog(self.page, self._selected_rows(), field).begin()
 
+    @needs(Permission.COMMON)
     def change_custom_field(self) -> None:
         """Open the dialog that sets a custom field of the selected members, or the settings if there is no field."""
         if self.page.setting.custom_fields:
@@ -249,10 +253,12 @@ class MemberActions(QObject):
         else:
             self.page.context.go_to(CustomFieldsRoute())
 
+    @needs(Permission.COMMON)
     def group_into_household(self) -> None:
         ids, members = [row.id for row in self._selected_rows()], self.page.app.members
         act(self.page.context, lambda _progress: members.group_into_household(ids))
 
+    @needs(Permission.COMMON)
     def mark_as_left(self, rows: Sequence[MemberRow]) -> None:
         """Open the dialog that records the resignation of those who are still members."""
         from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_departure_dialog
@@ -262,12 +268,14 @@ class MemberActions(QObject):
         else:
             self.page.context.notify(_("These members have already left."), kind="refused")
 
+    @needs(Permission.MONEY)
     def mark_paid(self, rows: Sequence[MemberRow]) -> None:
         """Ask for the method and the date, and record that each member paid what they owe."""
         from secretariat.features.dues.ui.shared.mark_paid_dialog import ask_and_mark_paid
 
         ask_and_mark_paid(self.page, self.page.context, [row.id for row in rows])
 
+    @needs(Permission.MONEY)
     def remind(self, rows: Sequence[MemberRow]) -> None:
         """Open the reminders for those of the members who have dues to pay."""
         if ids := tuple(row.id for row in rows if row.standing in UNPAID_STATUSES):
@@ -275,6 +283,7 @@ class MemberActions(QObject):
         else:
             self.page.context.notify(_("These members have nothing to pay."), kind="refused")
 
+    @needs(Permission.COMMON)
     def open_relative(self, party_id: int) -> None:
         """Show the record of a person linked to the current member, or edit the details of one who is no member."""
         from secretariat.features.member_directory.ui.household_and_guardian import open_guardian_dialog
@@ -289,41 +298,48 @@ class MemberActions(QObject):
             owner=self,
         )
 
+    @needs(Permission.COMMON)
     def admit(self, rows: Sequence[MemberRow]) -> None:
         """Open the dialog that records the decision to admit the members."""
         from secretariat.features.member_directory.ui.bulk_edit_dialogs import AdmissionDialog
 
         AdmissionDialog(self.page, rows).begin()
 
+    @needs(Permission.COMMON)
     def change_state(self) -> None:
         """Open the dialog that changes the current member's state."""
         from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_state_change_dialog
 
         self._call_with_current_row(lambda row: open_state_change_dialog(self.page, row))
 
+    @needs(Permission.COMMON)
     def readmit(self) -> None:
         """Open the dialog that readmits the current member."""
         from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_readmission_dialog
 
         self._call_with_current_row(lambda row: open_readmission_dialog(self.page, row))
 
+    @needs(Permission.COMMON)
     def record_headcount(self) -> None:
         """Open the dialog that records the current member's headcount."""
         from secretariat.features.member_directory.ui.status_and_headcount_dialogs import open_headcount_dialog
 
         self._call_with_current_row(lambda row: open_headcount_dialog(self.page, row))
 
+    @needs(Permission.COMMON)
     def add_contact(self) -> None:
         """Open the dialog that adds a contact person to the current member."""
         from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
 
         self._call_with_current_row(lambda row: open_contact_dialog(self.page, row.id, row.name, None))
 
+    @needs(Permission.COMMON)
     def edit_contact(self, contact: ContactRow) -> None:
         from secretariat.features.member_directory.ui.contact_dialog import open_contact_dialog
 
         self._call_with_current_row(lambda row: open_contact_dialog(self.page, row.id, row.name, contact))
 
+    @needs(Permission.SECRETARIAT)
     def merge(self) -> None:
         """Merge the selected records, one after the other."""
         from secretariat.features.member_directory.ui.merge_dialogs import merge_records_in_sequence
@@ -334,12 +350,14 @@ class MemberActions(QObject):
         else:
             merge_records_in_sequence(self.page, [row.id for row in rows])
 
+    @needs(Permission.SECRETARIAT)
     def merge_with(self, row: MemberRow) -> None:
         """Let the user pick another record to merge with this member."""
         from secretariat.features.member_directory.ui.merge_dialogs import open_merge_target_picker
 
         open_merge_target_picker(self.page, row)
 
+    @needs(Permission.SECRETARIAT)
     def convert_to_contact(self, row: MemberRow) -> None:
         """Open the dialog that turns an individual member into the contact of an organisation."""
         from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog
@@ -361,16 +379,19 @@ class MemberActions(QObject):
             case _:
                 open_saved_list_dialog(self._filtering)
 
+    @needs(Permission.MONEY)
     def record_payment(self) -> None:
         """Go to the dues page to enter a payment for the current member."""
         self._call_with_current_row(lambda row: self.page.context.go_to(NewPaymentRoute(row.id)))
 
+    @needs(Permission.COMMON)
     def import_file(self) -> None:
         """Open the dialog that imports members from a file."""
         from secretariat.features.member_directory.ui.import_wizard import open_member_import
 
         open_member_import(self.page.window(), self.page.context, None)
 
+    @needs(Permission.COMMON)
     def paste_list(self) -> None:
         """Import members from the spreadsheet cells on the clipboard, if there are any."""
         from secretariat.features.member_directory.ui.import_wizard import open_member_import, read_clipboard_table
@@ -392,6 +413,7 @@ class MemberActions(QObject):
 
         AddressLabelsDialog(self.page, rows).begin()
 
+    @needs(Permission.COMMON)
     def write_to(self, rows: Sequence[MemberRow], *, by_email: bool = False) -> None:
         """Open the mail composer to send each of these members a personalised message."""
         self.page.context.go_to(WriteToMembersRoute(tuple(row.id for row in rows), by_email=by_email))

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QGridLayout, QSizePolicy, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NOTHING, format_date, format_list
+from secretariat.core.roles import Permission
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui import formatters_and_sort_keys
 from secretariat.features.member_directory.ui.merge_consequences import (
@@ -36,6 +37,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -364,9 +366,7 @@ class MergeDialog(ModalDialog):
         rule = _("For each difference, the more recent value is proposed.") if comparison.differences else ""
         self.set_subtitle(" ".join(filter(None, (signs, rule))))
         set_shown(self.swap, comparison.can_swap)
-        can_write = not self._page.app.store.is_read_only
-        self.distinct_button.setEnabled(can_write)
-        self.merge_button.setEnabled(can_write and not comparison.obstacle)
+        self.merge_button.setEnabled(not comparison.obstacle)
         if warning := comparison.obstacle or comparison.doubt:
             self.problems.show_message(warning)
         else:
@@ -381,6 +381,7 @@ class MergeDialog(ModalDialog):
         elif self.merge_button.isEnabled():
             call_unless_busy(self.merge_button, self.submit)
 
+    @needs(Permission.SECRETARIAT)
     def submit(self) -> None:
         """Merge the two records with the selected values."""
         if self._repeat_guard.isActive():
@@ -395,6 +396,7 @@ class MergeDialog(ModalDialog):
         )
         self._run_action(lambda: service.merge(command))
 
+    @needs(Permission.SECRETARIAT)
     def _mark_distinct(self) -> None:
         service, comparison = self._page.app.merge, self.comparison
         self._run_action(lambda: service.mark_not_duplicates(comparison.kept.id, comparison.absorbed.id))
@@ -565,6 +567,7 @@ class MergeTargetPicker(ModalDialog):
         open_merge_dialog(self._page, self._member.id, other.id)
 
 
+@needs(Permission.SECRETARIAT)
 def open_merge_target_picker(page: BaseMembersPage, row: MemberRow) -> None:
     """Open the dialog that picks a record to merge with this member, likely duplicates first."""
     members = page.app.members
@@ -601,10 +604,11 @@ class UnmergeDialog(ModalDialog):
         self.body.addWidget(self.problems)
         self.add_button(_("Close"), on=self.reject).setFocus()
         self.unmerge_button = self.add_button(_("Separate"), "primary", icon="split", on=self.submit)
-        self.unmerge_button.setEnabled(not preview.obstacle and not page.app.store.is_read_only)
+        self.unmerge_button.setEnabled(not preview.obstacle)
         if preview.obstacle:
             self.problems.show_message(preview.obstacle)
 
+    @needs(Permission.SECRETARIAT)
     def submit(self) -> None:
         """Undo the merge of the two records."""
         context, service, merge_id = self._page.context, self._page.app.merge, self._merge.id

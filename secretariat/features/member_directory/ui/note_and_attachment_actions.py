@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import LogCallRoute, MemberJournalRoute, MemberRoute, OfficerDetailsRoute
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.features.member_directory.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
@@ -33,6 +34,7 @@ from secretariat.features.tasks.ui.shared.task_list import edit_focused_task
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
 from secretariat.ui.open_external import open_file, write_temporary_copy
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.file_drop import FileDropOverlay
@@ -212,9 +214,10 @@ class MemberNotesController(QObject):
             (_("Open"), "expand", partial(self.open_line, line)),
             *self.build_line_actions(line),
         ):
-            menu.addAction(icon(icon_name), text).triggered.connect(lambda _checked=False, call=call: call())
+            menu.addAction(icon(icon_name), text, call)
         menu.popup(position)
 
+    @needs(Permission.COMMON)
     def remove(self, line: MemberTimelineEntry) -> None:
         """Delete the note, completed task or file of a history line. Can be undone."""
         note, task, files = line.note, line.task, line.files
@@ -234,10 +237,12 @@ class MemberNotesController(QObject):
         is_written = line.key == RECORD_NOTES_KEY or (line.note is not None and line.note.kind in EDITABLE_NOTE_KINDS)
         return is_written and bool(self._writable_member_name())
 
+    @needs(Permission.COMMON)
     def _edit(self, line: MemberTimelineEntry) -> None:
         if self._page.member is not None:
             open_note_dialog(self._page, self._page.member.detail, line.note)
 
+    @needs(Permission.COMMON)
     def _edit_pinned(self) -> None:
         record = self._inspector.record
         if record is not None and (line := record.pinned_line) is not None:
@@ -254,11 +259,13 @@ class MemberNotesController(QObject):
         member, composer = self._page.member, self._inspector.composer
         return member.detail.name if member and member.detail.id == composer.party_id and composer.is_writable else ""
 
+    @needs(Permission.COMMON)
     def choose_file(self) -> None:
         """Ask for a file and attach it to the displayed member."""
         if path := self._context.ask_open(self._page, _("Keep with {name}", name=self._writable_member_name())):
             self.attach_files((path,))
 
+    @needs(Permission.COMMON)
     def attach_files(self, paths: Sequence[Path]) -> None:
         """Attach files to the displayed member, then select the first one if the full history is shown.
 
@@ -301,6 +308,7 @@ class MemberNotesController(QObject):
                 owner=self._page,
             )
 
+    @needs(Permission.COMMON)
     def _add_phone(self) -> None:
         record = self._inspector.record
         if record is not None and (new := record.new_phone) is not None:

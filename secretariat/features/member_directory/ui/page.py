@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import (
     EventRoute,
     MemberRoute,
@@ -62,6 +63,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import SearchInput
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ListFooterStack, StatusFooter
@@ -158,7 +160,12 @@ def update_members_empty_state(page: MembersPage) -> None:
         actions.append(button(_("See the former members"), on=lambda: page.toolbar.chips.choose(FORMER)))
     if typed:
         actions.append(
-            button(_("Create “{name}”", name=typed[:30]), icon="plus", on=lambda: page.editing.open_new(name=typed))
+            button(
+                _("Create “{name}”", name=typed[:30]),
+                icon="plus",
+                on=lambda: page.editing.open_new(name=typed),
+                needs=Permission.COMMON,
+            )
         )
     page.empty.set_actions(actions)
 
@@ -303,9 +310,11 @@ class MembersPage(BaseMembersPage):
             widgets.append(self.right)
         return widgets
 
+    @needs(Permission.COMMON)
     def new_record(self) -> None:
         self.editing.open_new()
 
+    @needs(Permission.COMMON)
     def edit_record(self) -> None:
         """Edit the focused note or task, otherwise the current member."""
         row = self.view.current_row()

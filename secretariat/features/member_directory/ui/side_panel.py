@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
 from secretariat.core.routes import NewMemberRoute
 from secretariat.features.member_directory.ui.editor import MemberEditor
 from secretariat.features.member_directory.ui.editor_contacts_states_consents import (
@@ -30,6 +31,7 @@ from secretariat.features.members.rules import PartyKind, State
 from secretariat.features.members.rules.errors import NotAdmittedError
 from secretariat.ui import theme
 from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import column
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
@@ -54,12 +56,14 @@ class MemberEditorController(QObject):
 
     # Opening and closing
 
+    @needs(Permission.COMMON)
     def open_new(self, *, name: str = "", kind: PartyKind | None = None) -> None:
         """Open the editor for a new member, by default of the association's usual kind."""
         self._name = name
         usual_kind = PartyKind.ORGANISATION if self.page.context.member_kind.has_organisations else PartyKind.PERSON
         self._load_and_open(None, kind or usual_kind)
 
+    @needs(Permission.COMMON)
     def open_prefilled(self, route: NewMemberRoute) -> None:
         """Open the editor for a new member, prefilled with the route's name, phone and prospect state."""
         is_prospect = route.is_prospect and self.page.context.member_kind.has_organisations
@@ -67,6 +71,7 @@ class MemberEditorController(QObject):
         self._typed = {key: value for key, value in initial_values.items() if value}
         self.open_new(name=route.name)
 
+    @needs(Permission.COMMON)
     def open_edit(self, party_id: int) -> None:
         """Open the editor on an existing member."""
         self._name = ""

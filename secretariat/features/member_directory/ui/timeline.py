@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QListView, QPlainTextEdit, QStyle, QStyledItemDele
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.member_directory.rows import MemberTimelineEntry, MemberTimelineTopic
 from secretariat.ui import badge_and_gauge_painting, theme
@@ -277,13 +278,16 @@ class MemberTimelinePane(QWidget):
         self.search = SearchField(_("A word of a note, the name of a file…"))
         self.search.setAcceptDrops(False)
         self.search_button = icon_button("search", _("Search in the journal"), on=self.take_focus, key="Ctrl+F")
-        self.add_file_button = icon_button("upload", _("Add a file…"), on=self.file_requested.emit)
+        self.add_file_button = icon_button(
+            "upload", _("Add a file…"), on=self.file_requested.emit, needs=Permission.COMMON
+        )
         self.drop_area = button(
             _("Drop a file or an e-mail here: it stays with the record."),
             "drop",
             icon="upload",
             on=self.file_requested.emit,
             tip=_("Or click to choose one"),
+            needs=Permission.COMMON,
         )
         self.drop_area.setMinimumWidth(1)
         self.view, self.empty = MemberTimelineView(), EmptyState("note", "")

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.roles import Permission
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_directory.member_filter_evaluation import (
     ALL,
@@ -62,7 +63,13 @@ class MembersToolbar(Toolbar):
         self._menu_filter_keys: list[str] = []
         hint = _("Name, SIRET, town…") if self._has_organisations else _("Name, phone, town…")
         self.search = SearchField(hint, key="Ctrl+F")
-        self.remind = button(pgettext("dues", "Remind"), icon="send", compact=True, on=self.reminders_requested.emit)
+        self.remind = button(
+            pgettext("dues", "Remind"),
+            icon="send",
+            compact=True,
+            on=self.reminders_requested.emit,
+            needs=Permission.MONEY,
+        )
         self.chips = ChipBar()
         for key in STATES:
             self.chips.add_state(key, format_state_chip(key), checked=key == ALL)
@@ -76,7 +83,7 @@ class MembersToolbar(Toolbar):
             "": Chip(_("Filters"), key="", kind="field"),
         }
         self.columns = icon_button("columns", _("Choose the columns"))
-        self.new = button(_("New member"), "primary", icon="plus", tip="Ctrl+N")
+        self.new = button(_("New member"), "primary", icon="plus", tip="Ctrl+N", needs=Permission.COMMON)
         self.add_left(self.search, 8, self.chips, self._separator, *self.fields.values())
         self.add_right(self.columns, self.new)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
@@ -215,7 +222,7 @@ class MembersToolbar(Toolbar):
         archived.setChecked(self.is_archived)
         archived.toggled.connect(self.archived_requested)
         if self.values or self.is_archived or self.list_name:
-            menu.addAction(_("Remove the filters")).triggered.connect(lambda _checked=False: self.cleared.emit())
+            menu.addAction(_("Remove the filters"), lambda: self.cleared.emit())
         return menu
 
     def _add_choice_actions(self, menu: QMenu, field_filter: FieldFilter | None) -> None:

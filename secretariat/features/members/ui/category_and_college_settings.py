@@ -10,12 +10,14 @@ from typing import TYPE_CHECKING
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.members.commands import SaveCategory, SaveCollege
 from secretariat.features.members.rows import CategoryRow, CollegeRow
 from secretariat.features.members.rules import parse_exact_share
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_card import CardList, RecordEditCard
 from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import button, column, label, row, wrap_layout
 from secretariat.ui.widgets.count_and_money_fields import WholeNumberEdit
 from secretariat.ui.widgets.validated_form_grid import make_field_validator
@@ -29,6 +31,8 @@ class CategoriesSection(SettingsSection):
 
     A club names its categories on the page of rates, and sets only their votes here. It sees colleges if it has any.
     """
+
+    permission = Permission.COMMON
 
     def __init__(self, context: UiContext) -> None:
         self.is_club = not context.member_kind.has_organisations
@@ -51,6 +55,7 @@ class CategoriesSection(SettingsSection):
         self.weights = label("", "muted", wrap=True)
         college_heading = row(label(_("Colleges"), "sub"), None, self.add_college)
         self._college_part = wrap_layout(column(8, college_heading, self.weights, self.colleges, spacing=12))
+        restrict(Permission.SECRETARIAT, self.add_college, self.colleges)
         self.body.add(heading, self.categories, self._college_part, None)
         if self.is_club:
             heading.hide()

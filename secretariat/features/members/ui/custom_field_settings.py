@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.features.members.commands import SaveCustomField
 from secretariat.features.members.rows import CustomFieldRow
 from secretariat.features.members.rules.extra_fields import EXTRA_KIND_LABELS, ExtraKind
@@ -24,6 +25,8 @@ if TYPE_CHECKING:
 
 class CustomFieldsSection(SettingsSection):
     """Show one card per custom field, each with its own Save button."""
+
+    permission = Permission.COMMON
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(

@@ -7,6 +7,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.features.events.rows import EventRow
 from secretariat.features.events.rules import EventState, EventStatus
 from secretariat.features.events.ui.shared.checkin_tool import CheckInTool
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 def _can_start(context: UiContext, event: EventRow) -> bool:
     """Return whether the file is writable and the event is neither cancelled nor postponed."""
     is_off = event.state in (EventState.CANCELLED, EventState.POSTPONED)
-    return context.app is not None and not context.app.store.is_read_only and not is_off
+    return context.app is not None and not is_off
 
 
 class MobileCheckInButton(CheckInTool):
@@ -34,7 +35,7 @@ class MobileCheckInButton(CheckInTool):
         self._context = context
         self._event: EventRow | None = None
         self.windows: dict[int, MobileCheckInWindow] = {}
-        self.button = button("", icon="phone", on=self.open_mobile_checkin, compact=True)
+        self.button = button("", icon="phone", on=self.open_mobile_checkin, compact=True, needs=Permission.SECRETARIAT)
         self.button.setToolTip(_("Colleagues check people in on their telephones, on the same Wi-Fi"))
         self.setLayout(row(self.button))
         self.hide()

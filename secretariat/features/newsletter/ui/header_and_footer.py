@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QLineEdit, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_time, format_weekday
+from secretariat.core.roles import Permission
 from secretariat.features.mail.ui.shared.composer_page import FOOT_HEIGHT
 from secretariat.features.newsletter.rows import IssueDetail
 from secretariat.features.newsletter.rules import IssueState
@@ -69,7 +70,7 @@ class SentIssueFooter(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self._when = label("", "strong")
-        self.next_button = button("", "primary", icon="edit", on=self.next_requested.emit)
+        self.next_button = button("", "primary", icon="edit", on=self.next_requested.emit, needs=Permission.SECRETARIAT)
         bar = wrap_layout(row(None, self._when, self.next_button, spacing=16, margins=(16, 0, 16, 0)))
         bar.setFixedHeight(FOOT_HEIGHT)
         self.setLayout(column(divider_line(), bar, spacing=0))

@@ -16,6 +16,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_day_month
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.mail.accounts import MailAccount
@@ -56,6 +57,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -178,7 +180,7 @@ class NewsletterPage(BaseComposerPage):
     @property
     def is_read_only(self) -> bool:
         """Return whether editing is disabled, because the issue was sent or the database is read-only."""
-        return self.context.opened.store.is_read_only or self.issue.state is IssueState.SENT
+        return not self.context.can_write(Permission.SECRETARIAT) or self.issue.state is IssueState.SENT
 
     def _show(self, data: NewsletterPageData) -> None:
         if self._pending_changes:
@@ -226,15 +228,18 @@ class NewsletterPage(BaseComposerPage):
             actions = [button(_("Write anyway"), icon="edit", on=self._write_anyway)]
             if not is_skipped:
                 actions.append(button(_("Skip this week"), "primary", on=self._skip))
-            self.empty.set_actions([] if self.context.opened.store.is_read_only else actions)
+            self.empty.set_actions([] if not self.context.can_write(Permission.SECRETARIAT) else actions)
         self._stack.setCurrentIndex(_EMPTY if is_empty else _PARTS)
 
+    @needs(Permission.SECRETARIAT)
     def _prepare_next(self) -> None:
         self.run_change(lambda app, _week: app.service(NewsletterService).prepare_next(), lambda _week: self.activate())
 
+    @needs(Permission.SECRETARIAT)
     def _skip(self) -> None:
         self.run_change(lambda app, week: app.service(NewsletterService).skip(week))
 
+    @needs(Permission.SECRETARIAT)
     def _write_anyway(self) -> None:
         self._write_anyway_week = self.issue.week
         if self.issue.state is IssueState.SKIPPED:
@@ -400,7 +405,7 @@ class NewsletterPage(BaseComposerPage):
         if self.page_data is None:
             return
         is_narrow, is_empty = self.width() < NARROW_COMPOSER_WIDTH, self._stack.currentIndex() == _EMPTY
-        is_read_only = self.context.opened.store.is_read_only
+        is_read_only = not self.context.can_write(Permission.SECRETARIAT)
         is_sent = self.issue.state is IssueState.SENT
         is_preview = is_narrow and self.head.preview.isChecked() and not is_empty
         holder = self.left.content if is_narrow else self._middle

@@ -12,6 +12,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.core.identifier_validation import check_email
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.core.text_normalization import is_same_name
 from secretariat.features.privacy.commands import SaveDataRequest
@@ -23,6 +24,7 @@ from secretariat.features.privacy.ui.section_base import PrivacySection, fill_re
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -171,10 +173,10 @@ class GdprRequestsSection(PrivacySection):
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.body.add((self.view, 1), (self.empty, 1))
         self.add = button(_("Note a request…"), icon="plus", on=self.new_request)
-        self.head.addWidget(self.hide_if_read_only(self.add))
+        self.head.addWidget(self.add)
         self.edit = button(_("Note the answer…"), icon="edit", on=self._edit)
         self.show_data_button = button(_("See all that is held"), "primary", on=self._show_person)
-        self.foot = self.add_footer(None, self.hide_if_read_only(self.edit), self.show_data_button)
+        self.foot = self.add_footer(None, self.edit, self.show_data_button)
         self._show_rows(())
 
     def load(self) -> None:
@@ -186,8 +188,11 @@ class GdprRequestsSection(PrivacySection):
         super().go_to(route)
 
     def take_focus(self) -> None:
-        (self.view if self.model.rows or self.is_read_only else self.add).setFocus(Qt.FocusReason.OtherFocusReason)
+        (self.view if self.model.rows or not self.add.isEnabled() else self.add).setFocus(
+            Qt.FocusReason.OtherFocusReason
+        )
 
+    @needs(Permission.SECRETARIAT)
     def new_request(self) -> None:
         """Open the dialog for a new request once the list of people is loaded."""
         self._live.call_when_loaded(lambda: open_data_request_dialog(self, self._people or ()))
@@ -240,8 +245,9 @@ class GdprRequestsSection(PrivacySection):
             part.setVisible(bool(rows))
         self.empty.setVisible(not rows)
 
+    @needs(Permission.SECRETARIAT)
     def _edit(self) -> None:
-        if (row := self.view.select_action_row()) is not None and not self.is_read_only:
+        if (row := self.view.select_action_row()) is not None:
             open_data_request_dialog(self, (), row=row).form.focus("answered_on")
 
     def _show_person(self) -> None:

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route
 from secretariat.features.mail.routes import WriteToMembersRoute
 from secretariat.features.mail.rules import ACCESS_ANSWER_KIND
@@ -28,6 +29,7 @@ from secretariat.features.privacy.ui.section_base import PERSON_COLUMNS, Privacy
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -158,7 +160,7 @@ class PersonalDataBrowserSection(PrivacySection):
         self.back = button(_("All people"), "quiet", icon="back", compact=True, on=self.on_escape)
         fill_layout(self.head, self.search, self.back)
         self.summary = PersonalDataSummary(
-            None if self.is_read_only else self.note_consent,
+            self.note_consent,
             self._note_request,
             list_unused_purposes(context.features, context.member_kind),
         )
@@ -169,8 +171,7 @@ class PersonalDataBrowserSection(PrivacySection):
         self.pdf_button = button(_("See the PDF"), on=self._preview_pdf)
         self.data = button(_("Data file…"), on=self._save_data, tip=_("The same for another program"))
         self.write = button(_("Send it…"), "primary", icon="send", on=self._compose_answer)
-        erase, write = self.hide_if_read_only(self.erase), self.hide_if_read_only(self.write)
-        self.summary_foot = self.add_footer(erase, None, self.data, self.pdf_button, write)
+        self.summary_foot = self.add_footer(self.erase, None, self.data, self.pdf_button, self.write)
         self._update_visibility()
 
     def load(self) -> None:
@@ -277,16 +278,20 @@ class PersonalDataBrowserSection(PrivacySection):
                 format_message=lambda _done: _("“{name}” saved", name=target.name),
             )
 
+    @needs(Permission.SECRETARIAT)
     def _compose_answer(self) -> None:
         self.context.go_to(WriteToMembersRoute((self._get_person().id,), ACCESS_ANSWER_KIND))
 
+    @needs(Permission.SECRETARIAT)
     def _erase(self) -> None:
         open_erasure_dialog(self, self.context, (self._get_person(),), then=self.on_escape)
 
+    @needs(Permission.COMMON)
     def note_consent(self, purpose: str, is_refused: bool) -> None:
         """Open the form that records the displayed person's consent or opt-out for a purpose."""
         person = self._get_person()
         open_consent_dialog(self, person.id, person.name, purpose, is_refused=is_refused)
 
+    @needs(Permission.SECRETARIAT)
     def _note_request(self) -> None:
         open_data_request_dialog(self, (self._get_person(),), person=self._get_person())

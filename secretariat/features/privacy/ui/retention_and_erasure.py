@@ -14,6 +14,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.features.privacy.commands import SaveRetentionYears
 from secretariat.features.privacy.routes import PersonalDataRoute
 from secretariat.features.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult
@@ -26,6 +27,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.kit.settings_section import FormSection
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, label, show_added_widgets, wrap_layout
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
@@ -213,9 +215,7 @@ class ExpiredRetentionSection(PrivacySection):
         self.count = label("", "muted")
         self.extend_button = button(_("Keep one more year"), on=self._extend_retention)
         self.erase = button(_("Make anonymous…"), "primary", on=self._erase)
-        self.foot = self.add_footer(
-            self.count, None, self.hide_if_read_only(self.extend_button), self.hide_if_read_only(self.erase)
-        )
+        self.foot = self.add_footer(self.count, None, self.extend_button, self.erase)
         self.empty.hide()
         self.foot.hide()
 
@@ -237,7 +237,7 @@ class ExpiredRetentionSection(PrivacySection):
         self.foot.setVisible(bool(visible_rows))
         if visible_rows and self.view.current_row() is None:
             self.view.select_id(visible_rows[0].id)
-        self.extend_button.setVisible(is_over and not self.is_read_only)
+        self.extend_button.setVisible(is_over)
         self._update_count()
 
     def _is_ticked(self, row: DataSubjectRow) -> bool:
@@ -257,10 +257,12 @@ class ExpiredRetentionSection(PrivacySection):
             self.show_hint(_("Tick at least one person in the list."))
         return rows
 
+    @needs(Permission.SECRETARIAT)
     def _extend_retention(self) -> None:
         if ids := [person.id for person in self._get_ticked_or_warn()]:
             self.run_change(lambda app: app.privacy.extend_retention(ids))
 
+    @needs(Permission.SECRETARIAT)
     def _erase(self) -> None:
         if rows := self._get_ticked_or_warn():
             open_erasure_dialog(self, self.context, rows)
@@ -268,6 +270,8 @@ class ExpiredRetentionSection(PrivacySection):
 
 class RetentionPeriodsSection(FormSection):
     """Show a number of years per retention category, with the default below it."""
+
+    permission = Permission.SECRETARIAT
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(
@@ -304,7 +308,6 @@ class RetentionPeriodsSection(FormSection):
         )
         self.form.add_widget(label(legal_notice, "muted", wrap=True))
         self.form.finish()
-        self.record.setEnabled(not self.app.store.is_read_only)
 
     def load(self) -> None:
         self.run_query(lambda app: app.privacy.retention_years(), self._show_years)

@@ -9,7 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.core.routes import Route
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
-from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, row, set_shown, wrap_layout
+from secretariat.ui.widgets.basic_controls import column, divider_line, fill_layout, row, wrap_layout
 from secretariat.ui.widgets.table_column import TableColumn
 
 PERSON_COLUMNS = (
@@ -46,7 +46,6 @@ class PrivacySection(SettingsSection):
 
     def __init__(self, context: UiContext, title: str, text: str = "") -> None:
         super().__init__(context, title, text)
-        self.is_read_only = self.app.store.is_read_only
 
     def go_to(self, route: Route) -> None:
         self.take_focus()
@@ -59,11 +58,6 @@ class PrivacySection(SettingsSection):
         foot = wrap_layout(column(divider_line(), row(*items, margins=(24, 8, 24, 8)), spacing=0))
         fill_layout(self.outer, foot)
         return foot
-
-    def hide_if_read_only(self, button: QWidget) -> QWidget:
-        """Hide a button if the database is read-only, and return the button."""
-        set_shown(button, not self.is_read_only)
-        return button
 
     def show_hint(self, text: str) -> None:
         """Show an informational message in the section's strip."""

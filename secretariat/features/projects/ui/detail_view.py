@@ -14,12 +14,14 @@ from PySide6.QtWidgets import QApplication, QBoxLayout, QFrame, QGridLayout, QLa
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money, format_percent
+from secretariat.core.roles import Permission
 from secretariat.features.projects import text as projects_text
 from secretariat.features.projects.rows import FollowUpRow, LabelRulesRow, OpinionRow, ProjectRow, ReviewRow
 from secretariat.features.projects.rules import ProjectLeadTimes, ProjectStage, find_disputed_criteria
 from secretariat.features.projects.ui import workflow_display
 from secretariat.features.projects.ui.workflow_display import ProjectPageAction
 from secretariat.ui.kit.master_detail_page import DetailHeading
+from secretariat.ui.permissions import restrict
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     ThemedIcon,
@@ -45,11 +47,15 @@ _RIGHT, _TOP = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, Qt.A
 
 
 def _build_card(
-    title: str, link: str = "", on: Callable[[], Any] | None = None, icon: str = ""
+    title: str,
+    link: str = "",
+    on: Callable[[], Any] | None = None,
+    icon: str = "",
+    needs: Permission | None = Permission.SECRETARIAT,
 ) -> tuple[CardPanel, SectionTitle]:
     card, heading = (
         CardPanel(margins=(16, 10, 16, 12), spacing=6),
-        SectionTitle(title, link=link, on_link=on, icon=icon, role="sub"),
+        SectionTitle(title, link=link, on_link=on, needs=needs, icon=icon, role="sub"),
     )
     if heading.link is not None:
         heading.link.setAccessibleDescription(title)
@@ -146,6 +152,7 @@ def _build_reviewer_header(review: ReviewRow, on_action: ProjectActionHandler | 
         compact=True,
         on=partial(on_action, ProjectPageAction.MARKS, review),
         tip=_(ProjectPageAction.MARKS.value),
+        needs=Permission.SECRETARIAT,
     )
 
 
@@ -201,8 +208,20 @@ def build_follow_up_card(
         jobs = ngettext("{count} job created", "{count} jobs created", news.jobs) if news.jobs else ""
         title = " · ".join(filter(None, (format_date(news.noted_on), _(news.advance.label), jobs)))
         tools = (
-            (icon_button("edit", _("Edit"), on=partial(on_action, ProjectPageAction.NEWS, news), compact=True), _TOP),
-            (icon_button("trash", _("Remove"), on=partial(remove, news), compact=True), _TOP),
+            (
+                icon_button(
+                    "edit",
+                    _("Edit"),
+                    on=partial(on_action, ProjectPageAction.NEWS, news),
+                    compact=True,
+                    needs=Permission.SECRETARIAT,
+                ),
+                _TOP,
+            ),
+            (
+                icon_button("trash", _("Remove"), on=partial(remove, news), compact=True, needs=Permission.SECRETARIAT),
+                _TOP,
+            ),
         )
         card.add(row((_build_icon_row("note", "text2", title, news.text), 1), *(tools if is_open else ()), spacing=0))
     if project.follow_up_on is not None:
@@ -264,7 +283,10 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
 def build_committee_card(opinion: OpinionRow, on_action: ProjectActionHandler) -> CardPanel:
     """Build the card with the meeting, its quorum for this item and the recused members."""
     card, _heading = _build_card(
-        _("The committee"), _(ProjectPageAction.MEETING.value), partial(on_action, ProjectPageAction.MEETING)
+        _("The committee"),
+        _(ProjectPageAction.MEETING.value),
+        partial(on_action, ProjectPageAction.MEETING),
+        needs=None,
     )
     card.add(_build_icon_row("meeting", "text2", opinion.meeting, format_long_date(opinion.given_on)))
     if opinion.figures is not None and (quorum := opinion.figures.quorum).threshold is not None:
@@ -346,6 +368,7 @@ class ProjectView(QFrame):
         self.rail.set_steps(workflow_display.build_project_steps(project, loaded.today))
         self._next_action = workflow_display.choose_next_project_action(project, loaded.today)
         self.main.setText(_(self._next_action.value))
+        restrict(self._next_action.permission, self.main)
         if (focused := QApplication.focusWidget()) is not None and self._scroller.isAncestorOf(focused):
             self.main.setFocus()
         on_action, opinions = (

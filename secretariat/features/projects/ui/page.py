@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, Route
 from secretariat.features.mail.routes import MailingRoute
 from secretariat.features.meetings.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
@@ -31,6 +32,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.master_detail_page import MasterDetailPage, popup_below
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, make_stack, row
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
@@ -104,12 +106,15 @@ class ProjectsPage(MasterDetailPage):
     def search_field(self) -> SearchField:
         return self.search
 
+    @needs(Permission.SECRETARIAT)
     def new_record(self) -> None:
         self._edit_application(None)
 
+    @needs(Permission.SECRETARIAT)
     def edit_record(self) -> None:
         self.run_project_action(ProjectPageAction.EDIT)
 
+    @needs(Permission.SECRETARIAT)
     def edit_rules(self) -> None:
         """Open the form of the scoring grid and lead times."""
         self._live.call_when_loaded(lambda: self._create_forms().open_rules_form())
@@ -175,7 +180,7 @@ class ProjectsPage(MasterDetailPage):
     def run_project_action(self, action: ProjectPageAction, target: Any = None) -> None:
         """Run an action on the displayed project, or explain which step must come first."""
         project, app = self._get_shown_project(), self.app
-        if project is None:
+        if project is None or not self.context.check_permission(action.permission):
             return
         current, forms, go = project.current_opinion, self._create_forms(), self.context.go_to
         if obstacle := _find_obstacle(project, action):
@@ -236,15 +241,18 @@ class ProjectsPage(MasterDetailPage):
         else:
             self.context.go_to(route)
 
+    @needs(Permission.SECRETARIAT)
     def end_project(self) -> None:
         """Open the form that ends the displayed project."""
         if (project := self._get_shown_project()) is not None:
             self._create_forms().open_stop_form(project)
 
+    @needs(Permission.SECRETARIAT)
     def _remove(self) -> None:
         if (project := self._get_shown_project()) is not None:
             self.run_action(partial(self.app.service(ProjectsService).remove, project.id, project.version))
 
+    @needs(Permission.SECRETARIAT)
     def _remove_news(self, news: FollowUpRow) -> None:
         self.run_action(partial(self.app.service(ProjectsService).remove_follow_up, news.id, news.version))
 
@@ -258,7 +266,9 @@ class ProjectsPage(MasterDetailPage):
         menu.addAction(_("Show the carrier"), lambda: go(MemberRoute(project.carrier_id)))
         if stage is ProjectStage.REVIEW:
             menu.addAction(
-                _(ProjectPageAction.SCHEDULE.value), lambda: self.run_project_action(ProjectPageAction.SCHEDULE)
+                _(ProjectPageAction.SCHEDULE.value),
+                lambda: self.run_project_action(ProjectPageAction.SCHEDULE),
+                needs=Permission.SECRETARIAT,
             )
         if stage is ProjectStage.SCHEDULED:
             menu.addAction(
@@ -266,8 +276,14 @@ class ProjectsPage(MasterDetailPage):
                 lambda: self.run_action(partial(self.app.service(ProjectsService).unschedule, project.id)),
             )
         if stage is ProjectStage.FOLLOWED:
-            menu.addAction(_("Ask for news…"), lambda: go(RequestProjectNewsRoute(project.id)))
-        menu.addAction(_("Present it for another call…"), lambda: self.run_project_action(ProjectPageAction.AGAIN))
+            menu.addAction(
+                _("Ask for news…"), lambda: go(RequestProjectNewsRoute(project.id)), needs=Permission.SECRETARIAT
+            )
+        menu.addAction(
+            _("Present it for another call…"),
+            lambda: self.run_project_action(ProjectPageAction.AGAIN),
+            needs=Permission.SECRETARIAT,
+        )
         menu.addSeparator()
         if project.stop is None and project.label is not None:
             menu.addAction(_("Withdraw the label"), self.end_project)

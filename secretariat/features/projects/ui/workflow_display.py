@@ -7,6 +7,7 @@ from datetime import date
 
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_short_date, format_short_day_month
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.meetings.rules import MeetingState
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
@@ -33,6 +34,10 @@ class ProjectPageAction(enum.StrEnum):
     NEWS = N_("Note some news")
     AGAIN = N_("Present it again")
     RESUME = N_("Take up again")
+
+    @property
+    def permission(self) -> Permission | None:
+        return None if self in (ProjectPageAction.MEETING, ProjectPageAction.MAILING) else Permission.SECRETARIAT
 
 
 _OPINION_STYLES = {

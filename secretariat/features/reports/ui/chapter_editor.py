@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QLabel, QToolButton, QWidget
 
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.reports.commands import SaveReportChapter
 from secretariat.features.reports.documents import format_chapter_listing
@@ -21,6 +22,7 @@ from secretariat.features.reports.rules import PRESIDENT_CHAPTER, is_own_chapter
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -57,6 +59,7 @@ class ReportPhotoLine(QWidget):
         self.caption = make_placeholder_edit(_("Caption of the photo"))
         self.caption.setText(photo.caption)
         self.caption.setReadOnly(not is_editable)
+        restrict(Permission.COMMON, self.caption)
         self.caption.editingFinished.connect(self.save_caption)
         self.remove_button = icon_button("trash", _("Remove the photo"), on=self._remove)
         self.setLayout(row(thumbnail, (self.caption, 1), self.remove_button))
@@ -74,6 +77,7 @@ class ReportPhotoLine(QWidget):
             save = partial(self._context.opened.reports.set_photo_caption, self._photo.id, self.caption.text())
             act(self._context, lambda _progress: save(), is_quiet=True)
 
+    @needs(Permission.COMMON)
     def _remove(self) -> None:
         self.save_caption()
         delete = partial(self._context.opened.reports.delete_photo, self._photo.id)
@@ -109,8 +113,10 @@ class ReportChapterEditor(QWidget):
         self.chapter_list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.chapter_list.selectionModel().currentChanged.connect(self._on_chapter_chosen)
         self.add_button = button(_("Add a chapter"), icon="plus", on=self.add_chapter)
-        self.up_button = icon_button("up", _("Move the chapter up"), on=lambda: self._move(-1))
-        self.down_button = icon_button("down", _("Move the chapter down"), on=lambda: self._move(1))
+        self.up_button = icon_button("up", _("Move the chapter up"), on=lambda: self._move(-1), needs=Permission.COMMON)
+        self.down_button = icon_button(
+            "down", _("Move the chapter down"), on=lambda: self._move(1), needs=Permission.COMMON
+        )
         panel = Panel("surface", margins=(12,), spacing=8)
         panel.add((self.chapter_list, 1), row(self.add_button, None, self.up_button, self.down_button, spacing=2))
         panel.setFixedWidth(max(290, panel.minimumSizeHint().width()))
@@ -144,6 +150,7 @@ class ReportChapterEditor(QWidget):
         form.add((self.text, 1), self._note, (self.listing, 2), self._photos)
         for widget in (self.conflict_bar, self.listing, self.delete_button):
             widget.hide()
+        restrict(Permission.COMMON, self.title, self.included, self._tools)
         self.text.setReadOnly(True)  # until the chapters are loaded
         return ScrollColumn(form)
 
@@ -211,8 +218,8 @@ class ReportChapterEditor(QWidget):
         is_automatic = chapter.key != PRESIDENT_CHAPTER and not is_own_chapter(chapter.key)
         placeholder = _("Your introduction (optional)") if is_automatic else _("Type or paste your text here.")
         self.text.setPlaceholderText(placeholder if is_draft else "")
-        for field in (self.title, self.text):
-            set_prop(field, readOnly=not is_draft)  # setReadOnly would keep the former background
+        for field in (self.title, self.text):  # setReadOnly would keep the former background
+            set_prop(field, readOnly=not (is_draft and self._context.can_write(Permission.COMMON)))
         self.included.setChecked(chapter.is_included)
         self.included.setEnabled(is_draft)
         self.add_button.setEnabled(is_draft)
@@ -342,6 +349,7 @@ class ReportChapterEditor(QWidget):
             work = partial(call, self._report.year, *arguments)
             act(self._context, lambda _progress: work(), on_done=on_done, owner=self)
 
+    @needs(Permission.COMMON)
     def add_chapter(self) -> None:
         """Add a chapter below the current one and focus its title."""
         self._run(partial(self._context.opened.reports.add_chapter, after=self._key), on_done=self._select_when_listed)
@@ -350,17 +358,21 @@ class ReportChapterEditor(QWidget):
         self._wanted_key = key
         self._live.refresh()
 
+    @needs(Permission.COMMON)
     def _move(self, step: int) -> None:
         if 0 <= (index := self.chapter_list.currentRow() + step) < len(self._chapters):
             self._run(self._context.opened.reports.swap_chapters, self._key, self._chapters[index].key)
 
+    @needs(Permission.COMMON)
     def _set_included(self, is_included: bool) -> None:
         self._run(self._context.opened.reports.set_chapter_included, self._key, is_included)
 
+    @needs(Permission.COMMON)
     def _delete(self) -> None:
         forget_draft = partial(self._context.drafts.discard, self._get_draft_name(self._key))
         self._run(self._context.opened.reports.delete_chapter, self._key, on_done=lambda _nothing: forget_draft())
 
+    @needs(Permission.COMMON)
     def _add_photo(self) -> None:
         file = self._context.ask_open(self, _("Add a photo"), ((_("Photo"), "*.jpg *.jpeg *.png"),))
         if file is not None:

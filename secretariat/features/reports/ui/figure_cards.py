@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication, QGridLayout, QPlainTextEdit, QPushBu
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import NOTHING
+from secretariat.core.roles import Permission
 from secretariat.core.routes import EventsRoute
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.mail.routes import WriteToMembersRoute
@@ -30,6 +31,7 @@ from secretariat.features.reports.ui.bar_charts import (
 )
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
+from secretariat.ui.permissions import needs
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -160,6 +162,7 @@ class ReportSentenceBox(QWidget):
         if not self.is_open and not self.is_frozen and self._context.drafts.get(self._get_draft_key()):
             self._open_editor()
 
+    @needs(Permission.COMMON)
     def start_editing(self) -> None:
         """Open and focus the sentence's editor, or explain that the report is frozen."""
         if self.is_frozen:
@@ -216,6 +219,7 @@ class ReportSentenceBox(QWidget):
             self.text_label.setText(command.text)
             self._close()
 
+    @needs(Permission.COMMON)
     def _restore_proposal(self) -> None:
         service, year = self._context.opened.reports, self._year
         if self._sentence.is_typed:

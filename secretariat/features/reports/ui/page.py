@@ -16,6 +16,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.core.routes import Route, YearReportRoute
 from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.features.reports import text as reports_text
@@ -32,6 +33,7 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import save_word_document, write_file
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -211,6 +213,7 @@ class ReportPage(Page):
             first = self.cards.tiles["members"] if self.editor.isHidden() else self.editor.chapter_list
             (self.focusWidget() or first).setFocus()
 
+    @needs(Permission.COMMON)
     def new_record(self) -> None:
         self.head.views.choose(TEXT_VIEW)
         self.editor.add_chapter()
@@ -374,12 +377,15 @@ class ReportPage(Page):
             menu.addAction(_("Freeze the report"), self.freeze)
         elif detail.is_latest:
             menu.addAction(
-                _("Make the report again"), lambda: self._run(partial(service.start_new_version, year), year)
+                _("Make the report again"),
+                lambda: self._run(partial(service.start_new_version, year), year),
+                needs=Permission.COMMON,
             )
         return menu
 
     # Actions
 
+    @needs(Permission.COMMON)
     def _run(self, call: Callable[[], object], reload_year: int | None = None) -> None:
         self.editor.save_pending()
         act(
@@ -404,11 +410,13 @@ class ReportPage(Page):
         )
         return self.context.ask(self, _("{year} is not over", year=report.label), text, verb=verb, is_final=False)
 
+    @needs(Permission.COMMON)
     def freeze(self) -> None:
         """Freeze the report's text and figures, after confirmation if needed."""
         if self.detail is not None and self._confirm_freeze(report := self.detail.report, _("Freeze the report")):
             self._run(partial(self.context.opened.reports.freeze, report.year, compared_year=report.compared_year))
 
+    @needs(Permission.COMMON)
     def attach_to_assembly(self) -> None:
         """Freeze the report and add its PDF to the documents of the general assembly."""
         if self.detail is None or (assembly := find_assembly_to_attach(self.detail)) is None:

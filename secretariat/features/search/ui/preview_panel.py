@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QSizePolicy, QTextEdit, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_day_month
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.core.search_excerpts import HighlightedText, highlight_matches
 from secretariat.features.search.rows import CallerBriefingLine, SearchResult
@@ -84,7 +85,9 @@ class SearchPreviewPanel(Panel):
         self._briefing_scroll.setMinimumHeight(18)
         self._title = label(_("To know"), "strong")
         self.briefing.add(self._title, self._briefing_scroll)
-        self.note = button(_("Note the call"), "primary", icon="phone", on=self.note_requested.emit)
+        self.note = button(
+            _("Note the call"), "primary", icon="phone", on=self.note_requested.emit, needs=Permission.COMMON
+        )
         self.open = button("", "primary", on=self.open_requested.emit)
         self.copy = button(_("Copy the sentence"), icon="note", on=self.copy_requested.emit)
         self.follow_up_button = button(
@@ -147,7 +150,7 @@ class SearchPreviewPanel(Panel):
         for part, text in ((self._by_phone, phone), (self._by_email, email), (self._contact_row, phone + email)):
             part.setVisible(bool(text))
         self._show_text(result)
-        may_note = member is not None and not hit.is_greyed and not self._context.opened.store.is_read_only
+        may_note = member is not None and not hit.is_greyed
         self.note.setVisible(may_note)
         is_sentence = entry is not None and not entry.title
         self.copy.setVisible(is_sentence)

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.roles import Permission
 from secretariat.core.routes import EventRoute, NewEventRoute
 from secretariat.features.committees.rows import CommitteeRow, CommitteeWarning
 from secretariat.features.committees.rules import JOINABLE_KINDS, JOINING_LABELS
@@ -24,6 +25,7 @@ from secretariat.features.meetings.ui.shared.decision_columns import build_decis
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, column, make_stack, row, with_accessible_name, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
@@ -203,7 +205,6 @@ class ClubPage(QWidget):
         key = self.parts.current()
         self.add.setText(_("Add somebody") if key == PEOPLE else _("New event"))
         self.add.setVisible(key != DECISIONS)
-        self.add.setEnabled(not self._context.opened.store.is_read_only)
         empty = {
             PEOPLE: (_("Nobody sits here yet"), _("Who comes to its events is shown here too.")),
             DATES: (_("No event yet"), _("An event belongs here once “Club or commission” says so in its form.")),
@@ -215,6 +216,7 @@ class ClubPage(QWidget):
         table = self.tables[key]
         self._stack.setCurrentIndex(self._stack.indexOf(table) if table.rows_model().rows else len(self.tables))
 
+    @needs(Permission.SECRETARIAT)
     def _add(self) -> None:
         if self.parts.current() == PEOPLE:
             self.person_requested.emit(self.choice.value())

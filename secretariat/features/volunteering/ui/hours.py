@@ -19,6 +19,7 @@ from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_duration, format_number, format_short_date, format_year_containing
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.committees.rows import CommitteePersonChoice, CommitteeRow
 from secretariat.features.committees.ui.shared.person_field import CommitteePersonField
@@ -42,6 +43,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, with_accessible_name
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
@@ -79,7 +81,11 @@ class HoursSuggestionStrip(ResultStrip):
         self._occasions: Sequence[VolunteerOccasion] = ()
         self.choose_button = button(_("One by one"), "link", compact=True, on=self.show_occasions_menu)
         self.record_all_button = button(
-            _("Note them"), icon="check", compact=True, on=lambda: self._record_hours(self._occasions)
+            _("Note them"),
+            icon="check",
+            compact=True,
+            on=lambda: self._record_hours(self._occasions),
+            needs=Permission.COMMON,
         )
         self.add_action(self.choose_button)
         self.add_action(self.record_all_button)
@@ -108,6 +114,7 @@ class HoursSuggestionStrip(ResultStrip):
         self.choose_button.setText(_("One by one") if minutes else _("Choose the length"))
         self.record_all_button.setVisible(minutes > 0)
 
+    @needs(Permission.COMMON)
     def show_occasions_menu(self) -> PlainMenu:
         """Show and return a menu for recording one meeting's hours, with a submenu if its length is unknown."""
         menu = PlainMenu(self)
@@ -127,6 +134,7 @@ class HoursSuggestionStrip(ResultStrip):
         menu.popup(self.choose_button.mapToGlobal(self.choose_button.rect().bottomLeft()))
         return menu
 
+    @needs(Permission.COMMON)
     def _record_hours(self, occasions: Sequence[VolunteerOccasion], length: int = 0) -> None:
         service, year, keys = (
             self._context.opened.service(VolunteeringService),
@@ -286,14 +294,20 @@ class HoursPage(QWidget):
         self._context = context
         self._year_hours: AnnualVolunteerHours | None = None
         self.proposal, self.figures = HoursSuggestionStrip(context), label("", "small", wrap=True)
-        self.rate = button(_("Hourly rate"), on=self.rate_requested.emit)
+        self.rate = button(_("Hourly rate"), on=self.rate_requested.emit, needs=Permission.COMMON)
         self.documents_button = icon_button(
             "printer", _("Papers of the hours"), kind="secondary", on=self._on_documents_clicked
         )
         self.year = with_accessible_name(ComboField(), _("Year"))
         self.year.activated.connect(lambda _index: self.year_chosen.emit(self.year.value()))
         self.total = ""
-        self.add = button(_("Record hours"), "primary", icon="plus", on=lambda: self.entry_requested.emit(None))
+        self.add = button(
+            _("Record hours"),
+            "primary",
+            icon="plus",
+            on=lambda: self.entry_requested.emit(None),
+            needs=Permission.COMMON,
+        )
         self.model, self.sums = RowTableModel(_columns()), RowTableModel(_sum_columns())
         self.table = RowTableView(self.model, row_height=32, name=_("Hours given"))
         self.sum_table = RowTableView(self.sums, row_height=32, name=_("Hours by member"))

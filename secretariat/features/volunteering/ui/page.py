@@ -9,6 +9,7 @@ from functools import partial
 
 from secretariat.application import Application
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteeRoute, Route
 from secretariat.features.committees.rows import CommitteeRow
 from secretariat.features.committees.rules import CommitteeKind
@@ -23,6 +24,7 @@ from secretariat.features.volunteering.ui.hours import HoursEditor, HoursPage, R
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 
 GROUP, HOURS = "group", "hours"
 _KINDS = (CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE)
@@ -99,10 +101,12 @@ class VolunteeringPage(MandatesPage):
             return self.group.shown_list()
         return build_exportable_list(self.hours.table if self.parts.current() == HOURS else self.table)
 
+    @needs(Permission.SECRETARIAT)
     def new_mandate(self) -> None:
         """Open the form for a new mandate in the selected committee."""
         self._open_mandate(None, self.group.choice.value() if self.parts.current() == GROUP else None)
 
+    @needs(Permission.COMMON)
     def new_record(self) -> None:
         if self.parts.current() == HOURS:
             self._open_hours(None)
@@ -132,6 +136,7 @@ class VolunteeringPage(MandatesPage):
     def _choose_year(self, year: int) -> None:
         self._hours_query.set_query(partial(_load_hours, year=year), self._show_hours)
 
+    @needs(Permission.COMMON)
     def _open_hours(self, entry: HoursRow | None) -> None:
         if (loaded := self._hours_data) is not None and self._loaded is not None:
             self._show_editor(self.hours_editor)
@@ -139,11 +144,13 @@ class VolunteeringPage(MandatesPage):
                 loaded.committees, loaded.events, self._loaded.people, entry=entry, today=loaded.today
             )
 
+    @needs(Permission.COMMON)
     def _open_rate(self) -> None:
         if self._hours_data is not None:
             self._show_editor(self.rate_editor)
             self.rate_editor.open_rates(self._hours_data.hours)
 
+    @needs(Permission.COMMON)
     def _remove_hours(self, entries: Sequence[HoursRow]) -> None:
         for entry in entries:
             self._run_action(partial(self._service.remove_hours, entry.id, entry.version))

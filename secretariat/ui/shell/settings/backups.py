@@ -11,12 +11,14 @@ from secretariat.core import locale_formatting
 from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.db.backup import Backup
 from secretariat.db.engines_and_file_checks import get_database_name
 from secretariat.ui.backup_status_text import format_backup_time, format_mirror_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
 from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
@@ -236,6 +238,7 @@ class BackupsSection(SettingsSection):
                 backup.path, _("Backup of {when}, to be read only", when=format_backup_time(backup.created_at))
             )
 
+    @needs(Permission.ADMINISTRATION)
     def restore(self) -> None:
         """Ask for confirmation, then replace the database with the selected backup. The old file is kept."""
         backup, state = self.selected_backup(), self._state

@@ -9,9 +9,11 @@ from zoneinfo import ZoneInfo
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, fill_layout
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
@@ -100,6 +102,7 @@ class HistorySection(SettingsSection):
         line = self.view.current_row()
         self.undo.setEnabled(line is not None and line.is_undoable)
 
+    @needs(Permission.COMMON)
     def _undo(self) -> None:
         line = self.view.select_action_row()
         if line is not None:

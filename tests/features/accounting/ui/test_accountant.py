@@ -104,7 +104,7 @@ def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWi
     gaps = tuple(
         ClosingIssue(lack=lack, count=2, amount=Decimal(5), days=year, account="Compte") for lack in ClosingIssueKind
     )
-    view.gaps.show_accounts(replace(view.accounts, gaps=gaps), can_write=True)
+    view.gaps.show_accounts(replace(view.accounts, gaps=gaps))
     settle(opened)
     assert len({format_closing_issue(gap, "EUR")[0] for gap in gaps}) == len(ClosingIssueKind)
     assert len([button for button in view.gaps.findChildren(QPushButton) if button.isVisible()]) == len(

@@ -13,6 +13,7 @@ from typing import TypeVar
 import pytest
 
 from secretariat.application import Application
+from secretariat.core.roles import Role
 from secretariat.core.routes import DuesRoute
 from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.features.dues.routes import (
@@ -163,7 +164,7 @@ def test_a_file_that_is_only_read_offers_nothing_that_records(
     screen: Screen, hands: SimulatedUser, app: Application, members: dict[str, int], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
-    monkeypatch.setattr(type(app.store), "is_read_only", property(lambda _store: True), raising=False)
+    monkeypatch.setattr(app.store, "role", Role.READ_ONLY)
     screen.page.go_to(HeadcountsRoute())
     hands.wait()
     view = screen.page.headcounts
@@ -171,7 +172,7 @@ def test_a_file_that_is_only_read_offers_nothing_that_records(
     screen.page.go_to(DuesScalesRoute())
     hands.wait()
     screen.page.scale.new_record()
-    assert not screen.page.scale.save_button.isVisible()
+    assert not screen.page.scale.save_button.isEnabled()
 
 
 def test_the_campaign_stays_whole_on_a_small_screen_with_members_to_call(

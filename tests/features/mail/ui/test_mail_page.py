@@ -8,7 +8,6 @@ from io import BytesIO
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QMenu
 
 from secretariat.application import Application
 from secretariat.core.errors import UserError
@@ -38,6 +37,7 @@ from secretariat.formats.table_reader import read_table
 from secretariat.pdf.writer import PdfWriter
 from secretariat.ui.list_export import build_exportable_list, write_list_spreadsheet
 from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from tests.helpers.services.mail_sample import account_at, states
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.mail_page import EMAIL, PAPER, SENDER, MailPageDriver, members, write_to
@@ -514,7 +514,7 @@ def test_each_mailing_is_suspended_and_resumed_from_its_own_menu(driver: MailPag
     first, _second = write_to(driver.app, EMAIL), write_to(driver.app, EMAIL, title="Vœux")
     page = driver.open()
     for text, paused in (("Suspendre", [first]), ("Reprendre", [])):
-        menu = QMenu(page)
+        menu = PlainMenu(page)
         page.panel.fill_menu(menu, driver.app.outbox.mailing(first))
         next(action for action in menu.actions() if action.text() == text).trigger()
         driver.hands.wait()

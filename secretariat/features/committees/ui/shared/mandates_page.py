@@ -16,6 +16,7 @@ from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
 from secretariat.features.committees.commands import EndMandate
@@ -27,6 +28,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -147,7 +149,9 @@ class MandatesPage(MeetingSubview):
 
     def __init__(self, context: UiContext, title: str, kinds: Sequence[CommitteeKind], *tools: QWidget) -> None:
         self.add = button(_("New mandate"), "primary", icon="plus", on=self.new_mandate)
-        self.new_committee_button = button(_("New body"), on=lambda: self._open_committee(None))
+        self.new_committee_button = button(
+            _("New body"), on=lambda: self._open_committee(None), needs=Permission.SECRETARIAT
+        )
         super().__init__(title, self.new_committee_button, self.add, *tools)
         self.context, self._app, self._kinds = context, context.opened, kinds
         self._loaded: MandatesData | None = None
@@ -235,10 +239,12 @@ class MandatesPage(MeetingSubview):
     def get_exportable_list(self) -> ExportableList:
         return build_exportable_list(self.table)
 
+    @needs(Permission.SECRETARIAT)
     def new_mandate(self) -> None:
         """Open the form for a new mandate in the selected committee."""
         self._open_mandate(None)
 
+    @needs(Permission.SECRETARIAT)
     def new_record(self) -> None:
         self.new_mandate()
 
@@ -280,6 +286,7 @@ class MandatesPage(MeetingSubview):
         super().resizeEvent(event)
         self._lay_out()
 
+    @needs(Permission.SECRETARIAT)
     def _open_mandate(self, mandate: MandateRow | None, body_id: int | None = None) -> None:
         if self._loaded is None:
             return
@@ -302,6 +309,7 @@ class MandatesPage(MeetingSubview):
         if self._loaded is not None:
             self._open_mandate(next((mandate for mandate in self._loaded.mandates if mandate.id == mandate_id), None))
 
+    @needs(Permission.SECRETARIAT)
     def _open_committee(self, body: CommitteeRow | None) -> None:
         self._show_editor(self.committee_editor)
         self.committee_editor.open_committee(body)
@@ -319,12 +327,15 @@ class MandatesPage(MeetingSubview):
         if self._loaded is not None:
             self._open_committee(next((body for body in self._loaded.committees if body.id == body_id), None))
 
+    @needs(Permission.SECRETARIAT)
     def _edit_selected_committee(self) -> None:
         self._open_committee_by_id(self.choice.value())
 
+    @needs(Permission.SECRETARIAT)
     def _run_action(self, work: Callable[[], Any]) -> None:
         act(self.context, lambda _progress: work(), owner=self)
 
+    @needs(Permission.SECRETARIAT)
     def _end_mandates(self, mandates: Sequence[MandateRow]) -> None:
         """End the active mandates today; the Delete key calls this instead of erasing them."""
         today = self._loaded.today if self._loaded is not None else self.context.today()
@@ -338,12 +349,15 @@ class MandatesPage(MeetingSubview):
             return
         mandate = mandates[0]
         menu = PlainMenu(self)
-        menu.addAction(_("Edit"), lambda: self._open_mandate(mandate))
-        menu.addAction(_("End today"), lambda: self._end_mandates(mandates)).setEnabled(mandate.is_sitting)
+        menu.addAction(_("Edit"), lambda: self._open_mandate(mandate), needs=Permission.SECRETARIAT)
+        menu.addAction(_("End today"), lambda: self._end_mandates(mandates), needs=Permission.SECRETARIAT).setEnabled(
+            mandate.is_sitting
+        )
         menu.addAction(_("All mandates of {name}", name=mandate.person), lambda: self._show_person(mandate.person))
         menu.addAction(
             _("Remove (typed by mistake)"),
             lambda: self._run_action(partial(self._app.committees.remove_mandate, mandate.id, mandate.version)),
+            needs=Permission.SECRETARIAT,
         )
         menu.popup(position)
 

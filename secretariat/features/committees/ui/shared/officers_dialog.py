@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
 from secretariat.features.committees.commands import NameOfficers
 from secretariat.features.committees.rows import CommitteePersonChoice
 from secretariat.features.committees.rules import PROTOCOL_ORDER, CommitteeKind, MandateFunction, format_mandate_title
@@ -18,6 +19,7 @@ from secretariat.features.committees.ui.shared.person_field import OfficerField
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -118,6 +120,7 @@ def format_members_question(kind: CommitteeKind) -> str:
     return _("Who sits on the board?") if kind is CommitteeKind.BOARD else _("Who takes part in this commission?")
 
 
+@needs(Permission.SECRETARIAT)
 def ask_officers(
     page: Page,
     then: Callable[[], object] | None = None,

@@ -12,6 +12,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.core.roles import Permission
 from secretariat.core.routes import NewPaymentRoute
 from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.ui.payment_entry_panel import PaymentMethodSelector
@@ -19,6 +20,7 @@ from secretariat.features.finance.rules import ZERO, PaymentMethod
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, fill_layout, set_shown
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
@@ -28,6 +30,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 _MAX_NAMES = 4
 
 
+@needs(Permission.MONEY)
 def ask_and_mark_paid(parent: QWidget, context: UiContext, party_ids: Collection[int]) -> None:
     """Open « A payé » for those of the members who owe something, or say that none does."""
     dues, ids = context.opened.dues, tuple(party_ids)

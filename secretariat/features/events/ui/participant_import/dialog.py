@@ -452,11 +452,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
 
     def _update_buttons(self) -> None:
         self.update_footer()
-        is_ready = (
-            bool(self.plan.ticked)
-            and self._previewed_command is not None
-            and not self._context.opened.store.is_read_only
-        )
+        is_ready = bool(self.plan.ticked) and self._previewed_command is not None
         self.record.setEnabled(self._is_on_columns or is_ready)
         self.columns.setEnabled(self._command.file is not None)
         if self._is_on_columns:

@@ -13,6 +13,7 @@ from secretariat.application import Application
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Permission
 from secretariat.features.mail.rows import MailAttachment, MailingRow, MessageRow, OutgoingMessage
 from secretariat.features.mail.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.features.mail.ui.shared import delivery_status_text as mailing_text
@@ -31,6 +32,7 @@ from secretariat.ui.list_export import build_exportable_list, export_list_to_fil
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file, write_temporary_copy
 from secretariat.ui.pdf_preview_and_printing import save_pdf, send_to_printer
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import add_page, divider_line, make_stack, row, with_accessible_name
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
@@ -69,13 +71,11 @@ class SentMessageDialog(ModalDialog):
         self.resend_button = self.add_button(_("Send it again"), icon="send", on=partial(self._send_copy, message.id))
         self.resend_button.setToolTip(_("The very same e-mail, to the address of today"))
         is_sent = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
-        self.resend_button.setVisible(
-            is_sent and bool(context.shared(BackgroundMailSender).senders()) and not context.opened.store.is_read_only
-        )
+        self.resend_button.setVisible(is_sent and bool(context.shared(BackgroundMailSender).senders()))
         self.withdraw_button = self.add_button(
             _("Do not post it"), icon="x", on=partial(self._withdraw_letter, message)
         )
-        self.withdraw_button.setVisible(message.state is MessageState.PRINTED and not context.opened.store.is_read_only)
+        self.withdraw_button.setVisible(message.state is MessageState.PRINTED)
         self.tracking = with_accessible_name(QLineEdit(maxLength=40), _("Number of the registered letter"))
         if message.channel is Channel.REGISTERED and message.state is not MessageState.WITHDRAWN:
             self._add_tracking_field(message)
@@ -95,7 +95,7 @@ class SentMessageDialog(ModalDialog):
                 act(context, lambda _progress: app.outbox.record_tracking(message.id, number))
 
         field.setText(message.reply)
-        field.setReadOnly(context.opened.store.is_read_only)
+        restrict(Permission.COMMON, field)
         field.editingFinished.connect(save_number)
         self.finished.connect(save_number)
         self.parts.add(FieldRow(field.accessibleName(), field), 12)
@@ -134,6 +134,7 @@ class SentMessageDialog(ModalDialog):
         for widget in (self.save, self.print):
             widget.setVisible(document is not None)
 
+    @needs(Permission.COMMON)
     def _send_copy(self, message_id: int) -> None:
         app = self._context.opened
         sender = app.accounts()[0].address
@@ -144,6 +145,7 @@ class SentMessageDialog(ModalDialog):
             owner=self,
         )
 
+    @needs(Permission.COMMON)
     def _withdraw_letter(self, message: MessageRow) -> None:
         context, title = self._context, _("Do not post the letter to {name}?", name=message.name)
         if context.ask(self, title, _("It is noted as never sent. Another can be written."), verb=_("Do not post it")):

@@ -17,6 +17,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, format_time
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import capitalise_first, search_key
 from secretariat.features.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.features.meetings.proxies.commands import RecordProxy
@@ -32,6 +33,7 @@ from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.subview_frame import MeetingSubview
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
@@ -168,6 +170,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.model = RowTableModel(build_proxy_columns(), search=lambda proxy: search_key(proxy.giver, proxy.holder))
         self.table = RowTableView(self.model, row_height=46, name=_("Proxies"))
         self.target = VoterPicker(_("Give the chosen one to…"), _("Answers"))
+        restrict(Permission.SECRETARIAT, self.giver, self.holder, self.target, self.dated)
         self._lay_out()
         self._connect()
         self.status_strip.hide()
@@ -355,6 +358,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
             self._holder = None
         self.status_strip.hide()
 
+    @needs(Permission.SECRETARIAT)
     def _record(self) -> None:
         if self._giver is None:
             self._show_status("warn", _("Choose the member who gives the proxy."))
@@ -397,6 +401,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.holder.field.selectAll()
         return False
 
+    @needs(Permission.SECRETARIAT)
     def _record_anyway(self) -> None:
         if self._refused is not None:
             self._submit(self._refused, even_if_void=True)
@@ -438,22 +443,26 @@ class ProxiesView(MeetingSubview, ScanHandler):
 
     # Actions on the selected proxy
 
+    @needs(Permission.SECRETARIAT)
     def _assign(self, party_id: int, _with_control: bool) -> None:
         chosen = self.table.select_action_row()
         if chosen is not None and party_id:
             self.target.clear()
             self._run_action(lambda: self._app.proxies.assign(chosen.id, party_id, chosen.version))
 
+    @needs(Permission.SECRETARIAT)
     def _withdraw(self) -> None:
         chosen = self.table.select_action_row()
         if chosen is not None:
             self._run_action(lambda: self._app.proxies.withdraw(chosen.id, version=chosen.version))
 
+    @needs(Permission.SECRETARIAT)
     def _remove(self) -> None:
         chosen = self.table.select_action_row()
         if chosen is not None:
             self._run_action(lambda: self._app.proxies.remove(chosen.id, chosen.version))
 
+    @needs(Permission.SECRETARIAT)
     def _distribute(self) -> None:
         meeting_id = self._meeting_id
 

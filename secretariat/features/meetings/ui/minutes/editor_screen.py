@@ -13,6 +13,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.core.rich_text import MarkdownLine, join_run_texts, parse_markdown
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute, OfficerDetailsRoute
 from secretariat.db.change_feed import Changes
 from secretariat.features.association.routes import IdentitySettingsRoute
@@ -59,6 +60,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -227,7 +229,7 @@ class MinutesView(Panel):
         if page is None or autosaver is None or autosaver.saved_text is None:
             return
         meeting, is_signed = page.live_meeting.meeting, self.minutes_state in LOCKED_MINUTES
-        is_locked = is_signed or self._app.store.is_read_only
+        is_locked = is_signed or not self._app.store.can_write(Permission.SECRETARIAT)
         body = autosaver.saved_text if is_signed else autosaver.text
         has_fact_links = is_linked_to_facts(page.facts, body)
         displayed_body = (
@@ -277,6 +279,7 @@ class MinutesView(Panel):
                 _("Saved at {hour}", hour=format_time(self._context.to_local_time(saved_at).time())) if saved_at else ""
             )
 
+    @needs(Permission.SECRETARIAT)
     def begin_writing(self) -> None:
         """Generate the minutes from what is recorded."""
         if self.detail is not None:
@@ -477,6 +480,7 @@ class MissingItemNavigator(QObject):
         else:
             view.missing.focus_fix_button()
 
+    @needs(Permission.SECRETARIAT)
     def open_fix(self, check: MinutesCheck) -> None:
         """Go to the paragraph, dialog or page where a missing item can be fixed."""
         view, detail = self._view, self._view.detail
@@ -506,6 +510,7 @@ class MissingItemNavigator(QObject):
                 )
             self._show_return_bar(check)
 
+    @needs(Permission.SECRETARIAT)
     def _apply_default(self, check: MinutesCheck) -> None:
         if not self._view.text.isReadOnly():
             self._view.text.setFocus()

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import N_, _
+from secretariat.core.roles import Permission
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.meetings.minutes.commands import WriteResolution
 from secretariat.features.meetings.minutes.rows import MinutesEditorData
@@ -47,6 +48,7 @@ from secretariat.features.meetings.ui.minutes.text_edit import MinutesTextEdit
 from secretariat.features.meetings.voting.rules.enums import ResolutionState
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.permissions import needs
 
 _JUST_AFTER = timedelta(milliseconds=1)
 _STANDARD_SENTENCES = (
@@ -234,6 +236,7 @@ class MinutesFactActions(QObject):
         before = cursor.block().text()[: cursor.positionInBlock()]
         self._text.insertPlainText(f" {sentence}" if before[-1:].strip() else sentence)
 
+    @needs(Permission.SECRETARIAT)
     def correct_current_fact(self) -> None:
         """Offer the corrections available for the fact under the cursor."""
         if suggestions := self._build_correction_suggestions():
@@ -312,6 +315,7 @@ class MinutesFactActions(QObject):
     def _go_to_step(self, step: MeetingStep, location: facts.MinutesLocation) -> None:
         self._context.go_to(MeetingRoute(location.meeting_id, step))
 
+    @needs(Permission.SECRETARIAT)
     def open_fix(self, check: MinutesCheck) -> None:
         """Open the dialog or page that supplies the item reported missing by ``check``."""
         location = self._save_and_locate_cursor()
@@ -344,6 +348,7 @@ class MinutesFactActions(QObject):
         else:
             votes.open_vote_count_dialog(location, fact)
 
+    @needs(Permission.SECRETARIAT)
     def apply_default(self, check: MinutesCheck) -> None:
         """Fill a missing item with its default: the standard resolution text or the usual mandate end date."""
         writing, usual = self._context.opened.minutes, check.suggestion

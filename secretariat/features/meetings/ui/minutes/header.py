@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QFontMetrics
 
@@ -103,9 +105,11 @@ class MinutesHeader(Panel):
         )
         self.review.setAccessibleName(_("Send for review"))
         self.sign = button(
-            _("Have signed"), "primary", icon="sign", on=lambda: self.workflow.advance_to(MinutesState.SIGNED)
+            _("Have signed"), "primary", icon="sign", on=partial(self.workflow.advance_to, MinutesState.SIGNED)
         )
-        self.seal = button(_("Seal…"), "primary", icon="lock", on=lambda: self.workflow.advance_to(MinutesState.SEALED))
+        self.seal = button(
+            _("Seal…"), "primary", icon="lock", on=partial(self.workflow.advance_to, MinutesState.SEALED)
+        )
         titles = column(row(self.title, self.pill, None, spacing=10), self.subtitle, spacing=0)
         actions = row(None, self.tools, self.review, self.pdf, self.word, self.sign, self.seal)
         self.add(row(self.back, (titles, 1), self.rail, (actions, 1), spacing=12))
@@ -150,16 +154,14 @@ class MinutesHeader(Panel):
             set_shown(export_button, is_locked or not self._is_narrow)
         self.review.setText("" if self._is_narrow else _("Send for review"))
         set_shown(self.review, not is_locked)
-        self.review.setEnabled(not self._context.opened.store.is_read_only)
         for action_button, step in ((self.sign, MinutesState.SIGNED), (self.seal, MinutesState.SEALED)):
             set_shown(action_button, next_step is step)
-            action_button.setEnabled(not self._context.opened.store.is_read_only)
 
     def _on_step_clicked(self, key: str) -> None:
         """Start the clicked step if it is the next one; else show the signed PDF or explain the order of steps."""
         if (approval := self._approval) is None:
             return
-        if key == approval.next_step and not self._context.opened.store.is_read_only:
+        if key == approval.next_step:
             self.workflow.advance_to(MinutesState(key))
         elif key == MinutesState.SIGNED and approval.state in LOCKED_MINUTES:
             self.workflow.show_pdf()

@@ -21,6 +21,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.rich_text import MarkdownLine, join_run_texts
+from secretariat.core.roles import Permission
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget
 from secretariat.features.meetings.minutes.rules.fact_placeholders import MinutesEntryKind
 from secretariat.features.meetings.minutes.rules.meeting_facts import ItemFact
@@ -297,8 +298,18 @@ class MissingItemsPanel(Panel):
         if hint:
             card.add(label(hint, "small", wrap=True))
         if check.goal is MinutesFixTarget.REWORDING:
-            self.first_button = button(_("Keep my text"), compact=True, on=partial(self.default_accepted.emit, check))
-            restore = button(_("Restore the proposed text"), compact=True, on=partial(self.fix_requested.emit, check))
+            self.first_button = button(
+                _("Keep my text"),
+                compact=True,
+                on=partial(self.default_accepted.emit, check),
+                needs=Permission.SECRETARIAT,
+            )
+            restore = button(
+                _("Restore the proposed text"),
+                compact=True,
+                on=partial(self.fix_requested.emit, check),
+                needs=Permission.SECRETARIAT,
+            )
             card.add(row(self.first_button, None), row(restore, None))
             return card
         fix_label = pgettext("missing", "Write") if needs_text else _("Another day") if is_date else _("Complete")
@@ -308,12 +319,20 @@ class MissingItemsPanel(Panel):
                 "quiet" if check.suggestion else "secondary",
                 compact=True,
                 on=partial(self.fix_requested.emit, check),
+                needs=Permission.SECRETARIAT,
             )
         ]
         if check.suggestion:
             accept_label = _("Confirm") if is_date else _("Take this text")
             buttons.insert(
-                0, button(accept_label, icon="check", compact=True, on=partial(self.default_accepted.emit, check))
+                0,
+                button(
+                    accept_label,
+                    icon="check",
+                    compact=True,
+                    on=partial(self.default_accepted.emit, check),
+                    needs=Permission.SECRETARIAT,
+                ),
             )
         card.add(row(*buttons, None, spacing=4))
         self.first_button = buttons[0]

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 from secretariat.core.date_parsing_and_holidays import DateTense, add_months
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
+from secretariat.core.roles import Permission
 from secretariat.core.routes import CommitteesRoute, Route, StatutesRoute
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.committees.commands import RecordDeclaration
@@ -26,6 +27,7 @@ from secretariat.features.meetings.ui.minutes.signing import MinutesWorkflow
 from secretariat.features.meetings.ui.print_dialogs import MeetingPrintActions, open_prefecture_pack_dialog
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     IconTile,
@@ -60,7 +62,6 @@ class SignedMinutesPanel(Panel):
         self._context, self._app = context, context.opened
         self._detail: MeetingDetail | None = None
         self._loaded: object = None
-        self._may_record = not self._app.store.is_read_only
         self.workflow, self._print_actions = workflow, MeetingPrintActions(context, self)
         self._live = LiveQuery(self, context)
         self.buttons: dict[str, QPushButton] = {}
@@ -68,7 +69,6 @@ class SignedMinutesPanel(Panel):
         holder = Panel("surface", margins=(16, 14, 16, 8), spacing=0)
         holder.add(self._tasks, None)
         self.erratum = button(_("Add an erratum"), icon="edit", on=self.workflow.add_erratum)
-        self.erratum.setEnabled(self._may_record)
         self.add((ScrollColumn(holder), 1), row(self.erratum, margins=(16, 8, 16, 14)))
 
     def open_meeting(self, meeting: MeetingDetail) -> None:
@@ -145,9 +145,8 @@ class SignedMinutesPanel(Panel):
                 if is_late:
                     detail = _("to the prefecture: it was due by {date}", date=when)
                     tone = "bad" if is_due else "neutral"
-                if self._may_record:
-                    declare = partial(self._declare, meeting)
-                    buttons.append(self._build_button("declared", _("It is done"), declare, kind="link"))
+                declare = partial(self._declare, meeting)
+                buttons.append(self._build_button("declared", _("It is done"), declare, kind="link"))
             self._add_task("bank", tone, title, detail, *buttons)
 
     def _show_sending(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
@@ -157,7 +156,6 @@ class SignedMinutesPanel(Panel):
             if follow_up.sent_count:
                 detail = _("written to {count} of {total}", count=follow_up.sent_count, total=follow_up.reader_count)
             send = self._build_link("send", _("Send"), SendMinutesRoute(meeting.id), "send", "secondary")
-            send.setEnabled(self._may_record)
             self._add_task(
                 "send", "ok" if follow_up.sent_count >= follow_up.reader_count else "info", title, detail, send
             )
@@ -173,7 +171,7 @@ class SignedMinutesPanel(Panel):
             update = self._build_link(
                 f"article {article}", _("Update"), StatutesRoute(article, meeting.id), "edit", "secondary"
             )
-            update.setEnabled(self._may_record)
+            restrict(Permission.SECRETARIAT, update)
             self._add_task("settings", "warn", title, _("update the rule?"), update)
 
     def _show_mandates_and_decisions(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
@@ -214,7 +212,7 @@ class SignedMinutesPanel(Panel):
                 partial(self.workflow.advance_to, MinutesState.APPROVED),
                 kind="link",
             )
-            note.setEnabled(self._may_record)
+            restrict(Permission.SECRETARIAT, note)
             self._add_task("checkcircle", "ok", _("Approval"), detail, note)
 
     def _add_task(self, icon: str, tone: str, title: str, detail: str, *buttons: QPushButton) -> None:
@@ -233,8 +231,9 @@ class SignedMinutesPanel(Panel):
         return task_button
 
     def _build_link(self, key: str, text: str, route: Route, icon: str = "", kind: str = "link") -> QPushButton:
-        return self._build_button(key, text, lambda: self._context.go_to(route), icon, kind)
+        return self._build_button(key, text, partial(self._context.go_to, route), icon, kind)
 
+    @needs(Permission.SECRETARIAT)
     def _declare(self, meeting: MeetingDetail) -> None:
         dialog = FactDialog(self._context, self, _("Declared to the prefecture"), height=240)
         dialog.form.add(

@@ -16,6 +16,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date, format_short_date
+from secretariat.core.roles import Permission
 from secretariat.features.meetings.minute_book.rows import SealRow, SignedDocumentRow
 from secretariat.features.meetings.minutes.rules.completeness_checks import MinutesCheck
 from secretariat.features.meetings.routes import SendMinutesRoute
@@ -25,6 +26,7 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_preview_and_printing import find_parent_window, preview_print, show_pdf
+from secretariat.ui.permissions import needs
 from secretariat.ui.save_file import save_word_document
 from secretariat.ui.widgets.basic_controls import ThemedIcon, fill_layout, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
@@ -291,6 +293,7 @@ class MinutesWorkflow(QObject):
         self._save_now = save_now
         self._context, self._app, self._view = context, context.opened, view
 
+    @needs(Permission.SECRETARIAT)
     def advance_to(self, state: MinutesState) -> None:
         """Sign, approve or seal the minutes, according to ``state``, after a confirmation dialog."""
         detail, app, view = self.detail, self._app, self._view
@@ -316,6 +319,7 @@ class MinutesWorkflow(QObject):
                 title=_("Sealing the minutes"),
             )
 
+    @needs(Permission.SECRETARIAT)
     def add_erratum(self) -> None:
         """Open the dialog that adds an erratum to signed minutes."""
         if (detail := self.detail) is not None:
@@ -349,6 +353,7 @@ class MinutesWorkflow(QObject):
             write = partial(self._app.minute_book.export_minutes_docx, detail.id)
             save_word_document(self._context, self._view, name, write)
 
+    @needs(Permission.SECRETARIAT)
     def send_for_review(self) -> None:
         """Open the e-mail that sends the draft minutes to be read over, once the typed text is saved."""
         if (detail := self.detail) is not None:

@@ -16,6 +16,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, join_details
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.committees.rules import CommitteeKind
@@ -33,6 +34,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.save_file import save_word_document
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -100,11 +102,17 @@ class ShortMinutesView(Page):
             for mark, name in ((DECISION_MARK, _("Decision")), (TODO_MARK, _("To do")))
         )
         self.status = ElidedLabel("", "muted")
-        self.send = button(_("Send for review"), icon="send", on=lambda: self._when_saved(self._compose))
+        self.send = button(
+            _("Send for review"), icon="send", on=lambda: self._when_saved(self._compose), needs=Permission.SECRETARIAT
+        )
         self.pdf = button(_("PDF"), on=self.export)
         self.word = button(_("Word"), on=lambda: self._when_saved(self._export_word))
         self.finish = button(
-            pgettext("notes", "Finish"), "primary", icon="check", on=lambda: self._when_saved(self._finish)
+            pgettext("notes", "Finish"),
+            "primary",
+            icon="check",
+            on=lambda: self._when_saved(self._finish),
+            needs=Permission.SECRETARIAT,
         )
         self.finish.setToolTip(_("Sign the notes and add them to the register"))
         self.correct = button(pgettext("notes", "Correct"), icon="edit", on=self._start_correction)
@@ -201,7 +209,9 @@ class ShortMinutesView(Page):
 
     def _show_state(self, page: ShortMinutesPage, *, is_locked: bool) -> None:
         for field in (self.day, self.hour, self.place, self.text):
-            set_prop(field, readOnly=is_locked)  # setReadOnly would keep the former background
+            # setReadOnly would keep the former background
+            set_prop(field, readOnly=is_locked or not self.context.can_write(Permission.SECRETARIAT))
+        restrict(Permission.SECRETARIAT, self.people, self.followed, self.body, self._tools)
         self.people.setEnabled(not is_locked)
         self.followed.setEnabled(not is_locked)
         self.body.setEnabled(not page.versions and not (page.is_planned and page.is_started))
@@ -288,10 +298,12 @@ class ShortMinutesView(Page):
         assert self.saver is not None
         return _COMMITTEE_KINDS.get(self.saver.content.body.kind, CommitteeKind.COMMISSION)
 
+    @needs(Permission.SECRETARIAT)
     def _ask_members(self) -> None:
         assert self.saver is not None
         ask_officers(self, self.take_focus, kind=self._get_committee_kind(), body_id=self.saver.content.body.id)
 
+    @needs(Permission.SECRETARIAT)
     def _start_correction(self) -> None:
         assert self.saver is not None
         self.saver.is_correcting = True
@@ -338,10 +350,12 @@ class ShortMinutesView(Page):
         write = partial(self._app.minute_book.export_minutes_docx, meeting_id)
         save_word_document(self.context, self, format_file_stem(self.saver.page), write)
 
+    @needs(Permission.SECRETARIAT)
     def _compose(self, meeting_id: int) -> None:
         assert self.saver is not None
         self.context.go_to(SendShortMinutesRoute(meeting_id, self.saver.page.is_finished))
 
+    @needs(Permission.SECRETARIAT)
     def _finish(self, meeting_id: int) -> None:
         assert self.saver is not None
         saver, service = self.saver, self._app.short_minutes
@@ -363,7 +377,9 @@ class ShortMinutesView(Page):
         if page.versions:
             menu.addAction(_("See the versions in the register"), lambda: self.context.go_to(MinuteBookRoute()))
         else:
-            menu.addAction(_("Write formal minutes"), lambda: self._when_saved(self._choose_formal))
+            menu.addAction(
+                _("Write formal minutes"), lambda: self._when_saved(self._choose_formal), needs=Permission.SECRETARIAT
+            )
         if not page.is_finished and page.content.body.kind is not MeetingKind.COMMISSION:
             menu.addAction(
                 _("Election of officers…"), lambda: self._when_saved(partial(open_office_election_dialog, self))
@@ -378,6 +394,7 @@ class ShortMinutesView(Page):
     def _open_menu(self) -> None:
         self.build_menu().popup(self.more.mapToGlobal(self.more.rect().bottomLeft()))
 
+    @needs(Permission.SECRETARIAT)
     def _choose_formal(self, meeting_id: int) -> None:
         act(
             self.context,
@@ -386,6 +403,7 @@ class ShortMinutesView(Page):
             owner=self,
         )
 
+    @needs(Permission.SECRETARIAT)
     def _discard(self, name: str) -> None:
         saver, meeting_id = self.saver, self.meeting_id
         assert saver is not None

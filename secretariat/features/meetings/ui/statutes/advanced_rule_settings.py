@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QBoxLayout, QLineEdit, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
+from secretariat.core.roles import Permission
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.text_normalization import search_key
 from secretariat.features.association.commands import SetStatute
@@ -40,6 +41,7 @@ from secretariat.features.meetings.ui.statutes.rule_explanations import (
 from secretariat.features.meetings.ui.statutes.rule_fields import build_statute_control
 from secretariat.ui.context import UiContext
 from secretariat.ui.kit.settings_section import SettingsSection
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
@@ -276,7 +278,13 @@ class StatuteRuleCard(CardPanel):
             text, name = _("from {day}: {value}", day=day, value=value), _("Remove the value of {day}", day=day)
             if statute.effective_on == SINCE_ALWAYS:
                 text, name = _("since always: {value}", value=value), _("Remove the first value")
-            remove = icon_button("trash", name, on=lambda row_id=statute.id: self._remove(row_id), compact=True)
+            remove = icon_button(
+                "trash",
+                name,
+                on=lambda row_id=statute.id: self._remove(row_id),
+                compact=True,
+                needs=Permission.SECRETARIAT,
+            )
             article = f" · {statute.article}" if statute.article else ""
             self._history.addWidget(wrap_layout(row((label(text + article, "small", wrap=True), 1), remove)))
         if not values:
@@ -287,6 +295,7 @@ class StatuteRuleCard(CardPanel):
     ) -> None:
         clear_layout(self._form_layout)
         form = self.form = FormWidget()
+        restrict(Permission.SECRETARIAT, form)
         control = build_statute_control(parameter)
         form.add("value", _("Value"), control, 7)
         form.add("article", _("Article"), QLineEdit(values[0].article if values else ""), 5)
@@ -308,6 +317,7 @@ class StatuteRuleCard(CardPanel):
             self._pill_layout, DraftAutosavePill(self._section.context.drafts, _draft_name(self._kind, parameter), form)
         )
 
+    @needs(Permission.SECRETARIAT)
     def save(self) -> None:
         """Validate and save the rule's new value."""
         form, parameter = self.form, self._parameter
@@ -334,6 +344,7 @@ class StatuteRuleCard(CardPanel):
             lambda _result: drafts.discard(name),
         )
 
+    @needs(Permission.SECRETARIAT)
     def _remove(self, row_id: int) -> None:
         self._section.run_change(lambda app: app.association.remove_statute(row_id))
 

@@ -17,6 +17,7 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.roles import Permission
 from secretariat.core.routes import StatutesRoute
 from secretariat.core.text_normalization import capitalise_first
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS, format_article
@@ -44,6 +45,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.list_export import ExportableList, preview_list_print
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notice_and_progress_overlay import focus_into
+from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -77,7 +79,7 @@ class StatutesDialogBase(ModalDialog):
 
     def __init__(self, window: Any, context: UiContext) -> None:
         super().__init__(window, _("Your statutes"), size=_SIZE)
-        self.is_asking, self.is_read_only = False, context.opened.store.is_read_only
+        self.is_asking, self.is_read_only = False, not context.can_write(Permission.SECRETARIAT)
         self._today, self._tab_key = context.today(), TabKeyWatcher(self)
         self.file = button("", icon="file", on=self.attach_pdf)
         self.since = with_accessible_name(DateEdit(DateTense.ENTRY, today=self.today), _("In force since"), width=132)
@@ -127,6 +129,7 @@ class StatutesDialogBase(ModalDialog):
             widget.hide()
 
     @abstractmethod
+    @needs(Permission.SECRETARIAT)
     def attach_pdf(self) -> None:
         """Ask for the PDF of the statutes and store it."""
 
@@ -135,6 +138,7 @@ class StatutesDialogBase(ModalDialog):
         """Print the recorded rules of the statutes."""
 
     @abstractmethod
+    @needs(Permission.SECRETARIAT)
     def resume_interview(self) -> None:
         """Resume the interview about the statutes."""
 
@@ -568,6 +572,7 @@ class StatutesDialog(StatutesDialogBase):
                 owner=self,
             )
 
+    @needs(Permission.SECRETARIAT)
     def resume_interview(self) -> None:
         """Resume the unanswered questions or, if there are none, ask all again for rewritten statutes."""
         if self.interview is None or self.is_read_only:
@@ -616,6 +621,7 @@ class StatutesDialog(StatutesDialogBase):
                 "" if card.empty_fields() else f"{capitalise_first(format_assembly_caption(outcome))} · {text}"
             )
 
+    @needs(Permission.SECRETARIAT)
     def attach_pdf(self) -> None:
         try:
             attach_statutes(self._context, self, self._get_effective_date(), self.show_error)

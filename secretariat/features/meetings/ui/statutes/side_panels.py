@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QAbstractButton, QFrame, QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
+from secretariat.core.roles import Permission
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.association.rules.statutes_in_force import SINCE_ALWAYS
@@ -213,7 +214,9 @@ class StatuteEffectsPanel(Panel):
         name = (
             _("Remove the first value") if day == SINCE_ALWAYS else _("Remove the value of {day}", day=format_date(day))
         )
-        return icon_button("trash", name, on=partial(self.delete_requested.emit, day), compact=True)
+        return icon_button(
+            "trash", name, on=partial(self.delete_requested.emit, day), compact=True, needs=Permission.SECRETARIAT
+        )
 
     def _show_cards(self, *cards: CardPanel, highlighted: QWidget | None = None) -> None:
         self.highlighted = highlighted

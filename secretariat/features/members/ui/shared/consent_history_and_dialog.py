@@ -13,6 +13,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
 from secretariat.core.member_kind import MemberKind
+from secretariat.core.roles import Permission
 from secretariat.features.members.commands import AddConsent
 from secretariat.features.members.rows import ConsentRow
 from secretariat.features.members.rules import DEFAULT_CONSENT_TEXTS, Purpose
@@ -60,7 +61,9 @@ class ConsentHistoryWidget(QWidget):
             actions += [(_("Refuses…"), True)] if not history and purpose in _OPT_OUT_PURPOSES else []
             for text, is_refused in actions:
                 if on_record is not None:
-                    action_button = button(text, "link", compact=True, on=partial(on_record, purpose, is_refused))
+                    action_button = button(
+                        text, "link", compact=True, on=partial(on_record, purpose, is_refused), needs=Permission.COMMON
+                    )
                     action_button.setAccessibleName(_("{title}: {state}", title=name, state=text))
                     fill_layout(line, action_button)
             fill_layout(box, wrap_layout(line))

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QLabel, QPlainTextEdit, QWidget
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.roles import Permission
 from secretariat.core.routes import LogCallRoute
 from secretariat.core.text_normalization import name_key, split_words
 from secretariat.features.members.rows import ContactRow
@@ -178,10 +179,8 @@ class NoteComposer(Panel):
 
     def set_party(self, party_id: int | None, name: str = "", *, is_archived: bool = False) -> None:
         """Switch to another party and load its draft; its contacts are set separately."""
-        self._name, is_read_only = name, self._context.opened.store.is_read_only
-        disabled_reason = (
-            _("Record archived") if is_archived else _("This copy can only be read") if is_read_only else ""
-        )
+        self._name = name
+        disabled_reason = _("Record archived") if is_archived else self._context.find_refusal(Permission.COMMON)
         self.text.setPlaceholderText(disabled_reason or _("Note a call, a task…"))
         self.is_writable = party_id is not None and not disabled_reason
         self.setEnabled(self.is_writable)

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QCheckBox, QLayout, QSizePolicy, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.tasks.rows import ObjectiveRow, TaskRow
 from secretariat.features.tasks.rules import TaskState, TaskTerm, format_task_due_date
@@ -20,6 +21,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row, with_accessible_name
 from secretariat.ui.widgets.elided_label import ElidedLabel
@@ -34,6 +36,7 @@ if TYPE_CHECKING:
 _LONGEST_NAME = 28
 
 
+@needs(Permission.COMMON)
 def open_task_editor(
     page: Page, task: TaskRow | None = None, *, party: tuple[int, str] | None = None, text: str = ""
 ) -> None:
@@ -44,13 +47,12 @@ def open_task_editor(
     from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_task_dialog
 
     app = page.context.opened
-    if not app.store.is_read_only:
-        act(
-            page.context,
-            lambda _progress: (app.notes.colleagues(), app.notes.objectives()),
-            owner=page,
-            on_done=lambda choices: open_task_dialog(page, *choices, task, party, text),
-        )
+    act(
+        page.context,
+        lambda _progress: (app.notes.colleagues(), app.notes.objectives()),
+        owner=page,
+        on_done=lambda choices: open_task_dialog(page, *choices, task, party, text),
+    )
 
 
 class CaptionedTextButton(RowButton):
@@ -87,7 +89,7 @@ class TaskLine(QWidget):
         main_row = row(self.box, (self.text_button, 1), self.party, self.when, spacing=2)
         self.setLayout(column(main_row, row(30, (self.progress, 1), spacing=0), spacing=0))
         self.box.setFixedWidth(24)
-        self.box.setEnabled(not page.context.opened.store.is_read_only)
+        restrict(Permission.COMMON, self.box)
         self.text_button.clicked.connect(lambda _checked=False: call_unless_busy(self.text_button, self.edit))
         self.when.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.when.setMinimumWidth(76 if names_party else 0)
@@ -111,6 +113,7 @@ class TaskLine(QWidget):
         self.when.setText(format_task_due_date(task.due_on, today))
         set_prop(self.when, tone="bad" if not is_done and task.due_on and task.due_on < today else "")
 
+    @needs(Permission.COMMON)
     def edit(self) -> None:
         """Open the dialog of this task."""
         open_task_editor(self._page, self.task)
@@ -190,6 +193,7 @@ class TaskList(QWidget):
             self._ticked = {}
             self.set_tasks(self._open_tasks)
 
+    @needs(Permission.COMMON)
     def _set_task_done(self, task: TaskRow, is_done: bool) -> None:
         context = self._page.context
         if is_done:
@@ -240,7 +244,6 @@ class TaskGroupView(QWidget):
         self.title, self.details = label("", "sub", wrap=True), label("", "small", wrap=True)
         self.count = Pill("", "accent", small=True)
         self.edit = icon_button("edit", _("Edit the objective"), on=self._edit_objective)
-        self.edit.setEnabled(not page.context.opened.store.is_read_only)
         self.list = TaskList(page, most=_SHOWN_IN_GROUP, names_party=True)
         self.setLayout(
             column(
@@ -258,6 +261,7 @@ class TaskGroupView(QWidget):
         self.edit.setVisible(group.objective is not None)
         self.list.set_tasks(group.tasks)
 
+    @needs(Permission.COMMON)
     def _edit_objective(self) -> None:
         from secretariat.features.tasks.ui.shared.task_and_note_dialogs import open_objective_dialog
 
@@ -279,8 +283,14 @@ class TasksCard(Panel):
         )
         groupings = [("", _("By due date")), ("objective", _("By objective")), ("term", _("By term"))]
         self.grouping = with_accessible_name(ComboField(groupings), _("Grouping of the tasks"), width=150)
-        self.new = button(_("Add a task"), "link", icon="plus", compact=True, on=lambda: open_task_editor(page))
-        self.new.setEnabled(page.context.app is not None and not page.context.app.store.is_read_only)
+        self.new = button(
+            _("Add a task"),
+            "link",
+            icon="plus",
+            compact=True,
+            on=lambda: open_task_editor(page),
+            needs=Permission.COMMON,
+        )
         self.list = TaskList(page, most=_SHOWN_IN_LIST, names_party=True)
         self._groups_layout = column(spacing=0)
         self.add(
