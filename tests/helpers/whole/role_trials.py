@@ -62,7 +62,7 @@ def _list_calls() -> list[tuple[Path, str, set[tuple[str, str]]]]:
 
 
 def list_write_sites(*methods: str) -> set[str]:
-    """Return every function of the program that opens a write unit by these methods of the store, as ``module:function``."""
+    """Return every function that opens a write unit by these methods of the store, as ``module:function``."""
     return {
         _name_site(file, name)
         for file, name, calls in _list_calls()
