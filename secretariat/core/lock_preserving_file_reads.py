@@ -62,7 +62,7 @@ def read_encrypted_header(file: Path) -> bytes | None:
             with closing(sqlite3.connect(f"{file.resolve().as_uri()}?mode=ro&immutable=1", uri=True)) as connection:
                 connection.execute("PRAGMA application_id")
         except sqlite3.Error as error:
-            if error.sqlite_errorname == "SQLITE_NOTADB":
+            if getattr(error, "sqlite_errorname", "") == "SQLITE_NOTADB":
                 with file.open("rb") as source:
                     header, mark = source.read(IDENTIFIER_SIZE), source.read(len(SMALL_FILE_MARK))
                 return header if is_encrypted_header(header) and mark != SMALL_FILE_MARK else None
