@@ -56,6 +56,7 @@ def open_association(
             actor=get_actor_name(settings),
             workstation=settings.seat,
             read_only=read_only,
+            takes_over=takes_over,
         )
     except BaseException:
         if shared is not None:

@@ -25,8 +25,10 @@ from secretariat.db.backup import (
     read_backup_folder_info,
     update_backup_folder_info,
 )
-from secretariat.db.file_lineage_check import read_last_entry_key
+from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
+from secretariat.db.kept_versions import list_version_files
 from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.seen_actions import drop_backed_up_actions
 from secretariat.db.server_lineage import ServerDatabase, identify_server, read_last_server_entry
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import translate_copy_error
@@ -70,15 +72,20 @@ class BackupManager:
 
     def list_local(self) -> list[Backup]:
         """List the backups on this computer, newest first."""
-        return self._to_local_time(list_backups(self._source))
+        return self._to_local_time(_mark_other_versions(self._store.file, list_backups(self._source)))
+
+    def _list_own_backups(self) -> list[Backup]:
+        return [backup for backup in self.list_local() if not backup.is_other_version]
 
     def list_mirrored(self) -> list[Backup]:
         """List the backups in the backup mirror, newest first; empty while the mirror is unavailable."""
         return self._to_local_time(backup_mirror.list_mirrored_backups(self._source))
 
     def backup_dates(self) -> list[date]:
-        """Return the date of each local and mirrored backup."""
-        return [backup.created_at.date() for backup in (*self.list_local(), *self.list_mirrored())]
+        """Return the date of each local and mirrored backup, and of each kept version."""
+        versions = list_version_files(self._store.file) if self._store.file is not None else []
+        kept_on = [date.fromtimestamp(version.stat().st_mtime) for version in versions]
+        return [backup.created_at.date() for backup in (*self.list_local(), *self.list_mirrored())] + kept_on
 
     def is_on_same_disk(self, copy: Path) -> bool:
         """Return whether a copy is on the disk of the file or, for a server, of its backups on this computer."""
@@ -87,7 +94,7 @@ class BackupManager:
     def status(self) -> BackupStatus:
         """Return the backup status for the dashboard."""
         file = self._source
-        local_backups = self.list_local()
+        local_backups = self._list_own_backups()
         last_verified = next((backup for backup in local_backups if backup.is_verified), None)
         mirror, mirrored_at = backup_mirror.get_backup_mirror(file), backup_mirror.get_last_mirrored_time(file)
         return BackupStatus(
@@ -118,6 +125,8 @@ class BackupManager:
             self._update_folder_metadata(owed="yes")
             raise
         self._update_folder_metadata(owed="")
+        if self._store.file is not None:
+            drop_backed_up_actions(self._store.file, backup.last)
         backup_mirror.sync_backup_mirror(self._source)
         return backup
 
@@ -183,7 +192,8 @@ class BackupManager:
         is_owed = bool(read_backup_folder_info(find_backup_folder(file)).get("owed")) or any(
             backup.is_damaged for backup in local_backups
         )
-        return self._store.has_written or is_owed or self._are_old(verified)
+        is_replaced = bool(verified) and verified[0].is_other_version
+        return self._store.has_written or is_owed or is_replaced or self._are_old(verified)
 
     def _are_old(self, backups: list[Backup]) -> bool:
         """Return whether backups exist but none is within five minutes of now.
@@ -201,7 +211,7 @@ class BackupManager:
         if self._store.is_server:
             self.back_up_if_due()
             return
-        verified = [backup for backup in self.list_local() if backup.is_verified]
+        verified = [backup for backup in self._list_own_backups() if backup.is_verified]
         if (not verified or self._are_old(verified)) and self._exists():
             self.create_backup()
         else:
@@ -233,3 +243,13 @@ class BackupManager:
     def _to_local_time(self, backups: list[Backup]) -> list[Backup]:
         zone = self._zone() if backups else None
         return [replace(backup, created_at=backup.created_at.astimezone(zone)) for backup in backups]
+
+
+def _mark_other_versions(file: Path | None, backups: list[Backup]) -> list[Backup]:
+    """Mark the backups whose last action the file lacks, as after a restore or a replacement."""
+    if file is not None and backups:
+        with contextlib.suppress(sqlite3.Error), raw_connection(file) as connection:
+            return [
+                replace(backup, is_other_version=not has_journal_entry(connection, backup.last)) for backup in backups
+            ]
+    return backups

@@ -65,6 +65,7 @@ class CommandContext:
                     raise
                 save_password(self.target, getpass.getpass(_("Password of the database server: ")))
                 self._opened.append(self.opener(self.target, self.settings))
+            _warn_of_missing_actions(self._opened[0])
             if self.user:
                 self._opened[0].users.identify(self.user, remember=False)
             for sentence in self._opened[0].take_upgrade_notice():
@@ -116,6 +117,14 @@ def unlock_on_terminal(error: KeyRequiredError) -> bool:
     if not key_storage.unlock_with_keyring(error.identifier):
         key_storage.unlock_with_password(error.identifier, getpass.getpass(_("Your password") + " "))
     return True
+
+
+def _warn_of_missing_actions(app: Application) -> None:
+    if reports := app.store.list_missing_actions():
+        from secretariat.application.missing_actions_text import format_reports
+
+        echo_error(format_reports(reports, app.store.workstation, app.zone))
+        echo_error(_("Enter again what is missing. Then “check --acknowledge” stops this warning."))
 
 
 def add_command_group(commands: Any, name: str, help_text: str) -> Any:

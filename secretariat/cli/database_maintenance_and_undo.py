@@ -75,7 +75,8 @@ def add_commands(commands: Any) -> None:
     )
     new.add_argument("--currency", choices=("EUR", "XPF"), default="EUR")
 
-    add_command(commands, "check", check_database, _("integrity, schema version, counts"), has_json=True)
+    check = add_command(commands, "check", check_database, _("integrity, schema version, counts"), has_json=True)
+    check.add_argument("--acknowledge", action="store_true", help=_("stop the warning about missing actions"))
 
     backup = add_command(commands, "backup", write_backup, _("write a verified copy"))
     backup.add_argument("copy", metavar="TARGET")
@@ -195,7 +196,11 @@ def check_database(context: CommandContext, arguments: Any) -> None:
     Raises ``UserError`` if the file or the minute book was altered.
     """
     from secretariat.application.integrity_checks import build_integrity_report
+    from secretariat.db.kept_versions import acknowledge_reports
 
+    store = context.app.store
+    if arguments.acknowledge and store.file is not None:
+        acknowledge_reports(store.file, store.list_missing_actions())
     report = build_integrity_report(context.app)
     if arguments.json:
         echo_json(report)

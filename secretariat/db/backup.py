@@ -31,6 +31,7 @@ from secretariat.db.file_lineage_check import (
     read_last_entry_key,
     scan_file_fingerprints,
 )
+from secretariat.db.kept_versions import find_versions_folder
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.server_lineage import ServerDatabase
 from secretariat.db.verified_copy import DamagedSourceError, check_different_files, copy_database, is_intact
@@ -58,6 +59,7 @@ class Backup:
         is_damaged: Found to have changed since it was written.
         last: Its last journal entry.
         original: Path of the file that was backed up, if known.
+        is_other_version: Holds work that the open file lacks; only ``BackupManager`` sets it.
         generation: Incremented when a backup does not continue the journal of the folder's newest one, as after a
             restore. Journal ids are comparable only within a generation.
     """
@@ -73,6 +75,7 @@ class Backup:
     last: JournalEntryKey | None = None
     original: str = ""
     generation: int = 0
+    is_other_version: bool = False
 
 
 def export_database_copy(source: Path, target: Path) -> None:
@@ -419,5 +422,7 @@ def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> Non
 
 
 def delete_backups(file: Path) -> None:
-    """Delete all backups of an association that is being discarded."""
+    """Delete all backups and kept versions of an association that is being discarded."""
     shutil.rmtree(find_backup_folder(file), ignore_errors=True)
+    with contextlib.suppress(sqlite3.Error):
+        shutil.rmtree(find_versions_folder(file), ignore_errors=True)

@@ -18,7 +18,9 @@ from secretariat.db.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_bac
 from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.errors import WrongFileError
 from secretariat.db.file_lineage_check import are_different_associations
+from secretariat.db.private_copy import readable_file
 from secretariat.db.raw_sqlite import read_file_key
+from secretariat.db.seen_actions import accept_replacement
 from secretariat.db.shared_folder import mark_restored
 from secretariat.db.verified_copy import (
     DamagedSourceError,
@@ -26,6 +28,7 @@ from secretariat.db.verified_copy import (
     copy_database,
     move_database_into_place,
 )
+from secretariat.db.writer_note import check_no_other_writer
 
 
 def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
@@ -34,14 +37,17 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     An interruption leaves either the old file or the restored one. A protected file keeps its key.
     """
     check_different_files(source, target)
-    with contextlib.suppress(sqlite3.Error):  # a file too damaged to identify may be replaced
-        if target.exists() and are_different_associations(source, target):
+    check_no_other_writer(target)
+    # A file too damaged to identify may be replaced.
+    with contextlib.suppress(sqlite3.Error), readable_file(source) as readable:
+        if target.exists() and are_different_associations(readable, target):
             raise WrongFileError(N_("“{name}” holds another association. Choose another name."), name=target.name)
     staged = register_temp_path(target.with_name(f"{target.stem}.restored.partial"))
     try:
         stage_backup(source, staged, read_file_key(target))
         replaced = swap_database_file(staged, target, BEFORE_RESTORING, now)
         mark_restored(target)
+        accept_replacement(target, replaced)
         return replaced
     finally:
         with contextlib.suppress(OSError):
@@ -51,9 +57,9 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
 def stage_backup(backup: Path, staged: Path, key: EncryptionKey | None = None) -> None:
     """Make a verified copy of a backup, under ``key`` or its own; a damaged one is marked, and refused."""
     try:
-        with mark_backup_on_damage(backup):
-            check_database_file(backup)
-            copy_database(backup, staged, key=key or ...)
+        with mark_backup_on_damage(backup), readable_file(backup) as readable:
+            check_database_file(readable)
+            copy_database(readable, staged, key=key or ...)
     except DamagedSourceError as error:
         raise WrongFileError(N_("The backup “{name}” is damaged. Choose an older one."), name=backup.name) from error
 

@@ -20,6 +20,7 @@ from secretariat.core.i18n import N_
 from secretariat.db.checksum import invalidate_checksum
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
 from secretariat.db.raw_sqlite import BUSY_MS, connect_to_file, has_trigger_or_view, raw_connection, read_file_key
+from secretariat.db.writer_note import check_no_other_writer
 
 APPLICATION_ID = 0x53435254  # "SCRT"
 SUFFIX = ".secretariat"
@@ -246,6 +247,7 @@ def check_file_not_open(file: Path) -> None:
 
     Call this before replacing or removing the file.
     """
+    check_no_other_writer(file)
     try:
         with raw_connection(file, mode="rw") as connection:
             # Only a sole connection can leave WAL mode, which also checkpoints the log.

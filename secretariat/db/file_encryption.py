@@ -27,7 +27,9 @@ from secretariat.db.errors import translating_database_errors
 from secretariat.db.file_lineage_check import are_different_associations, read_last_entry_key
 from secretariat.db.kept_versions import list_version_files
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.seen_actions import rewrite_action_details
 from secretariat.db.verified_copy import copy_database, is_intact, translate_copy_error
+from secretariat.db.writer_note import check_no_other_writer
 
 _PROTECTED = N_("File protected by a password")
 _KEY_CHANGED = N_("Key of the file changed")
@@ -42,6 +44,7 @@ def change_file_key(file: Path, key: EncryptionKey | None, *, now: datetime, act
     One rename replaces the file, so an error or a crash leaves it either unchanged or complete. Raises
     ``KeyRequiredError``, or ``InfrastructureError`` if the file is open or damaged, or the disk is full.
     """
+    check_no_other_writer(file)
     check_database_file(file)
     old_key = read_file_key(file)
     if key == old_key:
@@ -60,6 +63,7 @@ def change_file_key(file: Path, key: EncryptionKey | None, *, now: datetime, act
         # A full disk would leave the entry in the WAL, which is not renamed.
         if not write_checksum(staged) or Path(f"{staged}-wal").exists() or not is_intact(staged):
             raise InfrastructureError(N_("The disk is full. Free some space, then try again: nothing was lost."))
+    rewrite_action_details(file)
 
 
 def list_outdated_copies(file: Path) -> list[Path]:

@@ -29,10 +29,10 @@ def read_association_identity(file: Path) -> str:
 
     Raises ``sqlite3.Error`` if the file is unreadable.
     """
-    return _read_identity_cached(file, _get_file_signature(file), _get_file_signature(f"{file}-wal"))
+    return _read_identity_cached(file, get_file_signature(file), get_file_signature(f"{file}-wal"))
 
 
-def _get_file_signature(file: Path | str) -> tuple[int, ...]:
+def get_file_signature(file: Path | str) -> tuple[int, ...]:
     """Return (inode, size, modification time), or an empty tuple for a missing or empty file."""
     try:
         stat = os.stat(file)
@@ -50,6 +50,15 @@ def _read_identity_cached(file: Path, *_states: tuple[int, ...]) -> str:
 def hash_first_entry(entry: tuple[object, ...] | None) -> str:
     """Return the identity of the association whose journal starts with this row."""
     return hashlib.sha256(repr(entry).encode()).hexdigest()[:16]
+
+
+def hash_name(value: object) -> str:
+    """Return 16 characters that stand for a journal key or a path in a file name."""
+    return hashlib.sha256(ascii(value).encode()).hexdigest()[:16]
+
+
+def hash_path(file: Path) -> str:
+    return hash_name(os.path.normcase(os.path.realpath(file)))
 
 
 def are_different_associations(file: Path, other: Path) -> bool:

@@ -6,29 +6,31 @@ actions come back. See decision 075.
 
 from __future__ import annotations
 
-import hashlib
 import logging
 import os
 import sqlite3
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
+from itertools import groupby
 from pathlib import Path
 
 from secretariat.core.atomic_write import build_write_error
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import versions_root
+from secretariat.db.action_log import LOST_SUFFIX, read_log
 from secretariat.db.engines_and_file_checks import SUFFIX
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     has_journal_entry,
+    hash_name,
     read_association_identity,
     read_last_entry_key,
 )
 from secretariat.db.journal_actions import JournalAction, RecordDetail, find_same_number, read_action_values
-from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
 
 logger = logging.getLogger("secretariat")
 
@@ -66,9 +68,9 @@ def find_versions_folder(file: Path) -> Path:
     return versions_root() / read_association_identity(file)
 
 
-def hash_name(value: object) -> str:
-    """Return 16 characters that stand for a journal key or a path in a file name."""
-    return hashlib.sha256(ascii(value).encode()).hexdigest()[:16]
+def find_version_file(folder: Path, last: JournalEntryKey | None) -> Path | None:
+    """Return the kept version that ends with this journal entry, if any."""
+    return next(folder.glob(f"{hash_name(last)}*{SUFFIX}"), None)
 
 
 def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
@@ -81,13 +83,13 @@ def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
 
     try:
         with raw_connection(version) as connection:
-            name = hash_name(read_last_entry_key(connection))
+            last = read_last_entry_key(connection)
         folder = ensure_folder(find_versions_folder(current))
     except sqlite3.Error as error:
         raise translate_copy_error(error, version, version) from error
-    if not any(folder.glob(f"{name}*{SUFFIX}")):
-        target = folder / f"{name}{origin and '-'}{origin[:_MAX_ORIGIN_LENGTH]}{SUFFIX}"
-        copy_database(version, target)
+    if find_version_file(folder, last) is None:
+        target = folder / f"{hash_name(last)}{origin and '-'}{origin[:_MAX_ORIGIN_LENGTH]}{SUFFIX}"
+        copy_database(version, target, key=read_file_key(current))
 
 
 def list_version_files(current: Path) -> list[Path]:
@@ -100,7 +102,7 @@ def list_missing_actions(current: Path) -> list[MissingActionsReport]:
     folder = find_versions_folder(current)
     reported = read_acknowledged(folder)
     reports = []
-    for version_file, actions in sorted(_iter_versions(folder, current), key=lambda version: -len(version[1])):
+    for version_file, actions in _list_versions(folder, current):
         new_actions = [action for action in actions if hash_name(action.key) not in reported]
         if any(action.message for action in new_actions):
             reports.append(_build_report(current, version_file, new_actions))
@@ -112,7 +114,7 @@ def list_other_versions(current: Path) -> list[MissingActionsReport]:
     """Report on every kept version that has actions which the file lacks, acknowledged or not, latest first."""
     reports = [
         _build_report(current, version_file, actions)
-        for version_file, actions in _iter_versions(find_versions_folder(current), current)
+        for version_file, actions in _list_versions(find_versions_folder(current), current)
         if any(action.message for action in actions)
     ]
     return sorted(reports, key=lambda report: report.actions[-1].at, reverse=True)
@@ -121,6 +123,16 @@ def list_other_versions(current: Path) -> list[MissingActionsReport]:
 def acknowledge_reports(current: Path, reports: Iterable[MissingActionsReport]) -> None:
     """Stop reporting the actions of these reports, through any version. Raises ``InfrastructureError``."""
     acknowledge_entries(find_versions_folder(current), [action.key for report in reports for action in report.actions])
+
+
+def delete_version(current: Path, report: MissingActionsReport) -> None:
+    """Delete the kept version of a report, at the user's request. Raises ``InfrastructureError``."""
+    acknowledge_reports(current, [report])
+    if report.version_file is not None:
+        try:
+            report.version_file.unlink(missing_ok=True)
+        except OSError as error:
+            raise build_write_error(error, report.version_file) from error
 
 
 def acknowledge_entries(folder: Path, keys: Iterable[JournalEntryKey]) -> None:
@@ -149,16 +161,28 @@ def read_lacking_actions(version: Path, current: sqlite3.Connection, *, mode: st
     return [JournalAction.from_values(action) for action in values]
 
 
-def _iter_versions(folder: Path, current: Path) -> Iterator[tuple[Path | None, list[JournalAction]]]:
-    """Yield each kept version with the entries that the current file lacks."""
-    if not (files := sorted(folder.glob(f"*{SUFFIX}"))):
-        return
+def _list_versions(folder: Path, current: Path) -> list[tuple[Path | None, list[JournalAction]]]:
+    """Pair each kept version, longest first, with the entries that the file lacks; then None with those only logged."""
+    files, logs = sorted(folder.glob(f"*{SUFFIX}")), sorted(folder.glob(f"*{LOST_SUFFIX}"))
+    versions: list[tuple[Path | None, list[JournalAction]]] = []
+    if not (files or logs):
+        return versions
     with raw_connection(current) as connection:
         for file in files:
             try:
-                yield file, read_lacking_actions(file, connection)
+                versions.append((file, read_lacking_actions(file, connection)))
             except (sqlite3.Error, KeyRequiredError) as error:
                 logger.warning("a kept version cannot be read: %s", type(error).__name__)
+        versions.sort(key=lambda version: -len(version[1]))
+        held = {action.key for _file, actions in versions for action in actions}
+        for log in logs:
+            lines = [
+                line for line in read_log(log)[1] if not (line.key in held or has_journal_entry(connection, line.key))
+            ]
+            # Each pause in the typing of a text was logged.
+            groups = groupby((line.to_action() for line in lines), lambda action: (action.sentence, action.records))
+            versions.append((None, [list(repeated)[-1] for _content, repeated in groups]))
+    return versions
 
 
 def _build_report(current: Path, version_file: Path | None, actions: list[JournalAction]) -> MissingActionsReport:

@@ -22,8 +22,10 @@ from secretariat.db.engines_and_file_checks import APPLICATION_ID, check_databas
 from secretariat.db.errors import DamagedFileError, WrongFileError
 from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encrypted, raw_connection, read_file_key
+from secretariat.db.seen_actions import accept_replacement
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database, read_schema
+from secretariat.db.writer_note import check_no_other_writer
 
 UNRECOVERABLE_MESSAGE = N_(
     "Nothing can be read in “{name}” any more, and no copy of it was found. Choose another file."
@@ -74,6 +76,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
 
     Raises ``WrongFileError`` if nothing is readable and there is no backup.
     """
+    check_no_other_writer(file)
     with contextlib.suppress(DamagedFileError):
         check_database_file(file)
     backup = find_intact_backup(file)
@@ -91,6 +94,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
             copy_database(backup.path, repaired_path, key=read_file_key(file) or ...)
             salvager.count_as_restored(repaired_path)
         damaged_path = swap_database_file(repaired_path, file, BEFORE_REPAIR, now)
+        accept_replacement(file, damaged_path)
     finally:
         with contextlib.suppress(OSError):
             repaired_path.unlink(missing_ok=True)

@@ -26,7 +26,6 @@ from secretariat.core.encryption import KeyRequiredError, decrypt_bytes, encrypt
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder, safe_file_name
 from secretariat.core.i18n import N_
-from secretariat.core.locale_formatting import format_day_month, format_time
 from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import shared_root
@@ -42,6 +41,7 @@ from secretariat.db.file_lineage_check import (
 from secretariat.db.kept_versions import keep_version, read_lacking_actions
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 from secretariat.db.verified_copy import copy_database, is_intact, move_database_into_place
+from secretariat.db.writer_note import build_busy_error
 
 logger = logging.getLogger("secretariat")
 
@@ -57,26 +57,12 @@ class NotPublishedError(InfrastructureError):
     """Raised at closing when changes made here are not in the shared folder."""
 
 
-class FileInUseError(ReadOnlyError):
-    """Raised when someone is working on another computer."""
-
-
 class FolderUnreachableError(ReadOnlyError):
     """Raised when the shared folder cannot be read, so that nobody can tell who is working."""
 
 
 class CopyNotArrivedError(ReadOnlyError):
     """Raised when the folder lacks the copy that someone published, as synchronisation is not finished."""
-
-
-def build_busy_error(name: str, since: datetime, now: datetime | None = None) -> FileInUseError:
-    """Say who is working and since when, in this computer's time zone, with the date unless it is today."""
-    since = since.astimezone()
-    time = format_time(since.time())
-    if since.date() == (now or datetime.now()).astimezone().date():
-        return FileInUseError(N_("{name} has been working in this file since {time}."), name=name, time=time)
-    message = N_("{name} has been working in this file since {day} at {time}.")
-    return FileInUseError(message, name=name, day=format_day_month(since.date()), time=time)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

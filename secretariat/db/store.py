@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import os
+import shutil
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -45,11 +46,15 @@ from secretariat.db.errors import (
 )
 from secretariat.db.idempotency import RetryableOperation, get_current_operation
 from secretariat.db.idle_wal_checkpoint import IdleTaskRunner
+from secretariat.db.kept_versions import MissingActionsReport, list_missing_actions
+from secretariat.db.private_copy import is_write_protected, make_private_copy, needs_private_copy
 from secretariat.db.query_table_dependencies import TableReadTracker
 from secretariat.db.raw_sqlite import connect_to_file, raw_connection, read_file_key
-from secretariat.db.replaced_file_detection import OpenFileGuard
+from secretariat.db.replaced_file_detection import FileAbandonedError, OpenFileGuard, has_foreign_wal, put_wal_aside
+from secretariat.db.seen_actions import SeenActions
 from secretariat.db.server_logins import LoginRights, check_login_can_read
 from secretariat.db.unit_of_work import ReadUnit, WriteSession, WriteUnit
+from secretariat.db.writer_note import WRITE_PROTECTED_MESSAGE, WriterNote
 
 if TYPE_CHECKING:
     from sqlalchemy import Engine
@@ -75,6 +80,7 @@ class Store:
             else engine
         )
         self.target = target
+        self._private_copy: Path | None = None
         self.key: EncryptionKey | None = None if is_server(target) else read_file_key(Path(target))
         self.clock = clock
         self.actor = actor
@@ -101,8 +107,10 @@ class Store:
         self.readings = TableReadTracker(engine)
         self._live_file: OpenFileGuard | None = None
         if self.file is not None and not read_only:
-            self._live_file = OpenFileGuard(self.file)
-            self._live_file.watch(engine)
+            self._live_file = OpenFileGuard(self.file, engine)
+            self._seen_actions = SeenActions(self.file, self.key)
+        self._note: WriterNote | None = None
+        self.has_new_version = False  # a poll has kept a conflicted copy since the missing actions were listed
         self._idle_tasks = IdleTaskRunner()
         self._idle_tasks.add(_CHECKPOINT_DELAY_S, self._checkpoint_wal)
         self._idle_tasks.add(_CHECKSUM_DELAY_S, self._write_checksum)
@@ -121,9 +129,13 @@ class Store:
             engine = create_sqlite_engine(Path(target))
         with translating_database_errors(str(target)):
             migrate(engine)
-        return cls(
+        store = cls(
             engine, str(target), clock=clock or SystemClock(), actor=actor, workstation=workstation, read_only=False
         )
+        if store.file is not None:
+            store._note = WriterNote(store.file, actor, store.clock.now())
+            store._note.claim(takes_over=True)  # any note is left from a deleted file
+        return store
 
     @classmethod
     def open(
@@ -134,19 +146,49 @@ class Store:
         actor: str = "",
         workstation: str = "",
         read_only: bool = False,
+        takes_over: bool = False,
     ) -> Store:
         """Open an existing association database, and migrate it if needed.
 
-        A database that is damaged, newer or from another program is rejected and left untouched.
+        A database that is damaged, newer or from another program is rejected and left untouched. A file that is
+        write-protected or, unless ``takes_over``, open on another computer is only read, through a private copy.
         """
+        target, clock = normalize_database_target(target), clock or SystemClock()
+        file, note, refusal = Path(target), None, None
+        if not is_server(target) and os.path.isfile(file):
+            if read_only:
+                refusal = ReadOnlyError() if needs_private_copy(file) else None
+            elif is_write_protected(file):
+                refusal = ReadOnlyError(WRITE_PROTECTED_MESSAGE, name=file.name)
+            else:
+                note = WriterNote(file, actor, clock.now())
+                refusal = note.claim(takes_over=takes_over)
+        if refusal is not None:
+            copy = make_private_copy(file)
+            store = cls._open(str(copy), clock, actor, workstation, read_only=False)  # recovers and upgrades the copy
+            store.target, store._private_copy, store.read_only_error = target, copy, refusal
+            return store
+        try:
+            store = cls._open(target, clock, actor, workstation, read_only=read_only)
+        except BaseException:
+            if note is not None and note.is_new:
+                note.remove()
+            raise
+        store._note = note
+        return store
+
+    @classmethod
+    def _open(cls, target: str, clock: Clock, actor: str, workstation: str, *, read_only: bool) -> Store:
         from secretariat.db.migrate import needs_migration, upgrade
 
-        target, is_altered, was_copy = normalize_database_target(target), False, False
+        is_altered = was_copy = False
         if is_server(target):
             target = extract_passwords(str(target))
             engine = create_server_engine(target)
         else:
             file = Path(target)
+            if not read_only and has_foreign_wal(file):
+                put_wal_aside(file)
             check_database_file(file)
             is_altered, was_copy = _detect_alteration(file), is_unused_copy(file)
             engine = create_sqlite_engine(file, read_only=read_only)
@@ -161,12 +203,10 @@ class Store:
                 if is_server(target):
                     from secretariat.db.server_backup import upgrade_server
 
-                    upgrade_server(engine, target, (clock or SystemClock()).now())
+                    upgrade_server(engine, target, clock.now())
                 else:
                     upgrade(engine, Path(target))
-        store = cls(
-            engine, str(target), clock=clock or SystemClock(), actor=actor, workstation=workstation, read_only=read_only
-        )
+        store = cls(engine, target, clock=clock, actor=actor, workstation=workstation, read_only=read_only)
         store.is_altered, store.was_copy = is_altered, was_copy
         store.login_rights = rights
         if rights is not None and not rights.can_write:
@@ -180,12 +220,16 @@ class Store:
                 from secretariat.db.server_lineage import is_unused_server_copy
 
                 store.was_copy = is_unused_server_copy(unit.session.connection())
+        if store._live_file is not None:
+            store._live_file.check_same_file()
+            with suppress(sqlite3.Error), store._live_file.connection() as connection:
+                store._seen_actions.compare(connection)
         return store
 
     @property
     def file(self) -> Path | None:
-        """Return the path of the SQLite file, or None for a server database."""
-        return None if is_server(self.target) else Path(self.target)
+        """Return the path of the SQLite file that is read, which may be a private copy; None on a server."""
+        return None if is_server(self.target) else self._private_copy or Path(self.target)
 
     @property
     def is_read_only(self) -> bool:
@@ -218,7 +262,7 @@ class Store:
         """Open a read-only unit of work, whose transaction is rolled back on exit."""
         self.readings.check_cancelled()
         if self._live_file is not None:
-            self._live_file.recover_deleted_wal(self.engine)
+            self._live_file.recover_deleted_wal()
         with self._translate_errors(), Session(self._read_engine, autoflush=False, expire_on_commit=False) as session:
             yield ReadUnit(session)
             session.rollback()
@@ -243,8 +287,8 @@ class Store:
             self.check_permission(Permission.COMMON)
         live = self._live_file
         if live is not None:
+            self._check_not_taken_over()
             live.check_same_file()
-            live.recover_deleted_wal(self.engine)
         operation = get_current_operation()
         number = operation.next_step(self._is_journaled)
         device = operation.device
@@ -278,10 +322,12 @@ class Store:
                 else ()
             )
             entry_id = unit.journal_entry_id or unit.write_journal()
+            self._check_not_taken_over()
             if not self._commit(session, operation, number):
                 return
         if live is not None:
-            live.recover_deleted_wal(self.engine)
+            live.recover_deleted_wal()
+            self._remember_actions(live)
             self._idle_tasks.notify_write()
         self.has_written = True
         self._seen_entry_ids.add(entry_id)
@@ -358,6 +404,9 @@ class Store:
         """Publish and return the changes committed by other workstations and programs since the last poll."""
         from secretariat.db.change_polling import POLL_OVERLAP, load_changes_since
 
+        if self._live_file is not None and os.path.exists(self._live_file.file):
+            self.check_file_exists()
+            self._remember_actions(self._live_file, looks_for_copies=True)
         with self.read() as unit:
             new_changes, self._last_seen = load_changes_since(unit.session, self._last_seen, self._seen_entry_ids)
         for changes in new_changes:
@@ -368,6 +417,20 @@ class Store:
             entry_id for entry_id in tuple(self._seen_entry_ids) if entry_id <= self._last_seen - 2 * POLL_OVERLAP
         }
         return new_changes
+
+    def _remember_actions(self, live: OpenFileGuard, *, looks_for_copies: bool = False) -> None:
+        with suppress(sqlite3.Error, FileAbandonedError), live.connection() as connection:
+            live.note_last_entry()
+            self._seen_actions.remember(connection)
+            if looks_for_copies and self._seen_actions.keep_conflicted_copies(connection):
+                self.has_new_version = True
+
+    def list_missing_actions(self) -> list[MissingActionsReport]:
+        """Report the unacknowledged actions that other versions of the file hold; none if it is too damaged."""
+        self.has_new_version = False
+        with suppress(sqlite3.Error):
+            return [] if self.file is None else list_missing_actions(self.file)
+        return []
 
     def run_when_idle(self, seconds: float, task: Callable[[], object]) -> None:
         """Run a task in a background thread whenever nothing has been written for ``seconds``."""
@@ -383,7 +446,7 @@ class Store:
         A server has no checksum: there, ``ok`` only means that every table exists and every row can be read.
         """
         with self.read() as unit:
-            if self.key is not None and not passes_integrity_check(Path(self.target)):
+            if self.key is not None and not passes_integrity_check(self.file or Path(self.target)):
                 return "damaged"
             connection = unit.session.connection()
             if self.is_server:
@@ -396,23 +459,32 @@ class Store:
             return str(result)
 
     def check_file_exists(self) -> None:
-        """Raise an error if the database file was moved or deleted."""
-        if self._live_file is not None and not os.path.exists(self._live_file.file):
+        """Raise ``InfrastructureError`` if the file was moved, deleted, replaced or taken over by another computer."""
+        if self._live_file is not None:
+            with suppress(ReadOnlyError):  # the guard then gives the reason
+                self._check_not_taken_over()
             self._live_file.check_same_file()
+
+    def _check_not_taken_over(self) -> None:
+        """Raise ``ReadOnlyError`` and let go of the file, for good, if its note is now another computer's."""
+        if self._note is not None and self._live_file is not None and (error := self._note.find_successor()):
+            self.read_only_error = error
+            self._live_file.abandon(FileAbandonedError(error.message, **error.values))
+            raise error
 
     def _checkpoint_wal(self) -> None:
         """Move the write-ahead log into the main file, so that a copy of the file is complete."""
         if self._live_file is not None:
-            self._live_file.check_same_file()
-            self._live_file.recover_deleted_wal(self.engine)
+            self.check_file_exists()
             with raw_connection(self._live_file.file, mode="rw") as connection:
                 connection.execute("PRAGMA wal_checkpoint(FULL)")
+            self._live_file.check_same_file()  # reads the changed file now, so that the next action need not
 
     def _write_checksum(self) -> None:
         if self._live_file is not None:
-            self._live_file.check_same_file()
-            self._live_file.recover_deleted_wal(self.engine)
+            self.check_file_exists()
             write_checksum(self._live_file.file)
+            self._live_file.check_same_file()
 
     def stop_background_checkpoints(self) -> None:
         """Stop the idle-time checkpoint thread. ``close()`` performs the last checkpoint itself."""
@@ -421,17 +493,24 @@ class Store:
     def close(self) -> None:
         """Close the database, write its checksum and empty the WAL, so that a copied file is complete."""
         self.stop_background_checkpoints()
-        self.engine.dispose()
-        if self._live_file is not None and os.path.exists(self._live_file.file) and not self._live_file.is_replaced():
+        live = self._live_file
+        if live is None:
+            self.engine.dispose()
+            return
+        # On an error, the file is not ours any more, or another window still writes and will empty the log.
+        with suppress(InfrastructureError, sqlite3.Error):
             try:
-                write_checksum(self._live_file.file)
-                connection = connect_to_file(self._live_file.file, timeout=1)
-                try:
-                    connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-                finally:
-                    connection.close()
-            except sqlite3.Error:
-                return  # another window still writes: it will empty the log when it closes
+                self.check_file_exists()
+            finally:
+                live.close_connections()
+            write_checksum(live.file)
+            with closing(connect_to_file(live.file, timeout=1)) as connection:
+                connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+        # SQLite deletes the WAL when the last process closes the file.
+        if self._note is not None and not (os.path.exists(live.file) and os.path.exists(f"{live.file.resolve()}-wal")):
+            self._note.remove()
+        if self._private_copy is not None:
+            shutil.rmtree(self._private_copy.parent, ignore_errors=True)
 
 
 def _detect_alteration(file: Path) -> bool:

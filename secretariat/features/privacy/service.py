@@ -150,9 +150,13 @@ class PrivacyService(BaseService):
     def wipe(self) -> bool:
         """Wipe erased data from the database's free space; return False if it must be retried."""
         from secretariat.db.secure_erase import wipe_file, wipe_server
+        from secretariat.db.seen_actions import rewrite_action_details
 
         file = self._store.file
-        return wipe_server(self._store.engine) if file is None else wipe_file(file)
+        if file is None:
+            return wipe_server(self._store.engine)
+        rewrite_action_details(file, is_erasing=True)
+        return wipe_file(file)
 
     def extend_retention(self, person_ids: Collection[int], reason: str = "") -> None:
         """Keep these people's data for one year from today. Raises ``NotFoundError``."""

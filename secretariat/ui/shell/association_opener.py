@@ -30,6 +30,7 @@ from secretariat.ui.shell.association_summary_loader import (
     format_file_location_warning,
     load_association_summary,
 )
+from secretariat.ui.shell.missing_actions import hide_missing_actions, show_missing_actions
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -349,11 +350,12 @@ class AssociationOpener(QObject):
 
         def work(_progress: Progress) -> OpenedAssociation:
             from secretariat.db.backup import mark_backup_on_damage
+            from secretariat.db.private_copy import readable_file
             from secretariat.db.verified_copy import copy_database
 
             copy = register_temp_path(ensure_private_temp_folder("looks") / file.name)
-            with mark_backup_on_damage(file):
-                copy_database(file, copy, is_checked=False)
+            with mark_backup_on_damage(file), readable_file(file) as readable:
+                copy_database(readable, copy, is_checked=False)
                 self.open_with(str(copy), settings).close_without_backup()  # migrates an older file, in the copy only
             return load_association_summary(self.open_with(str(copy), settings, read_only=True))
 
@@ -493,6 +495,7 @@ class AssociationOpener(QObject):
     def _show_file_warning(self, opened: OpenedAssociation) -> None:
         """Say that the file was altered, can only be read, or (once) is in a synchronised or network folder."""
         self._clear_file_warning()
+        show_missing_actions(self._window)
         if opened.app.store.target in self._window.settings.moved_files:
             from secretariat.ui.shell.server_dialog import MovedFileBanner
 
@@ -521,6 +524,7 @@ class AssociationOpener(QObject):
             self._upgrade_banner = show_upgrade_banner(self._window, opened.upgrade_notice)
 
     def _clear_file_warning(self) -> None:
+        hide_missing_actions(self._window)
         if self._upgrade_banner is not None and isValid(self._upgrade_banner):
             self._upgrade_banner.deleteLater()
         warning, self._file_warning = self._file_warning, None

@@ -55,6 +55,7 @@ def open_backup_viewer(
     restore_window_geometry(viewer, encode_window_geometry(window))
     viewer.show()
     viewer.show_opened(opened)
+    viewer.setWindowTitle(f"{banner_text} — {viewer.windowTitle()}")
     viewers: list[Any] = window.looks
     viewers.append(viewer)
     viewer.destroyed.connect(lambda: viewers.remove(viewer) if viewer in viewers else None)

@@ -150,14 +150,17 @@ def adopt_backup(window: Any, source: Path) -> None:
     def work(_progress: Progress) -> Path:
         from secretariat.db.backup import is_backup
         from secretariat.db.backup_restore import stage_backup
+        from secretariat.db.seen_actions import accept_replacement
         from secretariat.ui.shell.unsafe_database_location_banner import get_default_database_folder
 
         if not is_backup(source):
+            accept_replacement(source)
             return source
         file = find_unused_path(
             get_default_database_folder() / f"{source.parent.name.rpartition('-')[0]}{source.suffix}"
         )
         stage_backup(source, file)
+        accept_replacement(file)
         return file
 
     def on_done(file: Path) -> None:

@@ -588,15 +588,34 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         if app is None or self.context.runner.pending():
             return
 
-        def poll(_progress: object) -> date:
-            app.store.poll()
+        from secretariat.db.replaced_file_detection import FileAbandonedError
+
+        may_reopen = QApplication.activeModalWidget() is None  # what is typed in a dialog must not vanish
+
+        def poll(_progress: object) -> date | None:
+            try:
+                app.store.poll()
+            except FileAbandonedError:
+                if may_reopen:
+                    return None
+                raise
             return app.clock.today(str(app.zone))
 
         self._watch.stop()  # so that an unreachable file is reported once, not every three seconds
         act(self.context, poll, on_done=self._on_polled)
 
-    def _on_polled(self, today: date) -> None:
+    def _on_polled(self, today: date | None) -> None:
+        """Follow the date or, for None, open again a file that was replaced or taken over, which says what happened."""
+        from secretariat.ui.shell.missing_actions import show_missing_actions
+
+        app = self.context.app
+        if today is None:
+            if app is not None:
+                self.opening.reopen()
+            return
         self._watch.start()
+        if app is not None and app.store.has_new_version:
+            show_missing_actions(self)
         before, self._day = self._day, today
         if before not in (None, today):
             # No data changed, but everything computed from today's date must be reloaded.

@@ -2,8 +2,62 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtWidgets import QApplication
+
+from secretariat.core.i18n import _
+from secretariat.ui.actions import act
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+if TYPE_CHECKING:
+    from secretariat.db.kept_versions import MissingActionsReport
+
+
+class MissingActionsBanner(ResultStrip):
+    """Count the missing actions above every page, with a button that lists them."""
+
+    def __init__(self, window: Any, reports: list[MissingActionsReport]) -> None:
+        from secretariat.application.missing_actions_text import format_headline
+
+        headline = format_headline(reports, window.context.opened.store.workstation)
+        super().__init__("warn", headline, _("Look at the list, and enter again what is missing."))
+        self._window, self._reports = window, reports
+        self.list_button = button(_("See the list"), "secondary", compact=True, on=self.show_list)
+        self.add_action(self.list_button)
+        window.show_banner(self)
+
+    def show_list(self) -> None:
+        """List the actions of the first kept version, with those that no version holds."""
+        from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
+
+        first, *others = self._reports
+        reports = [first, *(report for report in others if report.version_file is None)]
+        dialog = MissingActionsDialog(self._window, reports)
+        dialog.versions_changed.connect(lambda window=self._window: show_missing_actions(window))
+        dialog.open()
 
 
 def show_missing_actions(window: Any) -> None:
-    """Look for unacknowledged missing actions in the background, and show them."""
+    """Look for unacknowledged missing actions in the background; show their banner and their list."""
+    app = window.context.app
+    if app is None or app.store.file is None:
+        return
+
+    def show(reports: list[MissingActionsReport]) -> None:
+        if window.context.app is app:
+            hide_missing_actions(window)
+            if reports:
+                banner = MissingActionsBanner(window, reports)
+                if QApplication.activeModalWidget() is None:
+                    banner.show_list()
+
+    act(window.context, lambda _progress: app.store.list_missing_actions(), on_done=show, owner=window).hide_progress()
+
+
+def hide_missing_actions(window: Any) -> None:
+    """Remove the banner, as when its association is closed."""
+    for banner in window.findChildren(MissingActionsBanner):
+        banner.hide()
+        banner.deleteLater()

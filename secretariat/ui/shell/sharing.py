@@ -15,7 +15,8 @@ from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission
 from secretariat.db.errors import ReadOnlyError
-from secretariat.db.shared_folder import CopyNotArrivedError, FileInUseError, FolderUnreachableError, start_sharing
+from secretariat.db.shared_folder import CopyNotArrivedError, FolderUnreachableError, start_sharing
+from secretariat.db.writer_note import FileInUseError, find_other_writer
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser
@@ -166,6 +167,8 @@ class ReadOnlyBanner(ResultStrip):
         super().__init__("warn")
         self._window, self._app = window, window.context.opened
         self._was_read_only = self._app.store.read_only_error is not None
+        self._obstacle = self._app.store.read_only_error  # of a file that is not shared through a folder
+        self._follows_note = self._app.shared_folder is None and isinstance(self._obstacle, FileInUseError)
         self._seen_copies = 0 if (shared := self._app.shared_folder) is None else len(shared.link.seen_copies)
         self.update_button = button(_("See the latest changes"), "secondary", compact=True, on=self._reopen)
         self.work_button = button(_("Start working"), "primary", compact=True, on=self._reopen)
@@ -188,12 +191,19 @@ class ReadOnlyBanner(ResultStrip):
         context, shared = self._window.context, self._app.shared_folder
         if context.app is not self._app:
             return
-        if shared is None:
+        if self._follows_note:
+            act(context, lambda _progress: self._read_note(), lane="files", owner=self).ended.connect(
+                self._on_refreshed
+            )
+        elif shared is None:
             self._on_refreshed()
         else:
             shared.name = self._app.store.actor
             job = act(context, lambda _progress: shared.refresh(), lane="files", owner=self)
             job.ended.connect(self._on_refreshed)
+
+    def _read_note(self) -> None:
+        self._obstacle = find_other_writer(Path(self._app.store.target))
 
     def take_over(self) -> None:
         """Warn that work may have to be typed again, then start working whoever else is."""
@@ -216,7 +226,9 @@ class ReadOnlyBanner(ResultStrip):
 
     def _get_obstacle(self) -> ReadOnlyError | None:
         shared = self._app.shared_folder
-        return self._app.store.read_only_error if shared is None else shared.obstacle
+        if shared is not None:
+            return shared.obstacle
+        return self._obstacle if self._follows_note else self._app.store.read_only_error
 
     def _on_refreshed(self) -> None:
         window, shared = self._window, self._app.shared_folder
@@ -236,7 +248,8 @@ class ReadOnlyBanner(ResultStrip):
         is_outdated = shared is not None and shared.is_outdated
         is_reading = store.read_only_error is not None
         can_take_over = isinstance(obstacle, (FileInUseError, CopyNotArrivedError, FolderUnreachableError))
-        is_free = is_reading and shared is not None and not can_take_over
+        is_followed = shared is not None or self._follows_note
+        is_free = is_reading and is_followed and not can_take_over
         if is_free:
             self.set_result("ok", _("Nobody else is working in the association any more."))
         elif is_reading:
@@ -244,7 +257,7 @@ class ReadOnlyBanner(ResultStrip):
         else:
             detail = _("Your changes stay on this computer, and will go to the folder as soon as possible.")
             self.set_result("warn", str(obstacle or ""), detail)
-        if is_reading and shared is not None:  # disabled buttons give the present reason
+        if is_reading and is_followed:  # disabled buttons give the present reason
             store.read_only_error = ReadOnlyError(_MAY_START) if is_free else obstacle
         self.work_button.setVisible(is_free)
         self.update_button.setVisible(is_outdated and not is_free)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -14,9 +15,11 @@ from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.db.backup import Backup
 from secretariat.db.engines_and_file_checks import get_database_name
+from secretariat.db.kept_versions import MissingActionsReport, list_other_versions
 from secretariat.ui.backup_status_text import format_backup_time, format_mirror_status
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
+from secretariat.ui.kit.menus import build_grouped_menu, popup_under_button
 from secretariat.ui.kit.settings_section import SettingsSection
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
@@ -45,6 +48,8 @@ def _format_backup_time(backup: Backup) -> str:
     when = format_backup_time(backup.created_at)
     if backup.is_damaged:
         return _("{when}, damaged", when=when)
+    if backup.is_other_version:
+        return _("{when}, of another version", when=when)
     if backup.is_before_upgrade:
         return _("{when}, before an upgrade", when=when)
     return _("{when}, made by hand", when=when) if backup.is_manual else when
@@ -89,6 +94,7 @@ class _BackupsState:
     member_count: int
     target: str
     copies: BackupStatus
+    versions: tuple[MissingActionsReport, ...]
     latest: dict[int, str]  # labels of the latest actions, by journal entry id
 
 
@@ -133,7 +139,11 @@ class BackupsSection(SettingsSection):
         self.empty = EmptyState("download", _("No backup yet"), _("The first one is made when the file is closed."))
         self.view_button = button(_("Look at it"), icon="search", on=self.view_backup)
         self.restore_button = button(_("Restore…"), "danger", icon="undo", on=self.restore)
-        self.body.add((self.view, 1), self.empty, row(None, self.view_button, self.restore_button))
+        self.versions_button = button(_("Other versions…"), on=self.choose_version)
+        self.versions_button.hide()
+        self.body.add(
+            (self.view, 1), self.empty, row(self.versions_button, None, self.view_button, self.restore_button)
+        )
         if is_server:
             self.restore_button.hide()
             advice = _(
@@ -152,6 +162,7 @@ class BackupsSection(SettingsSection):
         self._state = state
         self.model.replace([BackupLine(id=str(backup.path), backup=backup) for backup in state.backups])
         self.view.setVisible(bool(state.backups))
+        self.versions_button.setVisible(bool(state.versions))
         content = self.body.content
         content.setStretch(content.count() - 1, 0 if state.backups else 1)  # without a table, the rest stays at the top
         self.empty.setVisible(not state.backups)
@@ -194,6 +205,25 @@ class BackupsSection(SettingsSection):
 
     def _set_mirror(self, mirror: Path | None) -> None:
         self.run_change(lambda app: app.backup_manager.set_mirror(mirror), title=_("Copying"))
+
+    def choose_version(self) -> None:
+        """Offer the kept versions that hold actions which the file lacks."""
+        items = [
+            (self._format_version(report), partial(self.show_version, report), True)
+            for report in (self._state.versions if self._state is not None else ())
+        ]
+        popup_under_button(build_grouped_menu(self, items), self.versions_button)
+
+    def _format_version(self, report: MissingActionsReport) -> str:
+        when = format_backup_time(self.context.to_local_time(report.actions[-1].at))
+        return ngettext("{when}: {count} action", "{when}: {count} actions", len(report.actions), when=when)
+
+    def show_version(self, report: MissingActionsReport) -> None:
+        from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
+
+        dialog = MissingActionsDialog(self.main_window, [report], self)
+        dialog.versions_changed.connect(self.load)
+        dialog.open()
 
     def selected_backup(self) -> Backup | None:
         line: BackupLine | None = self.view.current_row()
@@ -281,6 +311,7 @@ def _load_state(app: Application, _progress: Progress | None = None) -> _Backups
         backups=tuple(app.backups() or app.backup_manager.list_mirrored()),
         member_count=app.overview.counts().members,
         target=app.store.target,
+        versions=tuple(list_other_versions(app.store.file)) if app.store.file is not None else (),
         latest={entry.id: entry.sentence for entry in app.history(limit=5)},
         copies=app.backup_manager.status(),
     )

@@ -1,0 +1,88 @@
+"""Word the reports of missing actions, for the window and the command line."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from datetime import datetime, tzinfo
+
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date_and_time, format_short_date, format_time, join_details
+from secretariat.db.backup import BACKUP_TIME_FORMAT
+from secretariat.db.engines_and_file_checks import SUFFIX
+from secretariat.db.journal_actions import JournalAction
+from secretariat.db.kept_versions import MissingActionsReport
+
+
+def list_report_actions(reports: Sequence[MissingActionsReport]) -> list[JournalAction]:
+    return sorted((action for report in reports for action in report.actions), key=lambda action: action.id)
+
+
+def format_headline(reports: Sequence[MissingActionsReport], workstation: str) -> str:
+    """Count the missing actions, and say so if all were made on this computer."""
+    actions = list_report_actions(reports)
+    if all(action.workstation.partition(" ")[0] == workstation for action in actions):
+        return ngettext(
+            "{count} action made on this computer is not in this file",
+            "{count} actions made on this computer are not in this file",
+            len(actions),
+        )
+    return ngettext(
+        "{count} action made in another version is not in this file",
+        "{count} actions made in another version are not in this file",
+        len(actions),
+    )
+
+
+def format_origin(report: MissingActionsReport) -> str:
+    """Say where the other version was found, and whether it is kept."""
+    if report.version_file is None:
+        return _("No backup holds this work: only this list is left.")
+    with suppress(ValueError):
+        made_at = datetime.strptime(report.origin, BACKUP_TIME_FORMAT)
+        when = format_date_and_time(made_at.date(), made_at.time())
+        return _("The other version is the backup of {when}. It is kept on this computer.", when=when)
+    if report.origin:
+        return _("The other version is “{name}”. It is kept on this computer.", name=report.origin + SUFFIX)
+    return _("The other version is kept on this computer.")
+
+
+def format_action_time(action: JournalAction, zone: tzinfo) -> str:
+    at = action.at.astimezone(zone)
+    return _("{date} at {time}", date=format_short_date(at.date()), time=format_time(at.time()))
+
+
+def list_action_details(action: JournalAction) -> list[str]:
+    return [join_details(record.title, record.description) for record in action.records]
+
+
+def iter_number_sections(reports: Sequence[MissingActionsReport]) -> Iterator[tuple[str, list[str]]]:
+    """Yield (heading, sentences) for the numbers used twice, then for those that will be given again."""
+    duplicates = [
+        _(
+            "{number}: “{lost}” in the other version, “{current}” in this file.",
+            number=duplicate.lost.title,
+            lost=duplicate.lost.description,
+            current=duplicate.current.description,
+        )
+        for report in reports
+        for duplicate in report.duplicate_numbers
+    ]
+    if duplicates:
+        yield _("Numbers used twice: replace any document that was already handed out"), duplicates
+    if reusable := [record for report in reports for record in report.reusable_numbers]:
+        lines = [join_details(record.title, record.description) for record in reusable]
+        yield _("Numbers already used in the other version, which this file may give again"), lines
+
+
+def format_reports(reports: Sequence[MissingActionsReport], workstation: str, zone: tzinfo) -> str:
+    """Return the whole list as plain text."""
+    lines = [f"{format_headline(reports, workstation)}."]
+    for report in reports:
+        lines.append(format_origin(report))
+        for action in report.actions:
+            lines.append(f"- {join_details(format_action_time(action, zone), action.actor, action.sentence)}")
+            lines += [f"    {detail}" for detail in list_action_details(action)]
+    for heading, sentences in iter_number_sections(reports):
+        lines += ["", heading, *(f"- {sentence}" for sentence in sentences)]
+    return "\n".join(lines)

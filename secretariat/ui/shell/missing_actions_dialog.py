@@ -1,0 +1,144 @@
+"""List the actions that the open file lacks, to be printed, copied, looked at in their version and acknowledged."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from html import escape
+from typing import Any
+
+from PySide6.QtCore import QSize, Signal
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QTextBrowser, QWidget
+
+from secretariat.application import missing_actions_text as text
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import join_details
+from secretariat.core.roles import Permission
+from secretariat.db.kept_versions import MissingActionsReport, acknowledge_reports, delete_version, keep_version
+from secretariat.ui import theme
+from secretariat.ui.actions import act
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.list_export import ExportableList, preview_list_print
+from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row, set_shown
+from secretariat.ui.widgets.table_column import TableColumn
+
+
+class MissingActionsDialog(ModalDialog):
+    """Show reports, of which only the first may have a kept version.
+
+    With ``settings``, the window from which an old list is looked at again, offer to delete instead of to acknowledge.
+    """
+
+    versions_changed = Signal()
+
+    def __init__(self, window: Any, reports: Sequence[MissingActionsReport], settings: QWidget | None = None) -> None:
+        store = window.context.opened.store
+        super().__init__(
+            settings or window,
+            text.format_headline(reports, store.workstation),
+            _("Work was done in two versions of the association’s file. Enter again here what is missing."),
+            size=QSize(820, 560),
+        )
+        self._window, self._settings, self._reports, self._file = window, settings, reports, store.file
+        self._version = reports[0].version_file
+        self._actions, self._zone = text.list_report_actions(reports), window.context.zone
+        self.reader = QTextBrowser()
+        self.reader.setAccessibleName(self.title.text())
+        self.reader.document().setDocumentMargin(10)
+        self.reader.setHtml(self._build_html())
+        self.view_button = button(_("Look at the other version"), icon="search", compact=True, on=self.view_version)
+        self.restore_button = button(_("Go back to that version…"), "ghost", compact=True, on=self.restore_version)
+        self.origin = label(text.format_origin(reports[0]), "small", wrap=True)
+        fill_layout(self.body, (self.reader, 1), self.origin, row(self.view_button, self.restore_button, None))
+        set_shown(self.view_button, self._version is not None)
+        set_shown(self.restore_button, self._version is not None and store.can_write(Permission.ADMINISTRATION))
+        self.print_button = button(_("Print…"), icon="printer", on=self.print_list)
+        self.copy_button = button(_("Copy the list"), on=self.copy_list)
+        for index, widget in enumerate((self.print_button, self.copy_button)):
+            self.footer.insertWidget(index, widget)
+        if settings is None:
+            self.done_button = self.add_button(_("Do not remind me again"), on=self.acknowledge)
+        elif self._version is not None:
+            self.delete_button = self.add_button(_("Delete that version…"), "danger", on=self.delete_version)
+        self.add_button(_("Close"), "primary", on=self.reject, is_default=True).setFocus()
+
+    def _build_html(self) -> str:
+        muted = f'style="color: {theme.current().color("text2").name()}"'
+        parts = []
+        for action in self._actions:
+            author = join_details(text.format_action_time(action, self._zone), action.actor)
+            details = "".join(f"<br>{escape(detail)}" for detail in text.list_action_details(action))
+            parts.append(f"<p><b>{escape(action.sentence)}</b>{details}<br><span {muted}>{escape(author)}</span></p>")
+        for heading, sentences in text.iter_number_sections(self._reports):
+            parts += [f"<hr><p><b>{escape(heading)}</b></p>", *(f"<p>{escape(line)}</p>" for line in sentences)]
+        return "".join(parts)
+
+    def copy_list(self) -> None:
+        workstation = self._window.context.opened.store.workstation
+        QGuiApplication.clipboard().setText(text.format_reports(self._reports, workstation, self._zone))
+        self._window.context.notify(_("The list is copied: paste it into an e-mail or a document."))
+
+    def print_list(self) -> None:
+        rows = [
+            (text.format_action_time(action, self._zone) if not index else "", action.actor if not index else "", line)
+            for action in self._actions
+            for index, line in enumerate((action.sentence, *text.list_action_details(action)))
+        ]
+        for heading, sentences in text.iter_number_sections(self._reports):
+            rows += [("", "", line) for line in (heading, *sentences)]
+        columns = (
+            TableColumn(key="at", title=lambda: _("Date"), text=lambda line: line[0], width=170),
+            TableColumn(key="actor", title=lambda: _("Who"), text=lambda line: line[1], width=110),
+            TableColumn(key="action", title=lambda: _("Action"), text=lambda line: line[2], width=480),
+        )
+        table = ExportableList(title=self.title.text(), columns=columns, rows=rows, notes=(self.origin.text(),))
+        preview_list_print(self._window.context, self, table)
+
+    def acknowledge(self) -> None:
+        """Stop reporting these actions, and say where their list stays."""
+        self._change(
+            lambda: acknowledge_reports(self._file, self._reports),
+            _("The list stays in Settings › Backups › Other versions."),
+        )
+
+    def delete_version(self) -> None:
+        warning = _("The actions of this list will be lost for good. Your file is not changed.")
+        if self._window.context.ask(self, _("Delete the other version?"), warning, verb=_("Delete"), is_final=True):
+            self._change(lambda: delete_version(self._file, self._reports[0]), _("The other version is deleted."))
+
+    def _change(self, change: Callable[[], object], notice: str) -> None:
+        def on_done(_result: object) -> None:
+            self.accept()
+            self._window.context.notify(notice)
+            self.versions_changed.emit()
+
+        act(self._window.context, lambda _progress: change(), on_done=on_done, owner=self)
+
+    def view_version(self) -> None:
+        """Open the other version in a read-only window, and free this one for typing."""
+        when = text.format_action_time(self._reports[0].actions[-1], self._zone)
+        self._close_dialogs()
+        self._window.opening.open_read_only_copy(self._version, _("Other version of {when}, read-only", when=when))
+
+    def restore_version(self) -> None:
+        """Replace the file with the other version, after keeping the file as a version in its turn."""
+        window, file, version = self._window, self._file, self._version
+        warning = _(
+            "What was done only in the current file will be missing in its turn. You will find its list in Settings › "
+            "Backups › Other versions."
+        )
+        title, verb, safe = _("Go back to the other version?"), _("Go back to that version"), _("Keep the current file")
+        if window.context.ask(self, title, warning, verb=verb, safe=safe, is_final=True):
+            self._close_dialogs()
+            act(
+                window.context,
+                lambda _progress: keep_version(file, file),
+                on_done=lambda _none: window.opening.restore(version),
+                title=_("Restoring"),
+                owner=window,
+            )
+
+    def _close_dialogs(self) -> None:
+        self.reject()
+        if self._settings is not None and self._settings.window() is not self._window:
+            self._settings.window().close()
