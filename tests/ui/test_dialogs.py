@@ -12,6 +12,8 @@ from shiboken6 import isValid
 
 from secretariat.core.encryption import EncryptionKey
 from secretariat.core.routes import HandoverRoute, MembersImportRoute, StatutesRoute
+from secretariat.db.journal_actions import JournalAction
+from secretariat.db.kept_versions import MissingActionsReport
 from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
@@ -80,6 +82,7 @@ from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.shell.help_and_about_dialogs import AboutDialog, HelpDialog
 from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
 from secretariat.ui.shell.server_dialog import ServerDialog
@@ -104,6 +107,14 @@ SIZES = {"1366x768": (1366, 688), "1280x720": (1280, 640)}
 
 def opened_by(make: Callable[[MainWindow], QDialog]) -> Callable[[MainWindow], None]:
     return lambda window: make(window).open()
+
+
+def make_missing_actions_dialog(window: MainWindow) -> MissingActionsDialog:
+    action = JournalAction.from_values([9, "2027-06-01 10:00:00", "seat", "Marie", "do", "Payment recorded", "{}", []])
+    report = MissingActionsReport(
+        actions=(action,) * 30, duplicate_numbers=(), reusable_numbers=(), version_file=window.context.opened.store.file
+    )
+    return MissingActionsDialog(window, [report])
 
 
 def on_members(do: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
@@ -236,6 +247,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     UserChoiceDialog: opened_by(lambda window: UserChoiceDialog(window, window.context.opened.users)),
     ServerDialog: lambda window: window.opening.connect_to_server(),
     BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
+    MissingActionsDialog: opened_by(make_missing_actions_dialog),
     SettingsDialog: lambda window: window.show_settings(),
     ErasureDialog: lambda window: open_erasure_dialog(
         window, window.context, window.context.opened.privacy.people()[:1]

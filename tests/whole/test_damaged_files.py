@@ -75,7 +75,7 @@ def _assert_damage_reported(file: Path, copy: Path, which: str) -> None:
         make_backup(file, now=datetime(2027, 6, 1), member_count=0)
 
 
-def test_the_journal_of_another_day_beside_a_file_is_told(file: Path, tmp_path: Path) -> None:
+def test_the_journal_of_another_day_beside_a_file_is_put_aside(file: Path) -> None:
     """STORE-03: yesterday's copy is put back with the file manager after a crash."""
     yesterday = file.read_bytes()
     app = Application(Store.open(file))
@@ -90,9 +90,10 @@ def test_the_journal_of_another_day_beside_a_file_is_told(file: Path, tmp_path: 
         today = file.read_bytes()
         file.write_bytes(yesterday)
         Path(f"{file}-wal").write_bytes(journal)
-        _assert_damage_reported(file, tmp_path / "copy.secretariat", f"journal {number}")
-        Path(f"{file}-wal").unlink(missing_ok=True)
-        Path(f"{file}-shm").unlink(missing_ok=True)
+        store = Store.open(file)
+        assert (store.check_integrity(), bool(store.list_missing_actions())) == ("ok", True), f"journal {number}"
+        store.close()
+        assert file.read_bytes() == yesterday
         file.write_bytes(today)
 
 

@@ -9,12 +9,10 @@ from zoneinfo import ZoneInfo
 
 import pytest
 from PySide6.QtWidgets import QApplication
-from sqlalchemy import update
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.workstation_settings import Settings
-from secretariat.db.change_journal import journal_entry
 from secretariat.features.association.commands import SetTemplate
 from secretariat.features.mail.ui.composer.page import MailComposerPage
 from secretariat.features.mail.ui.shared import composer_page as composer_sending
@@ -160,8 +158,7 @@ def test_an_item_added_since_is_put_on_the_agenda_by_a_corrected_convocation(
 ) -> None:
     clock = app.clock
     assert isinstance(clock, FixedClock)
-    with app.store.write("The agenda is older than the letters") as unit:
-        unit.session.execute(update(journal_entry).values(at=clock.instant - timedelta(days=1)))
+    clock.instant += timedelta(hours=1)  # the agenda is older than the letters
     send(composer, hands)
     left(app)
     clock.instant += timedelta(hours=1)

@@ -1,0 +1,238 @@
+"""REL-02, REL-11: actions that vanish with a replaced file are listed, and nothing else raises that alarm."""
+
+from __future__ import annotations
+
+import base64
+import os
+import shutil
+import sys
+from datetime import datetime
+from pathlib import Path
+
+import pytest
+
+from secretariat.core.encryption import EncryptionKey
+from secretariat.core.errors import ReopenRequiredError
+from secretariat.core.user_dirs import backups_root, versions_root
+from secretariat.db.action_log import read_log
+from secretariat.db.backup import list_backups
+from secretariat.db.file_encryption import change_file_key, reencrypt_copies
+from secretariat.db.kept_versions import (
+    MissingActionsReport,
+    acknowledge_reports,
+    keep_version,
+    list_missing_actions,
+    list_other_versions,
+)
+from tests.helpers.cli.runner import Run
+from tests.helpers.versions import (
+    create_small_association,
+    make_colleague_version,
+    on_other_computer,
+    open_as,
+    pay,
+    pay_and_close,
+)
+
+posix_only = pytest.mark.skipif(sys.platform == "win32", reason="Windows does not replace a file that is open")
+
+
+@pytest.fixture
+def file(run: Run, tmp_path: Path) -> Path:
+    return create_small_association(run, tmp_path / "drive")
+
+
+def open_and_report(file: Path) -> list[MissingActionsReport]:
+    app = open_as("Marie", file)
+    assert app.store.check_integrity() == "ok"
+    app.close_without_backup()
+    return list_missing_actions(file)
+
+
+def amounts(reports: list[MissingActionsReport]) -> list[int]:
+    actions = [action for report in reports for action in report.actions]
+    return sorted(record.cents // 100 for action in actions for record in action.records if record.cents)
+
+
+def protect(file: Path) -> None:
+    change_file_key(file, EncryptionKey.generate(), now=datetime.now().astimezone(), actor="Marie", workstation="marie")
+    reencrypt_copies(file)
+
+
+def read_logged_details() -> bytes:
+    logs = [*versions_root().glob("*/*.seen"), *versions_root().glob("*/*.lost")]
+    return b"".join(base64.b64decode(action.details) for log in logs for action in read_log(log)[1])
+
+
+def test_every_command_names_the_actions_numbers_and_conflicted_copy_until_acknowledged(file: Path, run: Run) -> None:
+    theirs = make_colleague_version(file, 222)
+    for amount in (111, 112):
+        run("--db", file, "dues", "pay", "0001", amount, "--credit")
+    file.rename(file.with_stem("asso-PC-MARIE"))
+    shutil.copy(theirs, file)
+    for command in ("check", "history"):
+        warning = run("--db", file, command).err
+        assert "2 actions faites sur cet ordinateur ne sont pas dans ce fichier" in warning
+        assert "asso-PC-MARIE.secretariat" in warning
+    (report,) = list_missing_actions(file)
+    assert [(number.lost.cents, number.current.cents) for number in report.duplicate_numbers] == [(11100, 22200)]
+    assert [record.cents for record in report.reusable_numbers] == [11200]
+    assert warning.count(report.duplicate_numbers[0].lost.title) == 2
+    run("--db", file, "check", "--acknowledge")
+    assert run("--db", file, "check").err == ""
+    assert amounts(list_other_versions(file)) == [111, 112]
+
+
+@pytest.mark.parametrize("is_protected", [False, True])
+def test_a_copy_put_back_is_reported_from_the_backup_then_from_the_log(file: Path, is_protected: bool) -> None:
+    if is_protected:
+        protect(file)
+    yesterday = file.read_bytes()
+    pay_and_close("Marie", file, 1)
+    app = open_as("Marie", file)
+    pay(app, 2)
+    app.close_without_backup()
+    assert (b"Atelier" in read_logged_details()) is not is_protected
+    file.write_bytes(yesterday)
+    from_backup, from_log = open_and_report(file)
+    assert (amounts([from_backup]), amounts([from_log]), from_log.version_file) == ([1], [2], None)
+    assert from_backup.origin == list_backups(file)[0].path.stem
+    assert from_log.actions[0].actor == "Marie"
+
+
+def test_the_dashboard_does_not_vouch_for_a_backup_of_the_lost_version(file: Path) -> None:
+    theirs = make_colleague_version(file, 222)
+    shutil.rmtree(backups_root())
+    pay_and_close("Marie", file, 111)
+    shutil.copy(theirs, file)
+    app = open_as("Marie", file)
+    assert [backup.is_other_version for backup in app.backups()] == [True]
+    assert app.backup_manager.status().created_at is None
+    assert len(app.backup_manager.backup_dates()) == 2  # the backup, and the version kept from it
+    app.close()
+    assert app.backup_manager.status().created_at is not None
+
+
+def test_a_loss_is_told_even_if_the_backups_are_gone(file: Path) -> None:
+    yesterday = file.read_bytes()
+    pay_and_close("Marie", file, 1)
+    shutil.rmtree(backups_root())
+    file.write_bytes(yesterday)
+    (report,) = open_and_report(file)
+    assert "plus sur cet ordinateur" in report.actions[0].sentence
+
+
+@posix_only
+@pytest.mark.parametrize("how", ["renamed over", "overwritten"])
+@pytest.mark.parametrize("is_at_rest", [False, True])
+@pytest.mark.parametrize("is_protected", [False, True])
+def test_a_file_replaced_while_open_takes_no_write_and_stays_sound(
+    file: Path, how: str, is_at_rest: bool, is_protected: bool
+) -> None:
+    if is_protected:
+        protect(file)
+    theirs = make_colleague_version(file, 222)
+    content = theirs.read_bytes()
+    app = open_as("Marie", file)
+    app.store.stop_background_checkpoints()
+    pay(app, 111)
+    if is_at_rest:
+        app.store._write_checksum()
+    theirs.replace(file) if how == "renamed over" else file.write_bytes(content)
+    for attempt in (app.store.poll, lambda: pay(app, 5)):
+        with pytest.raises(ReopenRequiredError):
+            attempt()
+    app.close_without_backup()
+    assert file.read_bytes() == content
+    assert amounts(open_and_report(file)) == [111]
+
+
+@posix_only
+def test_a_newer_version_written_over_the_open_file_is_noticed_and_nothing_is_missing(file: Path) -> None:
+    content = make_colleague_version(file, 222).read_bytes()
+    app = open_as("Marie", file)
+    file.write_bytes(content)
+    with pytest.raises(ReopenRequiredError):
+        pay(app, 5)
+    app.close_without_backup()
+    assert open_and_report(file) == []
+
+
+@pytest.mark.parametrize("is_protected", [False, True])
+def test_a_file_replaced_after_a_crash_is_not_taken_for_damaged(file: Path, is_protected: bool) -> None:
+    if is_protected:
+        protect(file)
+    theirs = make_colleague_version(file, 222)
+    app = open_as("Marie", file)
+    app.store.stop_background_checkpoints()
+    pay(app, 111)
+    wal = Path(f"{file}-wal").read_bytes()
+    app.close_without_backup()
+    shutil.copy(theirs, file)
+    Path(f"{file}-wal").write_bytes(wal)
+    assert amounts(open_and_report(file)) == [111]
+
+
+def test_a_conflicted_copy_that_appears_is_kept_at_the_next_poll(file: Path) -> None:
+    theirs = make_colleague_version(file, 222)
+    app = open_as("Marie", file)
+    pay(app, 111)
+    shutil.copy(theirs, file.with_stem("asso (copie en conflit de Paul)"))
+    os.utime(file.parent, (0, 0))  # the folder's time may be too coarse for a test
+    app.store.poll()
+    assert app.store.has_new_version
+    assert amounts(app.store.list_missing_actions()) == [222]
+    app.close()
+
+
+def test_an_acknowledged_action_is_not_reported_through_a_longer_version(file: Path) -> None:
+    theirs = make_colleague_version(file, 1)
+    keep_version(theirs, file)
+    acknowledge_reports(file, list_missing_actions(file))
+    with on_other_computer():
+        pay_and_close("Paul", theirs, 2)
+    keep_version(theirs, file)
+    keep_version(file, file)
+    assert amounts(list_missing_actions(file)) == [2]
+
+
+def test_a_moved_file_is_still_compared_but_a_second_copy_is_not(file: Path) -> None:
+    trial = Path(shutil.copy(file, file.with_stem("asso-essai")))
+    yesterday = file.read_bytes()
+    pay_and_close("Marie", trial, 9)
+    pay_and_close("Marie", file, 1)
+    assert open_and_report(file) == open_and_report(trial) == []
+    file.unlink()
+    moved = file.with_stem("club")
+    moved.write_bytes(yesterday)
+    assert amounts(open_and_report(moved)) == [1]
+
+
+def test_a_restore_raises_no_alarm(file: Path, run: Run) -> None:
+    old = Path(shutil.copy(file, file.parent.parent / "old.secretariat"))
+    pay_and_close("Marie", file, 1)
+    shutil.copy(file, file.with_stem("asso - Copie"))
+    assert run("restore", old, file).code == 0
+    assert open_and_report(file) == []
+
+
+def test_a_repair_from_a_backup_raises_no_alarm(file: Path, run: Run) -> None:
+    app = open_as("Marie", file)
+    pay(app, 1)
+    app.close_without_backup()
+    file.write_bytes(bytes(8192) + file.read_bytes()[8192:])
+    assert run("repair", file).code == 0
+    assert open_and_report(file) == []
+
+
+@pytest.mark.parametrize("event", ["backup", "erasure", "encryption"])
+def test_no_name_stays_readable_in_the_log(file: Path, event: str) -> None:
+    app = open_as("Marie", file)
+    pay(app, 1)
+    assert b"Atelier" in read_logged_details()
+    if event == "erasure":
+        app.privacy.wipe()
+    app.close() if event == "backup" else app.close_without_backup()
+    if event == "encryption":
+        protect(file)
+    assert b"Atelier" not in read_logged_details()

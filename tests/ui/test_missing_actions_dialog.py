@@ -1,0 +1,106 @@
+"""The window says which actions a replaced file lacks, and that another computer has taken the file over."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+from PySide6.QtGui import QGuiApplication
+from pytestqt.qtbot import QtBot
+
+from secretariat.db.kept_versions import list_other_versions
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.missing_actions import MissingActionsBanner
+from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
+from secretariat.ui.shell.settings.backups import BackupsSection
+from secretariat.ui.shell.sharing import ReadOnlyBanner
+from tests.helpers.cli.runner import Run
+from tests.helpers.ui.windows import settle
+from tests.helpers.versions import (
+    create_small_association,
+    make_colleague_version,
+    on_other_computer,
+    open_as,
+    pay_and_close,
+)
+
+
+@pytest.fixture
+def file(run: Run, window: MainWindow, home: Path) -> Path:
+    return create_small_association(run, home / "drive")
+
+
+def find_shown(window: MainWindow, kind: type) -> list:
+    settle(window)
+    return [widget for widget in window.findChildren(kind) if widget.isVisible()]
+
+
+@pytest.fixture
+def dialog(window: MainWindow, file: Path) -> MissingActionsDialog:
+    """Open a file that Paul's version replaced after two payments of Marie's."""
+    theirs = make_colleague_version(file, 222)
+    window.settings.seat = "marie"
+    pay_and_close("Marie", file, 111, 112)
+    shutil.copy(theirs, file)
+    window.open_target(str(file))
+    (shown,) = find_shown(window, MissingActionsDialog)
+    return shown
+
+
+def test_the_list_is_shown_at_opening_and_its_banner_stays_until_acknowledged(
+    window: MainWindow, dialog: MissingActionsDialog
+) -> None:
+    assert dialog.title.text() == "2 actions faites sur cet ordinateur ne sont pas dans ce fichier"
+    assert "utilisés deux fois" in dialog.reader.toPlainText()
+    dialog.copy_button.click()
+    assert "Marie · Paiement de 112,00" in QGuiApplication.clipboard().text()
+    dialog.view_button.click()
+    (banner,) = find_shown(window, MissingActionsBanner)
+    (viewer,) = window.looks
+    assert viewer.windowTitle().startswith("Autre version du ")
+    assert viewer.context.opened.store.is_read_only
+    settle(viewer)
+    viewer.close()
+    banner.list_button.click()
+    find_shown(window, MissingActionsDialog)[0].done_button.click()
+    assert find_shown(window, MissingActionsBanner) == []
+
+
+def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_deleted(
+    window: MainWindow, dialog: MissingActionsDialog, file: Path
+) -> None:
+    window.context.ask = lambda *_question, **_options: True
+    dialog.restore_button.click()
+    assert find_shown(window, MissingActionsBanner) == []
+    assert "112" in window.context.opened.history()[0].sentence
+    (report,) = list_other_versions(file)
+    assert [action.actor for action in report.actions] == ["Paul"]
+    window.show_settings("backups")
+    (section,) = find_shown(window, BackupsSection)
+    assert section.versions_button.isVisible()
+    section.show_version(report)
+    find_shown(window, MissingActionsDialog)[0].delete_button.click()
+    settle(window)
+    assert not section.versions_button.isVisible()
+    section.window().close()
+
+
+def test_a_window_whose_file_is_taken_over_can_only_look_until_the_other_has_closed(
+    window: MainWindow, file: Path, qtbot: QtBot
+) -> None:
+    window.open_target(str(file))
+    settle(window)
+    with on_other_computer():
+        paul = open_as("Paul", file, takes_over=True)
+    window._poll_changes()
+    (banner,) = find_shown(window, ReadOnlyBanner)
+    assert banner.text.text().startswith("Paul travaille dans ce fichier depuis")
+    assert banner.take_over_button.isVisible()
+    with on_other_computer():
+        paul.close()
+    banner.refresh()
+    qtbot.waitUntil(banner.work_button.isVisible)
+    banner.work_button.click()
+    assert find_shown(window, ReadOnlyBanner) == []
+    assert not window.context.opened.store.is_read_only
