@@ -31,8 +31,8 @@ def open_as(name: str, file: Path, *, takes_over: bool = False) -> Application:
 
 
 def pay(app: Application, amount: int) -> None:
-    today, member = app.clock.today(str(app.zone)), app.directory.rows()[0]
-    app.dues.record_payment(RecordPayment(party_id=member.id, paid_on=today, amount=Decimal(amount), keep_credit=True))
+    today = app.clock.today(str(app.zone))
+    app.dues.record_payment(RecordPayment(party_id=1, paid_on=today, amount=Decimal(amount), keep_credit=True))
 
 
 def pay_and_close(name: str, file: Path, *amounts: int) -> None:
