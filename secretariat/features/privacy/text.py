@@ -73,7 +73,7 @@ def _describe_external_copies(backups: Sequence[date], is_server: bool) -> Itera
             date=format_date(min(backups)),
         )
         yield _(
-            "Those that the program made go by themselves in about a year; those made by hand stay. After restoring "
-            "one, erase again."
+            "Those that the program made go by themselves in about a year; those made by hand and the other "
+            "versions stay. After restoring one, erase again."
         )
     yield _("Exported lists, papers and your mailbox are out of the program’s reach: see to them yourself.")

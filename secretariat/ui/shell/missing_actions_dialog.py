@@ -85,7 +85,7 @@ class MissingActionsDialog(ModalDialog):
             for index, line in enumerate((action.sentence, *text.list_action_details(action)))
         ]
         for heading, sentences in text.iter_number_sections(self._reports):
-            rows += [("", "", line) for line in (heading, *sentences)]
+            rows += [(heading if not index else "", "", line) for index, line in enumerate(sentences)]
         columns = (
             TableColumn(key="at", title=lambda: _("Date"), text=lambda line: line[0], width=170),
             TableColumn(key="actor", title=lambda: _("Who"), text=lambda line: line[1], width=110),
