@@ -23,12 +23,17 @@ import secretariat.core.search_query
 import secretariat.core.tempfiles
 import secretariat.core.unsafe_locations
 import secretariat.core.workstation_settings
+import secretariat.db.action_log
 import secretariat.db.backup
 import secretariat.db.backup_restore
 import secretariat.db.checksum
 import secretariat.db.engines_and_file_checks
+import secretariat.db.kept_versions
+import secretariat.db.private_copy
+import secretariat.db.replaced_file_detection
 import secretariat.db.shared_folder
 import secretariat.db.verified_copy
+import secretariat.db.writer_note
 import secretariat.features.accounting.documents
 import secretariat.features.accounting.service
 import secretariat.features.association.default_letter_texts
@@ -116,6 +121,11 @@ OPENERS = {
     secretariat.core.search_query: "the synonyms of the program",
     secretariat.selftest: "files of its own",
     secretariat.db.backup: "the notes beside backups",
+    secretariat.db.action_log: "the logs of the actions seen on this computer",
+    secretariat.db.kept_versions: "the list of acknowledged actions",
+    secretariat.db.private_copy: "a file that this process has not opened",
+    secretariat.db.replaced_file_detection: "a WAL, on which SQLite holds no lock",
+    secretariat.db.writer_note: "the note beside the file",
     secretariat.db.verified_copy: "a file that does not exist yet",
     secretariat.features.mobile_checkin.web_page: "the page of the door, and the colours of the program",
     secretariat.db.engines_and_file_checks: "a file that does not exist yet",
