@@ -23,6 +23,7 @@ T = TypeVar("T")
 
 _PERMISSION = "permission"  # Qt properties of a restricted control
 _REFUSAL = "refusal"
+_OWN_TOOLTIP = "own_tooltip"
 
 
 class _Context(Protocol):
@@ -115,9 +116,11 @@ def set_refusal(control: QWidget | QAction, reason: str) -> None:
     """Disable a control and give it a reason. An empty one enables the control again, if it had a reason."""
     if not reason and not control.property(_REFUSAL):
         return
+    if isinstance(control, QWidget) and not control.property(_REFUSAL):
+        control.setProperty(_OWN_TOOLTIP, control.toolTip())
     control.setProperty(_REFUSAL, reason)
     control.setEnabled(not reason)
-    control.setToolTip(reason)
+    control.setToolTip(reason or control.property(_OWN_TOOLTIP) or "")
     if isinstance(control, QWidget):
         control.setAccessibleDescription(reason)
 

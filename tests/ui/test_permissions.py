@@ -49,10 +49,17 @@ GROUPS = {
 }
 GROUPS["others"] = tuple(name for name in SCREENS if not any(name in names for names in GROUPS.values()))
 OWN_GROUPS = {Role.MONEY: ("dues", "accounts", "funding"), Role.SECRETARIAT: ("events", "meetings", "minutes")}
-OF_THE_OTHER_ROLE: set[str] = set()
-"""Labels of the controls on a role's own screens that belong to the other role."""
-HARMLESS = ("Extrait certifié", "Cartes de membre", "Étiquette", "ou tapez son empreinte", "Comparer à un papier")
-"""Parts of the names of the forms, fields and buttons that record nothing."""
+OF_THE_OTHER_ROLE = ("Joindre à l’AG",)
+"""Starts of the labels of the controls on a role's own screens that belong to the other role."""
+HARMLESS = (
+    "Extrait certifié",
+    "Cartes de membre",
+    "Étiquette",
+    "ou tapez son empreinte",
+    "Comparer à un papier",
+    "Avec quelle adresse envoyer",
+)
+"""Parts of the names of the forms, fields and buttons that change nothing in the association."""
 FORBIDDEN_SCREENS = ("meeting notes", "desk")  # opening them starts a change
 
 
@@ -245,7 +252,8 @@ def test_a_role_keeps_its_own_buttons_and_is_told_about_the_others(opened: MainW
                 needed, label = button.property("permission"), get_label(button)
                 if bool(button.property("refusal")) != bool(needed and not role.allows(Permission(needed))):
                     faults.append(f"{name}: {label} does not follow the role")
-                if group in OWN_GROUPS.get(role, ()) and button.property("refusal") and label not in OF_THE_OTHER_ROLE:
+                is_own = group in OWN_GROUPS.get(role, ()) and not label.startswith(OF_THE_OTHER_ROLE)
+                if is_own and button.property("refusal"):
                     faults.append(f"{name}: {label} is refused on the role's own screen")
             for dialog in opened.findChildren(QDialog):
                 dialog.reject()
@@ -284,6 +292,7 @@ def test_a_forbidden_menu_entry_is_disabled_and_its_shortcut_says_why(opened: Ma
     menu.popup(opened.pos())
     assert [(action.isEnabled(), action.toolTip()) for action in actions] == [(False, reason)] * 3
     assert opened.menus.actions["find_here"].isEnabled()
+    assert not opened.header.undo.isEnabled()
     QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(actions[0]).center())
     menu.close()
     for action in actions:

@@ -20,7 +20,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.hookspecs.background import BACKGROUND_WORKERS
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
-from secretariat.ui.permissions import get_permission, needs
+from secretariat.ui.permissions import get_permission, needs, restrict
 from secretariat.ui.shell.loading_page import LoadingPage
 from secretariat.ui.shell.window_navigation import WindowPagesMixin
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
@@ -195,6 +195,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
         self._shown_role = app.store.role
+        restrict(Permission.COMMON, self.header.undo)
         self.show_actor()
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
         self._start_workers()
@@ -677,6 +678,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.show_actor()
         if (app := self.context.app) is not None and app.store.role is not self._shown_role:
             self._shown_role = app.store.role
+            restrict(Permission.COMMON, self.header.undo)
             self._use_features(self.context.features)
             self._start_workers()
 

@@ -164,7 +164,13 @@ class CommitteeOverviewPage(QWidget):
             else _("{count} of {seats} seats", count=count, seats=body.seats)
         )
         is_short = body.seats is not None and count < body.seats
-        edit = button(_("Edit the body"), "link", compact=True, on=lambda: self.committee_requested.emit(body.id))
+        edit = button(
+            _("Edit the body"),
+            "link",
+            compact=True,
+            on=lambda: self.committee_requested.emit(body.id),
+            needs=Permission.SECRETARIAT,
+        )
         edit.setAccessibleName(_("Edit “{name}”", name=body.name))
         card.add(
             row(label(body.name, "sub"), Pill(seats_text, "warn" if is_short else "neutral", small=True), None, edit)

@@ -215,7 +215,7 @@ class HeadcountEntryForm(CardPanel):
         self._detail, self._rows = detail, {entry.id: entry for entry in detail.rows}
         self._update_hints()
 
-    @needs(Permission.MONEY)
+    @needs(Permission.COMMON)
     def begin_entry(self, chosen: DueHeadcountRow) -> None:
         """Start entering a member's headcount, or choosing the member for an unmatched imported line."""
         self.count.set_value(chosen.declared)
@@ -486,7 +486,7 @@ class HeadcountsView(QWidget):
         self.setLayout(column(self._split, spacing=0))
         self._connect()
         self.list.select_filter("all")
-        restrict(Permission.MONEY, self.entry)
+        restrict(Permission.COMMON, self.entry)
         self.live = LiveQuery(self, context, lambda app: app.dues.headcount_detail(), self._show_detail)
 
     def _make_card(self) -> CardPanel:
@@ -662,7 +662,7 @@ class HeadcountsView(QWidget):
 
         act(self._context, lambda _progress: app.dues.correct_calls(command), on_done=on_done, owner=self)
 
-    @needs(Permission.MONEY)
+    @needs(Permission.COMMON)
     def import_answers(self) -> None:
         """Import headcounts from a spreadsheet chosen by the user; unmatched lines are listed first."""
         app, kinds = self._context.opened, ((_("Tables"), _SPREADSHEET_PATTERNS), (_("All files"), "*"))

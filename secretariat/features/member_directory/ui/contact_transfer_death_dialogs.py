@@ -302,7 +302,6 @@ def _start_dialog(
     reload_handover(keys[0])
 
 
-@needs(Permission.SECRETARIAT)
 def open_become_contact_dialog(
     page: BaseMembersPage, person: MemberRow, organisation_id: int | None = None
 ) -> FormDialog:

@@ -357,7 +357,7 @@ class MemberActions(QObject):
 
         open_merge_target_picker(self.page, row)
 
-    @needs(Permission.SECRETARIAT)
+    @needs(Permission.COMMON)
     def convert_to_contact(self, row: MemberRow) -> None:
         """Open the dialog that turns an individual member into the contact of an organisation."""
         from secretariat.features.member_directory.ui.contact_transfer_death_dialogs import open_become_contact_dialog

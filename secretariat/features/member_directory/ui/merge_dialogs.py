@@ -396,7 +396,7 @@ class MergeDialog(ModalDialog):
         )
         self._run_action(lambda: service.merge(command))
 
-    @needs(Permission.SECRETARIAT)
+    @needs(Permission.COMMON)
     def _mark_distinct(self) -> None:
         service, comparison = self._page.app.merge, self.comparison
         self._run_action(lambda: service.mark_not_duplicates(comparison.kept.id, comparison.absorbed.id))

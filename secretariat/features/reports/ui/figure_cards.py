@@ -341,7 +341,8 @@ class ReportFigureCard(Panel):
         self.title.setMinimumHeight(26)
         self.legend = YearsLegend()
         icon = "mail" if card is ReportCard.COMERS else ""
-        self.link = button("", "link", icon=icon, compact=True, on=self.link_requested.emit)
+        permission = Permission.COMMON if card is ReportCard.COMERS else None  # this link writes to members
+        self.link = button("", "link", icon=icon, compact=True, on=self.link_requested.emit, needs=permission)
         self.lines = (
             StackedFigureBar()
             if card is ReportCard.COMERS

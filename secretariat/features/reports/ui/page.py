@@ -83,7 +83,11 @@ class ReportHeaderBar(Panel):
         self.views = SegmentedControl(((TEXT_VIEW, _("Text")), (FIGURES_VIEW, _("Figures"))), name=_("Activity report"))
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.attach_button = button(
-            "", "primary", icon="link", tip=_("Attaches the PDF to the assembly and freezes the report")
+            "",
+            "primary",
+            icon="link",
+            tip=_("Attaches the PDF to the assembly and freezes the report"),
+            needs=Permission.SECRETARIAT,
         )
         titles = column(None, row(self.title, self.years, self.pill, None, spacing=6), self.subtitle, None, spacing=0)
         bar = wrap_layout(
@@ -416,7 +420,7 @@ class ReportPage(Page):
         if self.detail is not None and self._confirm_freeze(report := self.detail.report, _("Freeze the report")):
             self._run(partial(self.context.opened.reports.freeze, report.year, compared_year=report.compared_year))
 
-    @needs(Permission.COMMON)
+    @needs(Permission.SECRETARIAT)
     def attach_to_assembly(self) -> None:
         """Freeze the report and add its PDF to the documents of the general assembly."""
         if self.detail is None or (assembly := find_assembly_to_attach(self.detail)) is None:
@@ -496,9 +500,8 @@ class ReportPage(Page):
             )
 
 
-def _add_checkable_action(menu: QMenu, text: str, is_on: bool, call: Callable[[], object]) -> Any:
-    action = menu.addAction(text)
+def _add_checkable_action(menu: PlainMenu, text: str, is_on: bool, call: Callable[[], object]) -> Any:
+    action = menu.addAction(text, call, needs=Permission.COMMON)
     action.setCheckable(True)
     action.setChecked(is_on)
-    action.triggered.connect(lambda _checked=False: call())
     return action

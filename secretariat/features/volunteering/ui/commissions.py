@@ -137,7 +137,12 @@ class ClubPage(QWidget):
         self._live = LiveQuery(self, context, partial(load_club_page_data, body_id=None), self._show)
         self.choice = with_accessible_name(ComboField(), _("Club or commission"), min_width=200)
         self.about = ElidedLabel("", "small")
-        self.edit = button(_("Edit the body"), "link", on=lambda: self.committee_requested.emit(self.choice.value()))
+        self.edit = button(
+            _("Edit the body"),
+            "link",
+            on=lambda: self.committee_requested.emit(self.choice.value()),
+            needs=Permission.SECRETARIAT,
+        )
         self.parts = ChipBar()
         for key, text in (
             (PEOPLE, pgettext("group", "People")),

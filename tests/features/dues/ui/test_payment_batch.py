@@ -61,7 +61,7 @@ def opened_on(
     )
     window.open_target(str(file))
     settle(window)
-    window.go_to(NewPaymentRoute())
+    window.go_to(NewDepositSlipRoute() if read_only else NewPaymentRoute())
     settle(window)
     page = window.current_page()
     assert isinstance(page, DuesPage)
