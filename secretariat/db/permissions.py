@@ -7,11 +7,14 @@ from functools import cache
 
 from secretariat.core.registry import find_feature
 from secretariat.core.roles import Permission
-from secretariat.db.change_journal import RowChange
+from secretariat.db.attachments import attachment, attachment_text
+from secretariat.db.change_journal import RowChange, counter, journal_change, journal_entry
 from secretariat.db.model_base import Base, Record
 
 # These tables only serve the rows of other tables.
-SUPPORT_TABLES = frozenset({"attachment", "attachment_text", "counter", "journal_change", "journal_entry"})
+SUPPORT_TABLES = frozenset(
+    table.name for table in (attachment, attachment_text, counter, journal_change, journal_entry)
+)
 
 
 def find_needed_permission(changes: Collection[RowChange], written_tables: Iterable[str] = ()) -> Permission:

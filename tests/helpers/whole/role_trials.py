@@ -96,6 +96,7 @@ class _Trials:
         self._repeats: Counter[object] = Counter()  # calls that showed nothing new, by test and method
         self.app = Application(Store.create(folder / "trial.secretariat"))
         self.app.store.stop_background_checkpoints()
+        self.app.store._live_file = None  # or it would notice that each trial replaces its content
         self.connection = sqlite3.connect(self.app.store.target)
 
     @contextmanager
@@ -118,7 +119,6 @@ class _Trials:
                 if not self._written or (signature := (name, *self._written)) in self._seen:
                     self._repeats[key] += bool(self._written)
                     return result
-                self._seen.add(signature)
                 added = tuple(map(gt, _count_money_records(live.driver_connection), _count_money_records(before)))
                 for attribute in ("clock", "actor", "person", "workstation"):
                     setattr(self.app.store, attribute, getattr(store, attribute))
@@ -132,12 +132,14 @@ class _Trials:
 
                 with pytest.MonkeyPatch.context() as patch:  # keep the trials' fingerprints apart from the test's
                     patch.setenv("SECRETARIAT_HOME", str(Path(self.app.store.target).parent))
-                    self._try_all_roles(reset, act, added)
+                    if self._try_all_roles(reset, act, added):
+                        self._seen.add(signature)
                 return result
         finally:
             self._is_in_call = False
 
-    def _try_all_roles(self, reset: Callable[[], None], act: Callable[[], None], added: tuple[bool, ...]) -> None:
+    def _try_all_roles(self, reset: Callable[[], None], act: Callable[[], None], added: tuple[bool, ...]) -> bool:
+        """Return whether the call could be repeated."""
         site, tables = self._written[0]
         test = os.environ["PYTEST_CURRENT_TEST"].rpartition(" ")[0]
         allowed, refused = find_expected_roles(site, Path(test).parts[2], adds_payments=added[0], adds_rates=added[1])
@@ -148,7 +150,7 @@ class _Trials:
                 money, entry_ids = _count_money_records(self.connection), set(store._own_entry_ids)
                 outcomes = {role: self._run(work, role) for role in (*(() if position else refused), doer)}
                 if step == "do" and set(outcomes.values()) == {"impossible"}:
-                    return  # the call used up one of its arguments, such as a file
+                    return False  # the call used up one of its arguments, such as a generator
                 for role, outcome in outcomes.items():
                     if outcome != ("done" if role is doer else "refused") and (step == "do" or outcome != "impossible"):
                         failures.append(f"{step} as {role}: {outcome}")
@@ -160,6 +162,7 @@ class _Trials:
         self.tried.setdefault(site, []).append(test)
         if failures:
             self.failures.append(f"{site} ({', '.join(sorted(tables))}): {failures} in {test}")
+        return True
 
     def _run(self, work: Callable[[], object], role: Role) -> str:
         self.app.store.role, self.app.store.is_user_unknown = role, False
