@@ -89,7 +89,7 @@ def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
         raise translate_copy_error(error, version, version) from error
     if find_version_file(folder, last) is None:
         target = folder / f"{hash_name(last)}{origin and '-'}{origin[:_MAX_ORIGIN_LENGTH]}{SUFFIX}"
-        copy_database(version, target, key=read_file_key(current))
+        copy_database(version, target, key=read_file_key(current) or read_file_key(version))
 
 
 def list_version_files(current: Path) -> list[Path]:

@@ -68,7 +68,7 @@ def _ask_for_sqlstates(connection: pq.abc.PGconn) -> bool:
     for name in names:
         with suppress(OSError, AttributeError):
             library = ctypes.CDLL(name)
-            if library.PQlibVersion() == pq.version():  # another version lays out the connection differently
+            if pq.version() == library.PQlibVersion():  # another version lays out the connection differently
                 library.PQsetErrorVerbosity(ctypes.c_void_p(connection.pgconn_ptr), _PQERRORS_SQLSTATE)  # type: ignore[attr-defined]
                 return True
     return False

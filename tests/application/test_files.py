@@ -17,7 +17,7 @@ from secretariat.core.errors import InfrastructureError, SecretariatError
 from secretariat.db.backup import export_database_copy, list_backups, make_backup, select_retained_backups
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.engines_and_file_checks import APPLICATION_ID, check_database_file
-from secretariat.db.errors import WrongFileError
+from secretariat.db.errors import ReadOnlyError, WrongFileError
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database
 from secretariat.features.members.models import Category
@@ -178,7 +178,7 @@ def test_a_backup_is_listed_looked_at_and_restored(file: Path) -> None:
     look = Store.open(backup.path, read_only=True)
     with look.read() as unit:
         assert [row.name for row in unit.session.query(Category)] == ["Entreprises"]
-    with pytest.raises(InfrastructureError), look.write("Added") as unit:
+    with pytest.raises(ReadOnlyError), look.write("Added") as unit:
         unit.add(Category(name="Labos"))
     look.close()
 

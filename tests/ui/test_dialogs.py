@@ -87,6 +87,7 @@ from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
 from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
 from secretariat.ui.shell.server_dialog import ServerDialog
 from secretariat.ui.shell.settings.dialog import SettingsDialog
+from secretariat.ui.shell.sharing import SharingDialog
 from secretariat.ui.shell.unlock import UnlockDialog
 from secretariat.ui.shell.user_choice_dialog import UserChoiceDialog
 from tests.helpers.discovery import (
@@ -241,6 +242,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
         lambda window: ConfirmationDialog(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")
     ),
     PasswordDialog: opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
+    SharingDialog: opened_by(lambda window: SharingDialog(window, "Partager", "Un dossier commun.", verb="Choisir")),
     UnlockDialog: opened_by(lambda window: UnlockDialog(window, bytes(16), "club.secretariat")),
     NewKeyDialog: lambda window: window.show_protection(),
     ProtectionDialog: opened_by(lambda window: ProtectionDialog(window, EncryptionKey.generate())),

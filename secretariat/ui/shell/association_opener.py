@@ -193,7 +193,9 @@ class AssociationOpener(QObject):
         shown; if ``between`` fails, its error is shown instead.
         """
         window, app = self._window, self._window.context.app
-        target = app.store.target
+        if app is None:  # already being reopened
+            return
+        target, page_key = app.store.target, window.page_key
         window.leave_association()
         self._clear_file_warning()
 
@@ -207,6 +209,7 @@ class AssociationOpener(QObject):
 
         def finish(result: Any) -> None:
             self._show_welcome_if_failed(target)
+            window.return_to_page(page_key)
             if isinstance(result, SecretariatError):
                 window.context.notify(str(result), kind="warning")
             elif on_done is not None and window.context.app is not None:

@@ -62,6 +62,11 @@ class WindowPagesMixin:
         self._choose_subtab(key)
         self._activate_page()
 
+    def return_to_page(self, key: str) -> None:
+        """Show again a page that was shown before reopening, if the association still has it under a tab."""
+        if self.context.app is not None and key in self._specs and self._specs[key].tab is not None:
+            self.show_page(key)
+
     def _choose_subtab(self, key: str) -> None:
         if self.context.app is not None:
             self.page(key).show_subtab(key)
