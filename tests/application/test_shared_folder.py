@@ -81,7 +81,7 @@ def test_the_sentence_gives_the_date_unless_it_is_today() -> None:
     set_language("fr")
     since = datetime(2026, 9, 3, 9, 12).astimezone()
     today, later = (str(build_busy_error("Marie", since, since + timedelta(hours=hours))) for hours in (1, 30))
-    assert today.split() == "Marie travaille dans ce fichier depuis 9 h 12.".split()
+    assert " ".join(today.split()) == "Marie travaille dans ce fichier depuis 9 h 12."
     assert later.split()[-7:] == ["le", "3", "septembre", "à", "9", "h", "12."]
 
 
