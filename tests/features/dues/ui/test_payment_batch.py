@@ -14,7 +14,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.routes import DuesRoute, HomeRoute, MemberRoute, NewPaymentRoute
+from secretariat.core.routes import DuesRoute, HomeRoute, MemberRoute, NewPaymentRoute, PaymentsRoute
 from secretariat.db.store import Store
 from secretariat.features.accounting.rows import ClosingIssueKind
 from secretariat.features.dashboard.ui.cards import TodoRow
@@ -392,7 +392,7 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
     batch = opened_on(window, home, read_only=True)
     page = window.current_page()
     assert isinstance(page, DuesPage)
-    for route in (LateDuesRoute(), DuesRoute(), MemberRoute(NACELLE)):
+    for route in (LateDuesRoute(), PaymentsRoute(), DuesRoute(), MemberRoute(NACELLE)):
         window.go_to(route)
         settle(window)
     buttons = (
