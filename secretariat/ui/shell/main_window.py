@@ -597,7 +597,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             try:
                 app.store.poll()
             except FileAbandonedError:
-                if may_reopen:
+                if may_reopen and app.store.read_only_error is not None:
                     return None
                 raise
             return app.clock.today(str(app.zone))
@@ -606,7 +606,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         act(self.context, poll, on_done=self._on_polled)
 
     def _on_polled(self, today: date | None) -> None:
-        """Follow the date or, for None, open again a file that was replaced or taken over, which says what happened."""
+        """Follow the date or, for None, open again a file that was taken over, to be read under a banner."""
         from secretariat.ui.shell.missing_actions import show_missing_actions
 
         app = self.context.app
