@@ -74,12 +74,16 @@ def open_association(
     def catch_up() -> None:
         other_files = find_other_database_files(store.file) if store.file is not None and not shared else None
         # a moved or new file keeps sending this workstation's mail
-        if store.was_copy or other_files is not None:
-            application.outbox.mark_queued_uncertain(except_own=not (store.was_copy or other_files))
+        is_behind = store.was_copy or (shared is not None and shared.link.has_diverged)
+        if is_behind or other_files is not None:
+            application.outbox.mark_queued_uncertain(except_own=not (is_behind or other_files))
+        if shared is not None:
+            shared.update_link(has_diverged=False)
         apply_scheduled_states(store)
         record_latest_fingerprint(store)
 
     application.users.recognise(settings, catch_up)
+    application.release_shared_folder_if_reader()
     return application
 
 

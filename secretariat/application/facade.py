@@ -14,9 +14,11 @@ from secretariat.core.clock import Clock
 from secretariat.core.i18n import N_
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
+from secretariat.core.roles import Role
 from secretariat.db.backup import Backup
 from secretariat.db.change_feed import ChangeFeed
 from secretariat.db.change_journal import HistoryRow, load_journal_history
+from secretariat.db.errors import ReadOnlyError
 from secretariat.db.idempotency import make_idempotent
 from secretariat.db.shared_folder import NotPublishedError, SharedFolder
 from secretariat.db.store import Store
@@ -460,6 +462,11 @@ class Application:
                 unit.is_undoable = False
                 unit.write_journal()
             shared.publish()
+
+    def release_shared_folder_if_reader(self) -> None:
+        """Let the others work if the user's role can only read."""
+        if self.shared_folder is not None and self.store.role is Role.READ_ONLY and not self.store.is_user_unknown:
+            self.shared_folder.stop_writing(ReadOnlyError())
 
     def close(self) -> None:
         """Stop background work, create a backup if one is due, close the file and publish it if it is shared.

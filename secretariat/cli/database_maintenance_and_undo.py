@@ -316,11 +316,12 @@ def _print_copy_report(report: CopyReport) -> None:
     echo(_("Verified copy written: {file}", file=report.destination))
 
 
-def repair_database(_context: CommandContext, arguments: Any) -> None:
+def repair_database(context: CommandContext, arguments: Any) -> None:
     """Recover the rows of a damaged database file and report the losses."""
     from secretariat.application.repair_loss_summary import format_repair_losses
     from secretariat.db.repair import repair_file
 
+    context.check_administration(Path(arguments.file).absolute())
     repaired = repair_file(Path(arguments.file).absolute(), now=datetime.now())
     echo(_("Lines read: {count}", count=format_number(repaired.read)))
     echo(_("Lines taken from the last backup: {count}", count=format_number(repaired.copied)))

@@ -7,12 +7,13 @@ locks of SQLCipher, so an encrypted file is not touched at all while it is open:
 
 from __future__ import annotations
 
+import re
 import stat
 import sys
 import threading
 from collections.abc import Iterator
 from contextlib import closing, suppress
-from pathlib import Path
+from pathlib import Path, PurePath
 from weakref import WeakKeyDictionary
 
 from secretariat.core.encryption import IDENTIFIER_SIZE, SMALL_FILE_MARK, is_encrypted_header
@@ -47,6 +48,11 @@ def check_not_device(file: Path) -> None:
         raise UserError(_NOT_REGULAR_FILE, name=file.name)
 
 
+def build_sqlite_uri(file: PurePath, mode: str) -> str:
+    """Return SQLite's URI for an absolute path. SQLite refuses a host, so that of a Windows share goes in the path."""
+    return re.sub("^file://(?!/)", "file:////", f"{file.as_uri()}?mode={mode}")
+
+
 def read_encrypted_header(file: Path) -> bytes | None:
     """Return the first 16 bytes of an encrypted database, even an open one; None for any other or a missing file."""
     import sqlite3
@@ -59,7 +65,7 @@ def read_encrypted_header(file: Path) -> bytes | None:
             if open_identity == identity:
                 return header
         try:
-            with closing(sqlite3.connect(f"{file.resolve().as_uri()}?mode=ro&immutable=1", uri=True)) as connection:
+            with closing(sqlite3.connect(build_sqlite_uri(file.resolve(), "ro&immutable=1"), uri=True)) as connection:
                 connection.execute("PRAGMA application_id")
         except sqlite3.Error as error:
             if getattr(error, "sqlite_errorname", "") == "SQLITE_NOTADB":
@@ -99,7 +105,7 @@ def is_database(file: Path) -> bool:
         return True
     try:
         # Immutable mode takes no lock and creates no journal.
-        connection = sqlite3.connect(f"{file.resolve().as_uri()}?mode=ro&immutable=1", uri=True)
+        connection = sqlite3.connect(build_sqlite_uri(file.resolve(), "ro&immutable=1"), uri=True)
     except (sqlite3.Error, OSError):
         return False
     try:

@@ -21,7 +21,7 @@ from secretariat.db.file_lineage_check import are_different_associations
 from secretariat.db.private_copy import readable_file
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.seen_actions import accept_replacement
-from secretariat.db.shared_folder import mark_restored
+from secretariat.db.shared_folder import update_link
 from secretariat.db.verified_copy import (
     DamagedSourceError,
     check_different_files,
@@ -46,7 +46,7 @@ def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
     try:
         stage_backup(source, staged, read_file_key(target))
         replaced = swap_database_file(staged, target, BEFORE_RESTORING, now)
-        mark_restored(target)
+        update_link(target, is_restored=True, is_repaired=False)
         accept_replacement(target, replaced)
         return replaced
     finally:

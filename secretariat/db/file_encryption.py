@@ -34,6 +34,7 @@ from secretariat.db.writer_note import check_no_other_writer
 _PROTECTED = N_("File protected by a password")
 _KEY_CHANGED = N_("Key of the file changed")
 _UNPROTECTED = N_("Password protection removed")
+KEY_MESSAGES = (_PROTECTED, _KEY_CHANGED, _UNPROTECTED)
 _OPEN_ELSEWHERE = N_("“{name}” is open in another window. Close it there, then try again.")
 _SET_ASIDE_ENDING = rf"-(avant-\d{{4}}(-\d+)?|({BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*)"
 

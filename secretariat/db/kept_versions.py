@@ -6,8 +6,10 @@ actions come back. See decision 075.
 
 from __future__ import annotations
 
+import glob
 import logging
 import os
+import re
 import sqlite3
 from collections.abc import Iterable
 from contextlib import suppress
@@ -34,6 +36,7 @@ from secretariat.db.raw_sqlite import raw_connection, read_file_key
 
 logger = logging.getLogger("secretariat")
 
+_SET_ASIDE_NAME = re.compile(r".+-(avant-(\d{4}|restauration-)|abîmé-).*")  # by an upgrade, a restore or a repair
 _ACKNOWLEDGED_FILE = "acknowledged.txt"
 _MAX_ORIGIN_LENGTH = 80
 
@@ -90,6 +93,12 @@ def keep_version(version: Path, current: Path, *, origin: str = "") -> None:
     if find_version_file(folder, last) is None:
         target = folder / f"{hash_name(last)}{origin and '-'}{origin[:_MAX_ORIGIN_LENGTH]}{SUFFIX}"
         copy_database(version, target, key=read_file_key(current) or read_file_key(version))
+
+
+def list_conflicted_copies(file: Path) -> list[Path]:
+    """Return the files beside a file whose names add to its name, as those of synchronisation programs do."""
+    copies = file.parent.glob(f"{glob.escape(file.stem)}?*{SUFFIX}")
+    return sorted(copy for copy in copies if not _SET_ASIDE_NAME.fullmatch(copy.stem))
 
 
 def list_version_files(current: Path) -> list[Path]:

@@ -12,7 +12,12 @@ from pathlib import Path
 from typing import Any
 
 from secretariat.core.encryption import EncryptionKey, find_key
-from secretariat.core.lock_preserving_file_reads import PROBE_LOCK, check_not_device, read_encrypted_header
+from secretariat.core.lock_preserving_file_reads import (
+    PROBE_LOCK,
+    build_sqlite_uri,
+    check_not_device,
+    read_encrypted_header,
+)
 
 BUSY_MS = 8_000
 
@@ -27,7 +32,7 @@ def connect_to_file(
     file: Path, *, mode: str = "rw", new_key: EncryptionKey | None = None, **options: Any
 ) -> sqlite3.Connection:
     """Connect to an existing file; an empty one is encrypted with ``new_key``. Raises ``KeyRequiredError``."""
-    uri = f"{file.resolve().as_uri()}?mode={mode}"
+    uri = build_sqlite_uri(file.resolve(), mode)
     options = {"uri": True, "timeout": BUSY_MS / 1000} | options
     with PROBE_LOCK:
         header = read_encrypted_header(file) if new_key is None else new_key.identifier

@@ -23,6 +23,7 @@ from secretariat.db.errors import DamagedFileError, WrongFileError
 from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
 from secretariat.db.raw_sqlite import check_pages_read, connect_to_file, is_encrypted, raw_connection, read_file_key
 from secretariat.db.seen_actions import accept_replacement
+from secretariat.db.shared_folder import update_link
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database, read_schema
 from secretariat.db.writer_note import check_no_other_writer
@@ -93,6 +94,7 @@ def repair_file(file: Path, *, now: datetime) -> RepairResult:
             repaired_path.unlink()
             copy_database(backup.path, repaired_path, key=read_file_key(file) or ...)
             salvager.count_as_restored(repaired_path)
+        update_link(file, is_repaired=True)
         damaged_path = swap_database_file(repaired_path, file, BEFORE_REPAIR, now)
         accept_replacement(file, damaged_path)
     finally:

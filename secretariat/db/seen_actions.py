@@ -6,10 +6,8 @@ log behind the file. See decision 075.
 
 from __future__ import annotations
 
-import glob
 import logging
 import os
-import re
 import shutil
 import sqlite3
 from collections.abc import Iterator
@@ -30,7 +28,6 @@ from secretariat.db.action_log import (
     rewrite_log,
     write_log,
 )
-from secretariat.db.engines_and_file_checks import SUFFIX
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     has_journal_entry,
@@ -44,6 +41,7 @@ from secretariat.db.kept_versions import (
     find_version_file,
     find_versions_folder,
     keep_version,
+    list_conflicted_copies,
     read_acknowledged,
     read_lacking_actions,
 )
@@ -55,7 +53,6 @@ from secretariat.db.writer_note import get_note_file
 logger = logging.getLogger("secretariat")
 
 _MAX_LOGGED_ENTRIES, _MAX_LOGGED_RECORDS = 200, 500  # at once; a backup soon holds the rest
-_SET_ASIDE_NAME = re.compile(r".+-(avant-(\d{4}|restauration-)|abîmé-).*")  # by an upgrade, a restore or a repair
 _FIRST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id LIMIT 1"
 _LATEST_KEYS = "SELECT id, at, seat FROM journal_entry ORDER BY id DESC LIMIT 100000"
 
@@ -131,10 +128,10 @@ class SeenActions:
             if self._log is None or folder_time == self._folder_time:
                 return False
             self._folder_time = folder_time
-            for copy in self._file.parent.glob(f"{glob.escape(self._file.stem)}?*{SUFFIX}"):
+            for copy in list_conflicted_copies(self._file):
                 stat = copy.stat()
                 signature = copy.name, stat.st_size, stat.st_mtime_ns
-                is_known = _SET_ASIDE_NAME.fullmatch(copy.stem) or _get_log(self._log.parent, copy).exists()
+                is_known = _get_log(self._log.parent, copy).exists()
                 if is_known or signature in self._examined or get_note_file(copy).exists():
                     continue
                 self._examined.add(signature)

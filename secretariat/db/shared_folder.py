@@ -6,7 +6,6 @@ compared by their journals, never by dates, because clocks are wrong. SQLite nev
 
 from __future__ import annotations
 
-import glob
 import json
 import logging
 import os
@@ -19,6 +18,7 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
 from enum import Enum, auto
 from pathlib import Path
+from typing import Any
 from uuid import uuid4
 
 from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
@@ -31,6 +31,7 @@ from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import shared_root
 from secretariat.db.engines_and_file_checks import SUFFIX, check_file_not_open, create_private_file
 from secretariat.db.errors import DAMAGED_FILE_MESSAGE, DamagedFileError, ReadOnlyError, WrongFileError
+from secretariat.db.file_encryption import KEY_MESSAGES, change_file_key
 from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     has_journal_entry,
@@ -38,18 +39,28 @@ from secretariat.db.file_lineage_check import (
     read_entry_key,
     read_last_entry_key,
 )
-from secretariat.db.kept_versions import keep_version, read_lacking_actions
+from secretariat.db.journal_actions import JournalAction
+from secretariat.db.kept_versions import (
+    acknowledge_entries,
+    find_versions_folder,
+    keep_version,
+    list_conflicted_copies,
+    read_lacking_actions,
+)
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.seen_actions import drop_backed_up_actions, rewrite_action_details
 from secretariat.db.verified_copy import copy_database, is_intact, move_database_into_place
-from secretariat.db.writer_note import build_busy_error
+from secretariat.db.writer_note import build_busy_error, get_note_file
 
 logger = logging.getLogger("secretariat")
 
 _LINK_FILE = "link.json"
 _MAX_NOTE_SIZE, _MAX_NAME_LENGTH = 4_096, 80
+_SERVER, _MANY_TAKEOVERS = "server", 1_000  # the note that announces a move outranks the others
 _UNREACHABLE = N_("The shared folder “{folder}” cannot be reached. Plug in the stick, or check the connection.")
 _NOT_ARRIVED = N_("The latest version of the association has not arrived in the shared folder yet.")
 _OUTDATED = N_("A newer version of the association has arrived in the shared folder.")
+_MOVED = N_("The association was moved to {server}. Use File ▸ Connect to a server.")
 _OTHER_ASSOCIATION = N_("“{name}”, in the shared folder, holds another association.")
 
 
@@ -62,7 +73,7 @@ class FolderUnreachableError(ReadOnlyError):
 
 
 class CopyNotArrivedError(ReadOnlyError):
-    """Raised when the folder lacks the copy that someone published, as synchronisation is not finished."""
+    """Raised when the folder lacks the latest version, usually because synchronisation is not finished."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +82,8 @@ class SharingLink:
 
     Attributes:
         is_restored: The user went back to a backup, which must replace the shared copy although it is older.
+        is_repaired: The local file may lack rows although its journal is whole, so the shared copy must replace it.
+        has_diverged: A version was set aside, in which mail that is still queued may have been sent.
         seen_copies: The conflicted copies already examined, as « name size time ».
     """
 
@@ -79,6 +92,8 @@ class SharingLink:
     shared_file: str
     is_active: bool = True
     is_restored: bool = False
+    is_repaired: bool = False
+    has_diverged: bool = False
     seen_copies: list[str] = field(default_factory=list)
 
     def save(self) -> SharingLink:
@@ -204,13 +219,32 @@ def start_sharing(file: Path, folder: Path) -> SharingLink:
         get_notes_folder(shared_file).mkdir(exist_ok=True)
     except OSError as error:
         raise build_write_error(error, shared_file) from error
-    return _save_link(identity, local_file, shared_file)
+    # A copy that was there before is not a later version, even if it has actions that she has since given up.
+    earlier_copies = [_describe_copy(copy) for copy in list_conflicted_copies(shared_file)]
+    return replace(_save_link(identity, local_file, shared_file), seen_copies=earlier_copies).save()
 
 
-def mark_restored(file: Path) -> None:
-    """Record that the user restored a local file, so that opening publishes it instead of replacing it."""
+def update_link(file: Path, **values: Any) -> None:
+    """Change the link of a local file, if it is shared."""
     if link := find_local_link(file):
-        replace(link, is_restored=True).save()
+        replace(link, **values).save()
+
+
+def announce_move(file: Path, server: str) -> None:
+    """If a local file is shared, leave a note that stops the others because the association is now on a server."""
+    if link := find_local_link(file):
+        note = WorkNote(workstation=_SERVER, name=server, since=datetime.now().astimezone(), takeovers=_MANY_TAKEOVERS)
+        _write_note(get_notes_folder(Path(link.shared_file)), note, file)
+
+
+def _write_note(folder: Path, note: WorkNote, local_file: Path) -> None:
+    content = json.dumps(asdict(note), default=datetime.isoformat).encode()
+    with write_atomically(folder / _get_note_name(note.workstation)) as partial:
+        partial.write_bytes(encrypt_bytes(content, read_file_key(local_file)))
+
+
+def _get_note_name(workstation: str) -> str:
+    return safe_file_name(f"{workstation}.json")
 
 
 def _choose_local_file(identity: str, shared_file: Path) -> Path:
@@ -282,6 +316,10 @@ def _read_signature(file: Path) -> str:
     return f"{stat.st_size} {stat.st_mtime_ns}"
 
 
+def _describe_copy(file: Path) -> str:
+    return f"{file.name} {_read_signature(file)}"
+
+
 class SharedFolder:
     """Keep one computer's local file in step with the shared copy. Thread-safe.
 
@@ -302,7 +340,9 @@ class SharedFolder:
         self.on_stopped: Callable[[ReadOnlyError], object] = lambda _obstacle: None
         self._workstation, self._now = workstation, now
         self._notes_folder = get_notes_folder(self.shared_file)
+        self._note_file = self._notes_folder / _get_note_name(workstation)
         self._note: WorkNote | None = None
+        self._was_working = False  # this computer's note was there before the opening
         self._signature: str | None = None  # of the shared copy that was last examined
         self._shared_entry: JournalEntryKey | None = None  # how far that copy follows the local file; None if damaged
         self._is_publication_due = self._is_closed = False
@@ -315,7 +355,7 @@ class SharedFolder:
         whatever the obstacle. Raises ``KeyRequiredError``, ``DamagedFileError`` and ``InfrastructureError``.
         """
         with self._lock:
-            notes: dict[Path, WorkNote] = {}
+            notes: dict[Path, WorkNote | None] = {}
             try:
                 self._receive(can_replace=True)
                 notes = self._read_notes()
@@ -326,14 +366,17 @@ class SharedFolder:
                 raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=self.local_file.name) from error
             if not self.local_file.exists():
                 raise InfrastructureError(_NOT_ARRIVED)
-            self._note = next((note for note in notes.values() if note.workstation == self._workstation), None)
+            self._note = notes.get(self._note_file)
+            self._was_working = self._note is not None and self._note.last_entry is None
             if takes_over or self.obstacle is None:
-                takeovers = 1 + max((note.takeovers for note in notes.values()), default=0) if self.obstacle else 0
+                takeovers = (
+                    1 + max((note.takeovers for note in notes.values() if note), default=0) if self.obstacle else 0
+                )
                 self._note = WorkNote(workstation=self._workstation, name="", since=self._now(), takeovers=takeovers)
                 self.is_writer, self.obstacle = True, None
             with suppress(OSError, InfrastructureError):  # the next refresh tries again
-                self._write_note()
-                for file in notes.keys() - {self._get_note_file()} if self.is_writer else ():
+                self._update_note()
+                for file in notes.keys() - {self._note_file} if self.is_writer else ():
                     file.unlink(missing_ok=True)
             if not self.link.is_restored:  # the caller first records the restoring in the journal
                 self.publish()
@@ -354,7 +397,7 @@ class SharedFolder:
                     self.on_stopped(self.obstacle)
                 if self._is_publication_due:
                     self._publish()
-                self._write_note()
+                self._update_note()
             except FolderUnreachableError as error:
                 self.obstacle = error
             except InfrastructureError as error:  # a full disk, say
@@ -377,13 +420,27 @@ class SharedFolder:
             is_published = self.is_writer = False
             with suppress(OSError, InfrastructureError, sqlite3.Error):
                 is_published = self._shared_entry == self._read_local_entry()
-                self._write_note()
+                if not (self._was_working and get_note_file(self.local_file).exists()):  # a command beside the window
+                    self._update_note()
             self._note, self._is_closed = None, True
             return is_published
 
+    def stop_writing(self, reason: ReadOnlyError) -> None:
+        """Let someone else work although the file stays open here."""
+        with self._lock:
+            if self.is_writer:
+                self.is_writer = False
+                self.on_stopped(reason)
+                self.publish()
+
     def stop_sharing(self) -> None:
         """Make the local file an ordinary one from its next opening. The others go on sharing."""
-        self.link = replace(self.link, is_active=False).save()
+        self.update_link(is_active=False)
+
+    def update_link(self, **values: Any) -> None:
+        """Change and save the link. Raises ``InfrastructureError``."""
+        if (link := replace(self.link, **values)) != self.link:
+            self.link = link.save()
 
     def _build_unreachable_error(self) -> FolderUnreachableError:
         return FolderUnreachableError(_UNREACHABLE, folder=self.shared_file.parent.name or self.shared_file.anchor)
@@ -399,7 +456,7 @@ class SharedFolder:
                 raise self._build_unreachable_error()
             if not self.is_outdated:
                 self._receive_shared_copy(can_replace=can_replace)
-            for file in sorted(self.shared_file.parent.glob(f"{glob.escape(self.shared_file.stem)}?*{SUFFIX}")):
+            for file in list_conflicted_copies(self.shared_file):
                 if self.local_file.exists() and not (self.is_outdated or self.link.is_restored):
                     self._receive_conflicted_copy(file, can_replace=can_replace)
         except OSError as error:
@@ -421,14 +478,18 @@ class SharedFolder:
                 with raw_connection(copy) as connection:
                     last_entry = read_last_entry_key(connection)
                 relation = self._compare(copy)
-                if relation is not _Relation.OLDER and not (self.link.is_restored and self.local_file.exists()):
+                if self.link.is_repaired and relation is _Relation.OLDER:
+                    relation = _Relation.DIVERGED
+                if relation is not _Relation.OLDER and self.link.is_restored and self.local_file.exists():
+                    keep_version(copy, self.local_file)  # it may have actions that she has never seen
+                elif relation is not _Relation.OLDER:
                     self._take(copy, relation, can_replace=can_replace)
                     last_entry = self._read_local_entry() if relation is _Relation.NEWER else last_entry
         self._signature, self._shared_entry = signature, last_entry
 
     def _receive_conflicted_copy(self, file: Path, *, can_replace: bool) -> None:
         """Take a copy that continues the local file, and keep one that has diverged from it."""
-        signature = f"{file.name} {_read_signature(file)}"
+        signature = _describe_copy(file)
         if signature in self.link.seen_copies:
             return
         with suppress(KeyRequiredError), _download(file, self.local_file.parent) as copy:
@@ -439,7 +500,7 @@ class SharedFolder:
                 elif relation is _Relation.DIVERGED:
                     keep_version(copy, self.local_file, origin=file.stem)
         if not self.is_outdated:
-            self.link = replace(self.link, seen_copies=[*self.link.seen_copies, signature]).save()
+            self.update_link(seen_copies=[*self.link.seen_copies, signature])
 
     def _compare(self, copy: Path) -> _Relation:
         if not self.local_file.exists():
@@ -449,7 +510,7 @@ class SharedFolder:
                 return _Relation.OLDER
             if has_journal_entry(other, read_last_entry_key(local)):
                 return _Relation.NEWER
-            only_here, only_there = read_lacking_actions(self.local_file, other), read_lacking_actions(copy, local)
+        only_here, only_there = self._list_differences(copy)
         # What the program did by itself at opening must not displace someone's work.
         is_automatic = not any(action.message for action in only_there)
         return _Relation.OLDER if is_automatic and any(action.message for action in only_here) else _Relation.DIVERGED
@@ -459,17 +520,40 @@ class SharedFolder:
         if not can_replace:
             self.is_outdated = True
             return
-        if relation is _Relation.DIVERGED:
-            keep_version(self.local_file, copy)
-        else:
-            # Without WAL mode the file would be taken for a restored backup, and its queued mail held back.
-            with raw_connection(copy, mode="rw") as connection:
-                connection.execute("PRAGMA journal_mode=WAL")
-        with copy.open("rb+") as written:
-            os.fsync(written.fileno())
         if self.local_file.exists():
             check_file_not_open(self.local_file)
+            if relation is _Relation.DIVERGED:
+                self._keep_own_key(copy)
+                keep_version(self.local_file, copy)
+                self.update_link(has_diverged=True)
+            drop_backed_up_actions(self.local_file, self._read_local_entry())  # they may name people erased since
+        # Without WAL mode the file would be taken for a restored backup.
+        with raw_connection(copy, mode="rw") as connection:
+            connection.execute("PRAGMA journal_mode=WAL")
+        with copy.open("rb+") as written:
+            os.fsync(written.fileno())
+        is_key_changed = self.local_file.exists() and read_file_key(self.local_file) != read_file_key(copy)
         move_database_into_place(copy, self.local_file)
+        self.update_link(is_repaired=False)
+        if is_key_changed:
+            rewrite_action_details(self.local_file)
+
+    def _keep_own_key(self, copy: Path) -> None:
+        """Put a diverged copy under the local file's key if that is the newer one: a fork must not undo a protection."""
+        if (key := read_file_key(self.local_file)) is None or key == read_file_key(copy):
+            return
+        only_here, only_there = (
+            [action.key for action in actions if action.message in KEY_MESSAGES]
+            for actions in self._list_differences(copy)
+        )
+        if only_here and not only_there:
+            change_file_key(copy, key, now=self._now(), actor=self.name, workstation=self._workstation)
+            acknowledge_entries(find_versions_folder(copy), only_here)
+
+    def _list_differences(self, copy: Path) -> tuple[list[JournalAction], list[JournalAction]]:
+        """Return the entries that only the local file has, and those that only a copy has."""
+        with raw_connection(self.local_file) as local, raw_connection(copy) as other:
+            return read_lacking_actions(self.local_file, other), read_lacking_actions(copy, local)
 
     def _publish(self) -> None:
         # A damaged copy may be someone's new one on its way: only the writer overrules it.
@@ -479,17 +563,20 @@ class SharedFolder:
             if published is None:
                 return
             self._signature, self._shared_entry = published
-            if self.link.is_restored:
-                self.link = replace(self.link, is_restored=False).save()
+            self.update_link(is_restored=False, is_repaired=False)
         self._is_publication_due = False
 
-    def _read_notes(self) -> dict[Path, WorkNote]:
-        """Read the notes, apart from those that are incomplete or under a former key."""
-        notes = {}
+    def _read_notes(self) -> dict[Path, WorkNote | None]:
+        """Read the notes that are complete; None stands for one under a key that this computer lacks."""
+        notes: dict[Path, WorkNote | None] = {}
         for file in self._notes_folder.glob("*.json"):
-            with suppress(OSError, ValueError, TypeError, LookupError, OverflowError, KeyRequiredError):
-                with file.open("rb") as stream:
-                    values = json.loads(decrypt_bytes(stream.read(_MAX_NOTE_SIZE)))
+            with suppress(OSError, ValueError, TypeError, LookupError, OverflowError):
+                try:
+                    with file.open("rb") as stream:
+                        values = json.loads(decrypt_bytes(stream.read(_MAX_NOTE_SIZE)))
+                except KeyRequiredError:
+                    notes[file] = None
+                    continue
                 entry = values["last_entry"]
                 notes[file] = WorkNote(
                     workstation=str(values["workstation"]),
@@ -500,18 +587,22 @@ class SharedFolder:
                 )
         return notes
 
-    def _find_obstacle(self, notes: dict[Path, WorkNote]) -> ReadOnlyError | None:
-        others = [note for note in notes.values() if note.workstation != self._workstation]
+    def _find_obstacle(self, notes: dict[Path, WorkNote | None]) -> ReadOnlyError | None:
+        others = [note for note in notes.values() if note and note.workstation != self._workstation]
         own_note = self._note if self.is_writer else None
         first = min((note for note in others if note.last_entry is None), key=lambda note: note.rank, default=None)
         if first is not None and (own_note is None or first.rank < own_note.rank):
+            if first.workstation == _SERVER:
+                return CopyNotArrivedError(_MOVED, server=first.name)
             return build_busy_error(first.name, first.since, self._now())
         if self.is_outdated:
             return ReadOnlyError(_OUTDATED)
         if own_note is not None:
             return None
-        if self._shared_entry is None:
+        if self._shared_entry is None or None in notes.values():  # the copy under the new key is on its way
             return CopyNotArrivedError(_NOT_ARRIVED)
+        if self.link.is_restored:
+            return None
         with raw_connection(self.local_file) as connection:
             for note in others:
                 # A note is smaller than the copy, so it arrives first.
@@ -520,18 +611,13 @@ class SharedFolder:
                     return CopyNotArrivedError(message, name=note.name)
         return None
 
-    def _get_note_file(self) -> Path:
-        return self._notes_folder / safe_file_name(f"{self._workstation}.json")
-
-    def _write_note(self) -> None:
+    def _update_note(self) -> None:
         """Write this computer's note, working or finished, if it has changed."""
         if self._note is None:
             return
-        file, name = self._get_note_file(), " ".join(self.name.split())[:_MAX_NAME_LENGTH] or "?"
+        name = " ".join(self.name.split())[:_MAX_NAME_LENGTH] or "?"
         note = replace(self._note, name=name, last_entry=None if self.is_writer else self._read_local_entry())
         # The next writer deletes finished notes, so only a writer restores its own.
-        if note != self._note or (self.is_writer and self._read_notes().get(file) != note):
-            content = json.dumps(asdict(note), default=datetime.isoformat).encode()
-            with write_atomically(file) as partial:
-                partial.write_bytes(encrypt_bytes(content, read_file_key(self.local_file)))
+        if note != self._note or (self.is_writer and self._read_notes().get(self._note_file) != note):
+            _write_note(self._notes_folder, note, self.local_file)
             self._note = note

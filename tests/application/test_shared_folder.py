@@ -5,26 +5,38 @@ from __future__ import annotations
 import json
 import os
 import shutil
+import sqlite3
 import subprocess
 import sys
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
+from pathlib import Path, PureWindowsPath
 
 import pytest
 from sqlalchemy import select
 
 from secretariat import bootstrap
-from secretariat.core.encryption import EncryptionKey, register_key
+from secretariat.core.encryption import EncryptionKey, encrypt_bytes, register_key
 from secretariat.core.i18n import set_language
+from secretariat.core.lock_preserving_file_reads import build_sqlite_uri
+from secretariat.core.roles import Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.errors import ReadOnlyError, WrongFileError
 from secretariat.db.file_encryption import change_file_key
 from secretariat.db.kept_versions import list_missing_actions
-from secretariat.db.raw_sqlite import read_file_key
-from secretariat.db.shared_folder import NotPublishedError, build_busy_error, is_stray_copy, start_sharing
+from secretariat.db.raw_sqlite import raw_connection, read_file_key
+from secretariat.db.repair import repair_file
+from secretariat.db.shared_folder import (
+    NotPublishedError,
+    announce_move,
+    build_busy_error,
+    get_notes_folder,
+    is_stray_copy,
+    start_sharing,
+)
 from secretariat.features.association.models import Association
+from secretariat.features.association.user_accounts import SaveUserAccount
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -250,6 +262,97 @@ def test_a_computer_that_stops_sharing_keeps_its_file_to_itself(marie: Volunteer
     marie.close()
     assert list_amounts(paul.open()) == []
     assert not paul.app.store.is_read_only
+
+
+def test_a_repaired_file_is_never_published_over_a_sound_copy(marie: Volunteer, paul: Volunteer) -> None:
+    pay(paul.open(), 11)
+    paul.app.shared_folder.publish()
+    marie.open()
+    marie.close()
+    paul.close()
+    with raw_connection(marie.file) as connection:
+        (page,) = connection.execute("SELECT rootpage FROM sqlite_master WHERE name = 'payment'").fetchone()
+    with marie.file.open("rb+") as stream:
+        stream.seek((page - 1) * 4096)
+        stream.write(bytes(4096))
+    marie.activate()
+    repair_file(marie.file, now=datetime.now())
+    pay(marie.open(), 12)
+    marie.close()
+    assert list_amounts(paul.open()) == [11, 12]
+
+
+def test_a_fork_does_not_undo_the_password(marie: Volunteer, paul: Volunteer, shared_file: Path) -> None:
+    pay(paul.open(), 1)
+    marie.activate()
+    key = EncryptionKey.generate()
+    register_key(key)
+    change_file_key(marie.file, key, now=datetime.now(UTC), actor="Marie", workstation="Marie")
+    paul.close()
+    assert list_amounts(marie.open()) == [1]
+    assert (read_file_key(marie.file), read_file_key(shared_file), list_missing_actions(marie.file)) == (key, key, [])
+
+
+def test_a_note_under_an_unknown_key_means_that_a_copy_is_on_its_way(paul: Volunteer, shared_file: Path) -> None:
+    (get_notes_folder(shared_file) / "Marie.json").write_bytes(encrypt_bytes(b"{}", EncryptionKey.generate()))
+    assert "pas encore arrivée" in str(paul.open().store.read_only_error)
+    paul.open(takes_over=True)
+    assert not paul.open().store.is_read_only
+
+
+def test_sharing_a_file_where_it_lies_does_not_undo_an_earlier_restore(paul: Volunteer, tmp_path: Path) -> None:
+    (tmp_path / "OneDrive").mkdir()
+    paul.file = create_club(tmp_path / "OneDrive" / "Judo.secretariat", paul.settings)
+    paul.open().copy_to(backup := tmp_path / "backup.secretariat")
+    pay(paul.app, 99)
+    paul.close()
+    shutil.copyfile(paul.file, paul.file.with_stem("Judo - copie"))
+    restore_backup(backup, paul.file, now=datetime.now())
+    start_sharing(paul.file, paul.file.parent)
+    assert list_amounts(paul.open()) == []
+
+
+def test_restoring_over_work_that_she_has_not_seen_lists_it(marie: Volunteer, paul: Volunteer) -> None:
+    backup = marie.open().backup_now()
+    marie.close()
+    pay(paul.open(), 2)
+    paul.close()
+    marie.activate()
+    restore_backup(backup.path, marie.file, now=datetime.now())
+    assert not marie.open().store.is_read_only
+    assert [action.actor for report in list_missing_actions(marie.file) for action in report.actions] == ["Paul"]
+
+
+def test_someone_whose_role_only_reads_blocks_nobody(marie: Volunteer, paul: Volunteer) -> None:
+    marie.open().users.save(SaveUserAccount(name="Paul", role=Role.READ_ONLY))
+    marie.close()
+    paul.open().users.identify("Paul")
+    paul.open()
+    pay(marie.open(), 1)
+
+
+def test_a_command_beside_the_window_does_not_let_the_others_in(marie: Volunteer, paul: Volunteer) -> None:
+    marie.open()
+    bootstrap.open_association(marie.file, marie.settings).close()
+    assert "Marie travaille" in str(paul.open().store.read_only_error)
+    marie.close()
+    assert not paul.open().store.is_read_only
+
+
+def test_a_move_to_a_server_stops_the_others(marie: Volunteer, paul: Volunteer) -> None:
+    paul.open()
+    marie.activate()
+    announce_move(marie.file, "bureau/club")
+    paul.refresh()
+    with pytest.raises(ReadOnlyError, match="bureau/club"):
+        pay(paul.app, 1)
+
+
+def test_sqlite_accepts_the_address_of_a_file_on_a_windows_share() -> None:
+    uri = build_sqlite_uri(PureWindowsPath(r"\\nas.invalid\asso\Été.secretariat"), "ro")
+    assert uri == "file:////nas.invalid/asso/%C3%89t%C3%A9.secretariat?mode=ro"
+    with pytest.raises(sqlite3.OperationalError, match="unable to open"):  # and not « invalid uri authority »
+        sqlite3.connect(uri, uri=True)
 
 
 @pytest.mark.slow

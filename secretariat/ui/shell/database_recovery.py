@@ -57,7 +57,10 @@ def offer_repair(window: Any, file: Path) -> None:
             message, is_certain = format_repair_summary(repaired), not (repaired.lost or repaired.unsure)
 
         def notify_result() -> None:
-            window.context.notify(message, kind="done" if is_certain else "warning")
+            shared = window.context.app and window.context.app.shared_folder
+            is_replaced = shared and not shared.link.is_repaired and not isinstance(repaired, SecretariatError)
+            addition = _("The file was then replaced by the sound copy in the shared folder.") if is_replaced else ""
+            window.context.notify(f"{message} {addition}".strip(), kind="done" if is_certain else "warning")
 
         if is_open or not isinstance(repaired, SecretariatError):
             window.open_target(str(file)).ended.connect(notify_result)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import glob
 import shutil
 from contextlib import suppress
 from pathlib import Path
@@ -23,6 +22,7 @@ from secretariat.core.tempfiles import ensure_private_temp_folder
 from secretariat.db.backup import list_backups
 from secretariat.db.file_encryption import change_file_key, list_outdated_copies, reencrypt_copies
 from secretariat.db.file_lineage_check import read_association_identity
+from secretariat.db.kept_versions import list_conflicted_copies
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.shared_folder import get_notes_folder
 from secretariat.ui.actions import act
@@ -300,8 +300,7 @@ def _list_readable_copies(app: Any) -> list[Path]:
     """List the copies that are not under the file's key, including conflicted copies, which only the user deletes."""
     copies = list_outdated_copies(app.store.file)
     if app.shared_folder is not None:
-        shared_file = app.shared_folder.shared_file
-        for copy in shared_file.parent.glob(f"{glob.escape(shared_file.stem)}?*{shared_file.suffix}"):
+        for copy in list_conflicted_copies(app.shared_folder.shared_file):
             with suppress(OSError, KeyRequiredError):
                 is_other_association = get_notes_folder(copy).is_dir()
                 if not is_other_association and read_file_key(copy) != app.store.key:

@@ -231,7 +231,7 @@ class ServerDialog(ModalDialog):
         self._set_busy(False)
 
     def _move(self) -> None:
-        self._run(partial(_copy, self._moved_file, self._address.url), _("Moving the association"), self._on_moved)
+        self._run(partial(_move_file, self._moved_file, self._address.url), _("Moving the association"), self._on_moved)
 
     def _on_moved(self, report: CopyReport) -> None:
         file, self._moved_file, settings = self._moved_file, "", self._window.settings
@@ -294,6 +294,15 @@ def _copy(source: str, destination: str, progress: Progress) -> CopyReport:
     from secretariat.db.table_copy import copy_tables
 
     return copy_tables(source, destination, progress)
+
+
+def _move_file(file: str, url: str, progress: Progress) -> CopyReport:
+    from secretariat.db.shared_folder import announce_move
+
+    report = _copy(file, url, progress)
+    with suppress(InfrastructureError):  # she is also asked to tell the others
+        announce_move(Path(file), format_recent_target(report.destination))
+    return report
 
 
 class MovedFileBanner(QObject):
