@@ -539,7 +539,7 @@ class SharedFolder:
             rewrite_action_details(self.local_file)
 
     def _keep_own_key(self, copy: Path) -> None:
-        """Put a diverged copy under the local file's key if that is the newer one: a fork must not undo a protection."""
+        """Put a diverged copy under the local file's key if that is newer: a fork must not undo a protection."""
         if (key := read_file_key(self.local_file)) is None or key == read_file_key(copy):
             return
         only_here, only_there = (

@@ -19,7 +19,7 @@ from secretariat.core.file_names import ASSOCIATION_SUFFIX, ensure_folder
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.core.server_address import DEFAULT_PORT, OPTIONAL_TLS_MODES, ServerAddress
+from secretariat.core.server_address import DEFAULT_PORT, OPTIONAL_TLS_MODES, ServerAddress, format_recent_target
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.form_drafts import drafts_file
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout

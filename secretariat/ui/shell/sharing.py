@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_, _
-from secretariat.core.roles import Permission
+from secretariat.core.roles import Permission, Role
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.shared_folder import CopyNotArrivedError, FolderUnreachableError, start_sharing
 from secretariat.db.writer_note import FileInUseError, find_other_writer
@@ -187,23 +187,17 @@ class ReadOnlyBanner(ResultStrip):
         self.deleteLater()
 
     def refresh(self) -> None:
-        """Look at the shared folder outside the GUI thread, since it may be slow, and show what has changed."""
-        context, shared = self._window.context, self._app.shared_folder
-        if context.app is not self._app:
-            return
-        if self._follows_note:
-            act(context, lambda _progress: self._read_note(), lane="files", owner=self).ended.connect(
-                self._on_refreshed
-            )
-        elif shared is None:
-            self._on_refreshed()
-        else:
-            shared.name = self._app.store.actor
-            job = act(context, lambda _progress: shared.refresh(), lane="files", owner=self)
-            job.ended.connect(self._on_refreshed)
+        """Look at the folder outside the GUI thread, since it may be slow, and show what has changed."""
+        if self._window.context.app is self._app:
+            act(self._window.context, self._look, lane="files", owner=self).ended.connect(self._on_refreshed)
 
-    def _read_note(self) -> None:
-        self._obstacle = find_other_writer(Path(self._app.store.target))
+    def _look(self, _progress: object) -> None:
+        if (shared := self._app.shared_folder) is not None:
+            shared.name = self._app.store.actor
+            self._app.release_shared_folder_if_reader()
+            shared.refresh()
+        elif self._follows_note:
+            self._obstacle = find_other_writer(Path(self._app.store.target))
 
     def take_over(self) -> None:
         """Warn that work may have to be typed again, then start working whoever else is."""
@@ -250,7 +244,10 @@ class ReadOnlyBanner(ResultStrip):
         can_take_over = isinstance(obstacle, (FileInUseError, CopyNotArrivedError, FolderUnreachableError))
         is_followed = shared is not None or self._follows_note
         is_free = is_reading and is_followed and not can_take_over
-        if is_free:
+        if is_followed and store.role is Role.READ_ONLY and not store.is_user_unknown:
+            is_free = can_take_over = False
+            self.set_result("info", _("Your role lets you look at everything, but change nothing."))
+        elif is_free:
             self.set_result("ok", _("Nobody else is working in the association any more."))
         elif is_reading:
             self.set_result("warn", str(obstacle), _("You can look at everything, but change nothing."))
@@ -258,8 +255,9 @@ class ReadOnlyBanner(ResultStrip):
             detail = _("Your changes stay on this computer, and will go to the folder as soon as possible.")
             self.set_result("warn", str(obstacle or ""), detail)
         if is_reading and is_followed:  # disabled buttons give the present reason
-            store.read_only_error = ReadOnlyError(_MAY_START) if is_free else obstacle
+            store.read_only_error = ReadOnlyError(_MAY_START) if is_free else obstacle or ReadOnlyError()
         self.work_button.setVisible(is_free)
         self.update_button.setVisible(is_outdated and not is_free)
         self.take_over_button.setVisible(is_reading and can_take_over)
-        self._timer.start()
+        if is_followed:
+            self._timer.start()
