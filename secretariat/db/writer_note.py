@@ -12,7 +12,7 @@ import os
 import platform
 import time
 from contextlib import suppress
-from datetime import datetime
+from datetime import datetime, tzinfo
 from pathlib import Path
 
 from secretariat.core.encryption import KeyRequiredError, decrypt_bytes, encrypt_bytes
@@ -33,15 +33,22 @@ WRITE_PROTECTED_MESSAGE = N_(
 class FileInUseError(ReadOnlyError):
     """Raised when someone is working in the association on another computer."""
 
+    since: datetime | None = None
 
-def build_busy_error(name: str, since: datetime, now: datetime | None = None) -> FileInUseError:
-    """Say who is working and since when, in this computer's time zone, with the date unless it is today."""
-    since = since.astimezone()
+
+def build_busy_error(
+    name: str, since: datetime, now: datetime | None = None, zone: tzinfo | None = None
+) -> FileInUseError:
+    """Say who is working and since when, with the date unless it is today; ``zone`` defaults to the computer's."""
+    since = since.astimezone(zone)
     hour = format_time(since.time())
-    if since.date() == (now or datetime.now()).astimezone().date():
-        return FileInUseError(N_("{name} has been working in this file since {time}."), name=name, time=hour)
-    message = N_("{name} has been working in this file since {day} at {time}.")
-    return FileInUseError(message, name=name, day=format_day_month(since.date()), time=hour)
+    if since.date() == (now or datetime.now()).astimezone(zone).date():
+        error = FileInUseError(N_("{name} has been working in this file since {time}."), name=name, time=hour)
+    else:
+        message = N_("{name} has been working in this file since {day} at {time}.")
+        error = FileInUseError(message, name=name, day=format_day_month(since.date()), time=hour)
+    error.since = since
+    return error
 
 
 def get_note_file(file: Path) -> Path:

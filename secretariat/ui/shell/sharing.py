@@ -16,7 +16,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission, Role
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.shared_folder import CopyNotArrivedError, FolderUnreachableError, start_sharing
-from secretariat.db.writer_note import FileInUseError, find_other_writer
+from secretariat.db.writer_note import FileInUseError, build_busy_error, find_other_writer
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser
@@ -220,9 +220,13 @@ class ReadOnlyBanner(ResultStrip):
 
     def _get_obstacle(self) -> ReadOnlyError | None:
         shared = self._app.shared_folder
-        if shared is not None:
-            return shared.obstacle
-        return self._obstacle if self._follows_note else self._app.store.read_only_error
+        if shared is None and not self._follows_note:
+            return self._app.store.read_only_error
+        obstacle = self._obstacle if shared is None else shared.obstacle
+        if isinstance(obstacle, FileInUseError) and obstacle.since is not None:  # in the association's time zone
+            name, zone = str(obstacle.values["name"]), self._window.context.zone
+            return build_busy_error(name, obstacle.since, self._app.clock.now(), zone)
+        return obstacle
 
     def _on_refreshed(self) -> None:
         window, shared = self._window, self._app.shared_folder
