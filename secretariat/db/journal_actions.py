@@ -1,6 +1,6 @@
 """Read journal entries with the payments and numbered documents that they created, so that they can be typed again.
 
-Files of any schema are read without the models, and a missing table is skipped.
+Files of any schema are read, with the SQL that models give in ``__details__``; a missing table is skipped.
 """
 
 from __future__ import annotations
@@ -18,24 +18,10 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date, join_details
 from secretariat.db.change_journal import HistoryRow, unpack_row_values
 from secretariat.db.file_lineage_check import JournalEntryKey
+from secretariat.db.model_base import Record
 
 _ENTRIES = "SELECT id, at, seat, actor, kind, message, message_values FROM journal_entry ORDER BY id DESC"
 _CHANGES = "SELECT table_name, first_id, last_id, operation, after FROM journal_change WHERE entry_id = ?"
-# By table, the SQL for the fields of ``RecordDetail`` from ``kind`` to ``cheque_number``.
-_COLUMNS = {
-    "payment": "t.kind, t.number, coalesce(party.name, t.payer), t.amount, t.paid_on, t.description, t.method,"
-    " t.cheque_number",
-    "invoice": "'invoice', t.number, party.name, t.net + t.tax, t.issued_on",
-    "tax_receipt": "'tax_receipt', t.number, t.name, t.amount, t.issued_on",
-    "membership": "'member', t.number, party.name",
-}
-_NUMBER_LABELS = {
-    "payment": N_("Receipt {number}"),
-    "deposit": N_("Deposit slip {number}"),
-    "invoice": N_("Invoice {number}"),
-    "tax_receipt": N_("Tax receipt {number}"),
-    "member": N_("Member number {number}"),
-}
 _METHOD_LABELS = {
     "transfer": N_("Transfer"),
     "cheque": N_("Cheque"),
@@ -63,7 +49,11 @@ class RecordDetail:
     @property
     def title(self) -> str:
         """Return the kind and the number, such as « Facture F-2026-0012 »; empty without a number."""
-        return _(_NUMBER_LABELS.get(self.kind, _NUMBER_LABELS["payment"]), number=self.number) if self.number else ""
+        model = _list_detailed_models().get(self.table)
+        if not self.number or model is None:
+            return self.number or ""
+        model = next((subclass for subclass in model.__subclasses__() if subclass.__identity__ == self.kind), model)
+        return _(model.__number_label__, number=self.number)
 
     @property
     def description(self) -> str:
@@ -103,6 +93,10 @@ class JournalAction(HistoryRow):
         )
 
 
+def _list_detailed_models() -> dict[str, type[Record]]:
+    return {model.__tablename__: model for model in Record.__subclasses__() if model.__details__}
+
+
 def read_action_values(
     connection: sqlite3.Connection, *, until: Callable[[JournalEntryKey], bool], max_records: int = -1
 ) -> list[list[Any]]:
@@ -122,10 +116,11 @@ def read_action_values(
 
 def _read_entry_records(connection: sqlite3.Connection, entry_id: int, limit: int) -> list[RecordDetail]:
     records: list[RecordDetail] = []
+    models = _list_detailed_models()
     for table, first_id, last_id, operation, after in connection.execute(_CHANGES, (entry_id,)).fetchall():
         if 0 <= limit <= len(records):
             break
-        if table in _COLUMNS and (operation != "update" or "number" in unpack_row_values(after)):
+        if table in models and (operation != "update" or "number" in unpack_row_values(after)):
             records += _read_records(connection, table, "t.id BETWEEN ? AND ? LIMIT ?", (first_id, last_id, limit))
     return [record for record in dict.fromkeys(records) if record.number or record.cents]
 
@@ -138,8 +133,10 @@ def find_same_number(connection: sqlite3.Connection, record: RecordDetail) -> li
 def _read_records(
     connection: sqlite3.Connection, table: str, condition: str, parameters: tuple[object, ...]
 ) -> list[RecordDetail]:
+    if (model := _list_detailed_models().get(table)) is None:
+        return []
     query = (
-        f"SELECT coalesce((SELECT currency FROM association), 'EUR'), {_COLUMNS[table]} FROM {table} t"
+        f"SELECT coalesce((SELECT currency FROM association), 'EUR'), {model.__details__} FROM {table} t"
         f" LEFT JOIN party ON party.id = t.party_id WHERE {condition}"
     )
     with suppress(sqlite3.Error):  # an older schema lacks the table or a column

@@ -44,6 +44,10 @@ class Record(Base):
 
     __abstract__ = True
     __label__: ClassVar[str] = ""
+    # For a numbered record: SQL over ``t`` and its ``party`` for the fields of ``RecordDetail`` from ``kind`` on, and
+    # the message that names its number.
+    __details__: ClassVar[str] = ""
+    __number_label__: ClassVar[str] = ""
     __extra__: ClassVar[tuple[Any, ...]] = ()
     __identity__: ClassVar[str | None] = None
     __permission__: ClassVar[Permission | None] = None

@@ -185,6 +185,20 @@ def test_a_conflicted_copy_that_appears_is_kept_at_the_next_poll(file: Path) -> 
     app.close()
 
 
+def test_a_member_number_given_in_both_versions_is_named(file: Path, run: Run, tmp_path: Path) -> None:
+    other, members = Path(shutil.copy(file, tmp_path / "other.secretariat")), tmp_path / "new.csv"
+    for version, name in ((file, "Boulangerie"), (other, "Garage")):
+        members.write_text(f"Raison sociale\n{name}\n", encoding="utf-8")
+        run("--db", version, "members", "import", members)
+    keep_version(other, file)
+    (number,) = list_missing_actions(file)[0].duplicate_numbers
+    assert (number.lost.title, number.lost.name, number.current.name) == (
+        "Numéro d’adhérent 0002",
+        "Garage",
+        "Boulangerie",
+    )
+
+
 def test_an_acknowledged_action_is_not_reported_through_a_longer_version(file: Path) -> None:
     theirs = make_colleague_version(file, 1)
     keep_version(theirs, file)

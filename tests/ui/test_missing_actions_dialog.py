@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QGuiApplication
-from pytestqt.qtbot import QtBot
 
 from secretariat.db.kept_versions import list_other_versions
 from secretariat.ui.shell.main_window import MainWindow
@@ -87,7 +86,7 @@ def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_delet
 
 
 def test_a_window_whose_file_is_taken_over_can_only_look_until_the_other_has_closed(
-    window: MainWindow, file: Path, qtbot: QtBot
+    window: MainWindow, file: Path
 ) -> None:
     window.open_target(str(file))
     settle(window)
@@ -100,7 +99,8 @@ def test_a_window_whose_file_is_taken_over_can_only_look_until_the_other_has_clo
     with on_other_computer():
         paul.close()
     banner.refresh()
-    qtbot.waitUntil(banner.work_button.isVisible)
+    settle(window)
+    assert banner.work_button.isVisible()
     banner.work_button.click()
     assert find_shown(window, ReadOnlyBanner) == []
     assert not window.context.opened.store.is_read_only

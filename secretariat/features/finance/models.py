@@ -193,6 +193,8 @@ class Invoice(Record):
     __tablename__ = "invoice"
     __caused_by__ = (Membership, MembershipState)
     __label__ = N_("Invoices")
+    __details__ = "'', t.number, party.name, t.net + t.tax, t.issued_on"
+    __number_label__ = N_("Invoice {number}")
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("cancels_id"))
 
     number: Mapped[str]
@@ -221,6 +223,10 @@ class Transaction(Record):
 
     __tablename__ = "payment"
     __label__ = N_("Payments")
+    __details__ = (
+        "t.kind, t.number, coalesce(party.name, t.payer), t.amount, t.paid_on, t.description, t.method, t.cheque_number"
+    )
+    __number_label__ = N_("Receipt {number}")
     __extra__ = (UniqueConstraint("number"), UniqueConstraint("operation"))
     __identity__ = TransactionKind.OTHER
 
@@ -274,6 +280,7 @@ class DepositSlip(Transaction):
     """
 
     __identity__ = TransactionKind.DEPOSIT
+    __number_label__ = N_("Deposit slip {number}")
 
     cheque_count: Mapped[int] = mapped_column(nullable=True)
 

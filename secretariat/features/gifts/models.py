@@ -47,6 +47,8 @@ class TaxReceipt(Record):
 
     __tablename__ = "tax_receipt"
     __label__ = N_("Tax receipts")
+    __details__ = "'', t.number, t.name, t.amount, t.issued_on"
+    __number_label__ = N_("Tax receipt {number}")
     __extra__ = (UniqueConstraint("number"),)
 
     number: Mapped[str]

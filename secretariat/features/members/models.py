@@ -184,6 +184,8 @@ class Membership(Record):
 
     __tablename__ = "membership"
     __label__ = N_("Members")
+    __details__ = "'', t.number, party.name"
+    __number_label__ = N_("Member number {number}")
     __extra__ = (Index("ix_membership_number", "number"),)
 
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=STAYS_ON_MERGE)
