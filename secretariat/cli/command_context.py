@@ -85,7 +85,7 @@ class CommandContext:
             if self.user:
                 app.users.identify(self.user, remember=False)
             if not app.store.role.allows(Permission.ADMINISTRATION):
-                raise RoleError(app.store.role, app.store.administrators)
+                raise RoleError(app.store.role, app.store.list_allowed_users(Permission.ADMINISTRATION))
 
     def explain(self, error: SecretariatError) -> str:
         """Return an error's message, in the terms of the command line if it speaks of the window."""

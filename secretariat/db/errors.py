@@ -19,7 +19,7 @@ from secretariat.core.errors import (
     StaleRecordError,
     UserError,
 )
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.roles import Role
 
 
@@ -49,11 +49,14 @@ class ReadOnlyError(UserError):
 class RoleError(ReadOnlyError):
     """Raised when the user's role does not allow a change; the message names whom to ask."""
 
-    def __init__(self, role: Role, administrators: Sequence[str]) -> None:
+    def __init__(self, role: Role, names: Sequence[str]) -> None:
+        *others, last = names or [_("the person in charge of the file")]
         super().__init__(
             N_("Your role, “{role}”, does not allow this change: ask {name}."),
             role=_(role.label),
-            name=administrators[0] if administrators else _("the person in charge of the file"),
+            name=pgettext("ask someone", "{names} or {name}").format(names=", ".join(others), name=last)
+            if others
+            else last,
         )
 
 

@@ -89,7 +89,7 @@ class Store:
         self.read_only_error = ReadOnlyError() if read_only else None  # raised by every write; it gives the reason
         self.role = Role.FULL
         self.is_user_unknown = False  # the association has users, and this computer was not told which one is here
-        self.administrators: tuple[str, ...] = ()  # the users with the full role, whom a refusal names
+        self.user_roles: dict[str, Role] = {}  # by name, so that a refusal can say whom to ask
         self.changes = ChangeFeed()
         self.login_rights: LoginRights | None = None  # on a server, as they were at opening
         # Each inspects an action about to be committed and returns notices about its side effects.
@@ -241,17 +241,23 @@ class Store:
 
     def find_refusal(self, permission: Permission) -> str:
         """Return the translated reason why a change that needs ``permission`` is refused, or "" if it is allowed."""
-        return "" if self.can_write(permission) else str(self._build_refusal())
+        return "" if self.can_write(permission) else str(self._build_refusal(permission))
 
     def check_permission(self, permission: Permission) -> None:
         """Raise ``ReadOnlyError`` or ``RoleError`` unless allowed. Needed only for work outside :meth:`write`."""
         if not self.can_write(permission):
-            raise self._build_refusal()
+            raise self._build_refusal(permission)
 
-    def _build_refusal(self) -> ReadOnlyError:
+    def list_allowed_users(self, permission: Permission) -> list[str]:
+        """Return the names of the users who have a permission, those with the full role last."""
+        roles = self.user_roles
+        names = [name for name, role in roles.items() if role.allows(permission)]
+        return sorted(names, key=lambda name: roles[name] is Role.FULL)
+
+    def _build_refusal(self, permission: Permission) -> ReadOnlyError:
         if self.read_only_error is None and self.is_user_unknown:
             return UnknownUserError()
-        return self.read_only_error or RoleError(self.role, self.administrators)
+        return self.read_only_error or RoleError(self.role, self.list_allowed_users(permission))
 
     @property
     def is_server(self) -> bool:

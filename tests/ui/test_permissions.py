@@ -49,8 +49,6 @@ GROUPS = {
 }
 GROUPS["others"] = tuple(name for name in SCREENS if not any(name in names for names in GROUPS.values()))
 OWN_GROUPS = {Role.MONEY: ("dues", "accounts", "funding"), Role.SECRETARIAT: ("events", "meetings", "minutes")}
-OF_THE_OTHER_ROLE = ("Joindre à l’AG",)
-"""Starts of the labels of the controls on a role's own screens that belong to the other role."""
 HARMLESS = (
     "Extrait certifié",
     "Cartes de membre",
@@ -252,8 +250,7 @@ def test_a_role_keeps_its_own_buttons_and_is_told_about_the_others(opened: MainW
                 needed, label = button.property("permission"), get_label(button)
                 if bool(button.property("refusal")) != bool(needed and not role.allows(Permission(needed))):
                     faults.append(f"{name}: {label} does not follow the role")
-                is_own = group in OWN_GROUPS.get(role, ()) and not label.startswith(OF_THE_OTHER_ROLE)
-                if is_own and button.property("refusal"):
+                if group in OWN_GROUPS.get(role, ()) and button.property("refusal"):
                     faults.append(f"{name}: {label} is refused on the role's own screen")
             for dialog in opened.findChildren(QDialog):
                 dialog.reject()

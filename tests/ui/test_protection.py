@@ -25,6 +25,7 @@ from secretariat.db.backup_mirror import set_backup_mirror, sync_backup_mirror
 from secretariat.db.errors import ReadOnlyError
 from secretariat.features.association.models import Association
 from secretariat.features.members.models import Party
+from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.protection import NewKeyDialog, ProtectionDialog
 from secretariat.ui.shell.sharing import SharingDialog, share_through
@@ -156,7 +157,7 @@ def test_no_file_holds_a_name_address_or_iban_after_encryption(
 
 
 def test_nothing_is_stored_or_encrypted_until_the_sheet_is_typed_back(
-    opened: MainWindow, home: Path, qtbot: QtBot
+    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     opened.show_protection()
     dialog = find_dialog(opened, NewKeyDialog)
@@ -168,7 +169,7 @@ def test_nothing_is_stored_or_encrypted_until_the_sheet_is_typed_back(
     dialog.remember_box.setChecked(False)
     fill(dialog, qtbot)
     text = dialog.key_label.text()
-    opened.context.ask_save = lambda *_arguments: home / "fiche.pdf"
+    monkeypatch.setattr(file_chooser, "choose_path", lambda *_arguments: (str(home / "fiche"), ""))
     dialog.save_button.click()
     settle(opened)
     with pypdfium2.PdfDocument(home / "fiche.pdf") as sheet:
@@ -196,6 +197,8 @@ def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgot
         fill(dialog, qtbot, password=OTHER_PASSWORD)
         assert "n’est pas le bon" in dialog.problem.text()
         dialog.forgotten_button.click()
+        fill(dialog, qtbot, key="mon mot de passe")
+        assert "n’est pas le mot de passe" in dialog.problem.text()
         fill(dialog, qtbot, key=key.text[:-2])
         assert "faute de frappe" in dialog.problem.text()
         fill(dialog, qtbot, key=EncryptionKey.generate().text)
@@ -365,3 +368,39 @@ def test_a_command_asks_for_the_password_on_a_terminal_only(
         monkeypatch.setattr(sys.stdin, "isatty", lambda is_terminal=is_terminal: is_terminal)
         monkeypatch.setattr(getpass, "getpass", lambda _prompt, password=password: password)
         assert run("--db", file, "members", "list").code == code
+
+
+@pytest.mark.usefixtures("unlocking")
+def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
+    opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shared, starts, notices = home / "shared", [], []
+    (shared / "papers").mkdir(parents=True)
+    answers = [str(shared / "papers" / "fiche.pdf"), ""]
+
+    def choose(_parent: object, _title: str, start: str, *_others: object) -> tuple[str, str]:
+        starts.append(Path(start))
+        return answers.pop(0), ""
+
+    monkeypatch.setattr(SharingDialog, "exec", lambda _dialog: 1)
+    monkeypatch.setattr(file_chooser, "choose_path", choose)
+    monkeypatch.setattr("secretariat.ui.shell.protection.documents_folder", lambda: shared / "papers")
+    share_through(opened, shared)
+    settle(opened)
+    opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
+    opened.show_protection()
+    dialog = find_dialog(opened, NewKeyDialog)
+    fill(dialog, qtbot, password=PASSWORD, again=PASSWORD)
+    text = dialog.key_label.text()
+    dialog.save_button.click()
+    settle(opened)
+    assert "ailleurs" in dialog.problem.text()
+    dialog.save_button.click()  # cancelled
+    assert not list(shared.rglob("*.pdf"))
+    assert [start.is_relative_to(shared) for start in starts] == [False, False]
+    fill(dialog, qtbot)
+    assert list(dialog.form.fields) == ["key"]
+    fill(dialog, qtbot, key=text)
+    settle(opened)
+    assert any("Donnez la fiche aux autres" in notice for notice in notices)
+    close(opened, qtbot)

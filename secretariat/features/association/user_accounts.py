@@ -12,7 +12,7 @@ from secretariat.core.credentials import save_password
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator, copy_fields
 from secretariat.core.i18n import N_
-from secretariat.core.roles import Role
+from secretariat.core.roles import Permission, Role
 from secretariat.core.text_normalization import normalize
 from secretariat.core.workstation_settings import Settings
 from secretariat.db import server_logins
@@ -134,7 +134,7 @@ class UserAccountsService(BaseService):
 
     def find_administrator(self) -> str:
         """Return the name of a user with the full role, whom the others can ask."""
-        return next(iter(self._store.administrators), "")
+        return next(iter(self._store.list_allowed_users(Permission.ADMINISTRATION)), "")
 
     def save(self, command: SaveUserAccount) -> int:
         """Add or change a user and return the id. Raises ``ValidationError`` if the name or the login is taken."""
@@ -190,7 +190,7 @@ class UserAccountsService(BaseService):
         if self.current is None:
             self._own_names = (store.actor, store.person)
         self.users, self.current = users, user
-        store.administrators = tuple(user.name for user in users if user.role is Role.FULL)
+        store.user_roles = {user.name: user.role for user in users}
         store.is_user_unknown = self.must_ask
         store.actor, store.person = (user.name, user.name) if user else self._own_names
         # Only the owner of the tables can give access, so leaving her out of the list must not lock everybody out.

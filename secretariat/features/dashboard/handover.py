@@ -1,9 +1,10 @@
-"""Prepare a copy of the association and a one-page note for the user's successor."""
+"""Prepare a one-page note for the user's successor and, unless the association is shared, a copy of it."""
 
 from __future__ import annotations
 
 import shutil
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from datetime import date
 from io import BytesIO
 from pathlib import Path
@@ -11,12 +12,13 @@ from typing import TYPE_CHECKING
 from urllib.parse import unquote, urlsplit
 
 from secretariat.core.atomic_write import write_atomically
-from secretariat.core.errors import UserError
+from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.file_names import ASSOCIATION_SUFFIX, ensure_folder, find_unused_path, safe_file_name
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_money, format_short_date, join_details
-from secretariat.core.progress import Progress
+from secretariat.core.roles import Role
 from secretariat.features.association.queries import load_currency
+from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.committees.queries import load_mandate_rows
 from secretariat.features.committees.queries.officers_and_declarations import load_officers
 from secretariat.features.committees.rules import GOVERNING_KINDS, MandateFunction
@@ -38,38 +40,58 @@ _MAX_LINES = 8  # of one subject
 _MAX_LINE_LENGTH = 105
 
 
-def prepare_handover(app: Application, parent: Path, message: str, progress: Progress | None = None) -> Path:
-    """Write a verified copy and the note to a new folder in ``parent``, and return the note's path.
+def is_shared(app: Application) -> bool:
+    return app.store.is_server or app.shared_folder is not None
 
+
+def prepare_handover(app: Application, parent: Path, message: str, successor: str = "") -> Path:
+    """Write the note and a verified copy to a new folder in ``parent``, and return the note's path.
+
+    A shared association gets no copy, since work done in it would reach nobody. ``successor`` gets the full role.
     Raises ``UserError`` if ``message`` is too long for the page. After any error, the folder is removed.
     """
-    detail, store = app.association.detail(), app.store
+    detail = app.association.detail()
     file_name = safe_file_name(f"{detail.short_name or detail.name}{ASSOCIATION_SUFFIX}")
-    content = _render_note(app, file_name, message)
+    content = _render_note(app, file_name, message, successor)
     folder = ensure_folder(find_unused_path(parent / _("Handover {date}", date=app.today.isoformat())))
     note = (folder / _("Read me first")).with_suffix(".pdf")
+    has_changed_users = False
     try:
-        if store.is_server:
-            from secretariat.db.table_copy import copy_tables
-
-            copy_tables(store.target, str(folder / file_name), progress)
-        else:
-            app.copy_to(folder / file_name)
         with write_atomically(note) as partial:
             partial.write_bytes(content)
+        has_changed_users = bool(successor) and _give_full_role(app, successor)
+        if not is_shared(app):
+            app.copy_to(folder / file_name)
     except BaseException:
         shutil.rmtree(folder, ignore_errors=True)
+        if has_changed_users:
+            with suppress(SecretariatError):
+                app.undo()
         raise
     return note
 
 
-def _render_note(app: Application, file_name: str, message: str) -> bytes:
+def _give_full_role(app: Application, name: str) -> bool:
+    """Add or promote a user, and return whether anything changed."""
+    try:
+        user = app.users.find(name)
+    except UserError:
+        app.users.save(SaveUserAccount(name=name, role=Role.FULL))
+        return True
+    if user.role is Role.FULL:
+        return False
+    app.users.save(SaveUserAccount(id=user.id, version=user.version, name=user.name, role=Role.FULL, login=user.login))
+    return True
+
+
+def _render_note(app: Application, file_name: str, message: str, successor: str) -> bytes:
     """Return the note as a PDF, with lists shortened until it fits on one page."""
     today, letterhead = app.today, app.association.letterhead()
     prepared = join_details(format_date(today), app.store.person)
+    steps = _number(_iter_opening_steps(app, file_name, successor))
     instructions = (
         SummarySection(title=_("A word for you"), prose=(message.strip(),) if message.strip() else ()),
-        SummarySection(title=_("To get started"), prose=("\n".join(_number(_iter_opening_steps(app, file_name))),)),
+        SummarySection(title=_("To get started"), prose=("\n".join(steps),)),
     )
     left_behind = SummarySection(title=_("Not included in the file"), texts=tuple(_iter_left_behind(app)))
     subjects = [(title, lines) for title, lines in _iter_subjects(app, today) if lines]
@@ -99,7 +121,7 @@ def _shorten(lines: Sequence[str], count: int) -> str:
     return "\n".join(kept)
 
 
-def _iter_opening_steps(app: Application, file_name: str) -> Iterator[str]:
+def _iter_opening_steps(app: Application, file_name: str, successor: str) -> Iterator[str]:
     store = app.store
     yield _("Install Secrétariat on your computer.")
     if store.is_server:
@@ -119,11 +141,14 @@ def _iter_opening_steps(app: Application, file_name: str) -> Iterator[str]:
         )
     else:
         yield _("Copy “{name}” to your Documents folder, then open it there with File › Open.", name=file_name)
-    if store.is_server or app.shared_folder is not None:
-        yield _("Do not work in the enclosed copy, “{name}”: the others would not see your changes.", name=file_name)
     if store.key is not None:
         yield _("The file is protected. Type the key of the recovery sheet, which must be handed to you separately.")
+    if successor:
+        yield _("When asked “Who are you?”, choose “{name}”. You have the role “Everything”.", name=successor)
+    if store.key is not None:
         yield _("Then make a new key with File › Protect with a password, and keep the new sheet safe.")
+    if is_shared(app):
+        yield _("No file comes with this note: everybody works in the same shared association.")
 
 
 def _iter_left_behind(app: Application) -> Iterator[str]:

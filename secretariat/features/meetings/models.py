@@ -7,6 +7,7 @@ from sqlalchemy import ForeignKey, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
+from secretariat.core.roles import Permission
 from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, Record
 from secretariat.features.association.rules import MeetingKind
@@ -83,6 +84,7 @@ class MeetingDocument(Record):
     """Store a document announced with the meeting, attached or still expected."""
 
     __tablename__ = "meeting_document"
+    __permission__ = Permission.COMMON  # the treasurer brings the financial report
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
     position: Mapped[int] = mapped_column(default=0)

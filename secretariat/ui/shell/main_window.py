@@ -70,7 +70,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._settings_dialog: SettingsDialog | None = None
         self._undo_job: Job | None = None  # an undo or a redo under way
         self._day: date | None = None
-        self._shown_role = Role.FULL  # the one for which the pages were built
+        self._shown_user = ("", Role.FULL)  # the one for which the pages were built
         self._is_built = False
         self._is_closing = False
         self._is_alt_alone = False
@@ -194,7 +194,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self.settings.save()
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
-        self._shown_role = app.store.role
+        self._shown_user = _get_user(app)
         restrict(Permission.COMMON, self.header.undo)
         self.show_actor()
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
@@ -674,10 +674,10 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             ask_who_is_working(self)
 
     def follow_user(self) -> None:
-        """Show the present user, and rebuild the pages if the role has changed."""
+        """Show the present user, and rebuild the pages if the user or the role has changed."""
         self.show_actor()
-        if (app := self.context.app) is not None and app.store.role is not self._shown_role:
-            self._shown_role = app.store.role
+        if (app := self.context.app) is not None and _get_user(app) != self._shown_user:
+            self._shown_user = _get_user(app)
             restrict(Permission.COMMON, self.header.undo)
             self._use_features(self.context.features)
             self._start_workers()
@@ -794,3 +794,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def dropEvent(self, event: QDropEvent) -> None:
         self.opening.open_or_import(Path(event.mimeData().urls()[0].toLocalFile()))
+
+
+def _get_user(app: Application) -> tuple[str, Role]:
+    return (app.users.current.name if app.users.current else "", app.store.role)

@@ -8,17 +8,20 @@ from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QLineEdit
+from PySide6.QtWidgets import QFileDialog, QLineEdit
 
 from secretariat.core import key_storage
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.encryption import EncryptionKey, KeyRequiredError, normalize_key_text
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.file_names import find_unused_path
+from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.logging_setup import clear_logs
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.tempfiles import ensure_private_temp_folder
+from secretariat.core.unsafe_locations import detect_location_risk
+from secretariat.core.user_dirs import documents_folder
 from secretariat.db.backup import list_backups
 from secretariat.db.file_encryption import change_file_key, list_outdated_copies, reencrypt_copies
 from secretariat.db.file_lineage_check import read_association_identity
@@ -26,8 +29,9 @@ from secretariat.db.kept_versions import list_conflicted_copies
 from secretariat.db.raw_sqlite import read_file_key
 from secretariat.db.shared_folder import get_notes_folder
 from secretariat.ui.actions import act
+from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.form_drafts import FormDrafts, drafts_file
-from secretariat.ui.shell.unlock import KeyStepsDialog
+from secretariat.ui.shell.unlock import NOT_THE_PASSWORD, KeyStepsDialog
 from secretariat.ui.widgets.basic_controls import button, divider_line, label
 
 
@@ -59,8 +63,8 @@ class NewKeyDialog(KeyStepsDialog):
         self.set_subtitle(_("Step {number} of 3", number=1))
         if self._former_key is None:
             purpose = _(
-                "The file and its backups will be encrypted. Someone who finds your computer or your USB stick will"
-                " not be able to read them."
+                "The file and its backups will be unreadable without a password, even to someone who finds your"
+                " computer or your USB stick."
             )
         else:
             purpose = _(
@@ -117,11 +121,23 @@ class NewKeyDialog(KeyStepsDialog):
         send_to_printer(self.context, self, self._sheet, 1, on_done=self._on_sheet_issued)
 
     def _save_sheet(self) -> None:
-        name = _("Recovery sheet") + ".pdf"
-        target = self.context.ask_save(self, _("Save as"), name, [(_("PDF document"), "*.pdf")])
+        # Not ``ask_save``, which starts in the last folder used: often the shared one.
+        app, folder = self.context.opened, file_chooser.find_start_folder(documents_folder())
+        start = (Path.home() if _is_shared_place(app, folder) else folder) / (_("Recovery sheet") + ".pdf")
+        file_types = [(_("PDF document"), "*.pdf")]
+        chosen, _kind = file_chooser.choose_path(
+            self, _("Save as"), str(start), file_types, QFileDialog.FileMode.AnyFile
+        )
+        if not chosen:
+            return
+        target = Path(chosen) if chosen.lower().endswith(".pdf") else find_unused_path(Path(f"{chosen}.pdf"))
+        self.problem.hide()
 
         def work() -> None:
-            assert target is not None
+            if _is_shared_place(app, target.parent):
+                raise UserError(
+                    N_("Anyone who opens this folder would have both the file and its key. Save the sheet elsewhere.")
+                )
             with write_atomically(target) as file:
                 file.write_bytes(self._sheet)
 
@@ -129,8 +145,7 @@ class NewKeyDialog(KeyStepsDialog):
             self._on_sheet_issued()
             self.context.notify(_("Sheet saved. Delete this PDF once it is printed."), written=target)
 
-        if target is not None:
-            self.run_job(work, on_saved)
+        self.run_job(work, on_saved)
 
     def _on_sheet_issued(self) -> None:
         self._is_copied_by_hand = False
@@ -152,7 +167,8 @@ class NewKeyDialog(KeyStepsDialog):
     def _add_key_part(self, name: str, text: str, expected: str, *, span: int) -> None:
         def check(typed: str) -> tuple[str, str] | None:
             is_same = normalize_key_text(typed) == normalize_key_text(expected)
-            return None if is_same else ("error", _("This is not what the sheet says."))
+            problem = _(NOT_THE_PASSWORD) if typed == self._password else _("This is not what the sheet says.")
+            return None if is_same else ("error", problem)
 
         self.form.add(name, text, QLineEdit(), span, check=check, missing=_("Copy this from the sheet."))
 
@@ -167,9 +183,22 @@ class NewKeyDialog(KeyStepsDialog):
     def _encrypt(self) -> None:
         self.accept()
         message = _("The key is changed.") if self._former_key else _("The association is protected.")
+        if self.context.opened.shared_folder is not None:
+            message += " " + _(
+                "Give the sheet to the others: they will type its key once. The copy on their computer stays as it is"
+                " until they next open it."
+            )
         if self._is_remembered and not key_storage.is_key_remembered(self._key.identifier):
             message += " " + _("This computer could not remember the password: it will be asked for at each opening.")
         _change_key(self._window, self._key, message)
+
+
+def _is_shared_place(app: Any, folder: Path) -> bool:
+    """Return whether a folder is within the shared one, or within the file's own if that is on a cloud or network."""
+    files = [app.store.file] if detect_location_risk(app.store.file) else []
+    if app.shared_folder is not None:
+        files.append(app.shared_folder.shared_file)
+    return any(folder.resolve().is_relative_to(file.parent.resolve()) for file in files)
 
 
 class ProtectionDialog(KeyStepsDialog):

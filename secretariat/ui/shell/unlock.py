@@ -10,7 +10,7 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
 from secretariat.core import key_storage
-from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key, has_keys
+from secretariat.core.encryption import EncryptionKey, KeyRequiredError, find_key, has_keys, normalize_key_text
 from secretariat.core.errors import SecretariatError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -22,6 +22,8 @@ from secretariat.ui.widgets.basic_controls import button, label, row, wrap_layou
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _WIDTH = 600
+_MIN_KEY_SYMBOLS = 21  # of 28: anything shorter is not a mistyped key
+NOT_THE_PASSWORD = N_("The key is not the password. It is on the recovery sheet, in 7 groups of 4 characters.")
 
 
 class KeyStepsDialog(ModalDialog):
@@ -101,9 +103,10 @@ class KeyStepsDialog(ModalDialog):
     def add_remember_box(self, is_checked: bool = False) -> None:
         """Add ``remember_box``, by which the user asks for the key to be kept in the system keyring."""
         self.remember_box = QCheckBox(_("Do not ask for the password on this computer"))
-        self.remember_box.setToolTip(_("Anyone who can use your account on this computer will see the data."))
         self.remember_box.setChecked(is_checked)
         self.form.add_widget(self.remember_box)
+        risk = _("If you tick this box and the computer is stolen, only your account’s password protects the data.")
+        self.form.add_widget(label(risk, "muted", wrap=True))
 
     def submit(self) -> None:
         """Check the fields, then go on with the step."""
@@ -194,12 +197,17 @@ class UnlockDialog(KeyStepsDialog):
         self.begin_step(f"{reason} {advice}")
         edit = QLineEdit()
         edit.setPlaceholderText("XXXX-XXXX-XXXX-XXXX-XXXX-XXXX-XXXX")
-        self.form.add("key", _("Key of the recovery sheet"), edit, missing=_("Type the key."))
+        self.form.add(
+            "key", _("Key of the recovery sheet"), edit, missing=_("Type the key."), help=_("This is not the password.")
+        )
         self.show_step(_("Continue"), self._check_sheet)
 
     def _check_sheet(self) -> None:
+        typed = self.form.value("key")
         try:
-            key = EncryptionKey.parse(self.form.value("key"))
+            if len(normalize_key_text(typed)) < _MIN_KEY_SYMBOLS:
+                raise UserError(NOT_THE_PASSWORD)
+            key = EncryptionKey.parse(typed)
             if not key_storage.opens_key(key, self._identifier):
                 raise UserError(N_("This key does not open this file. Look for a newer or an older recovery sheet."))
         except UserError as error:

@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.bootstrap import new_association, open_association
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.roles import Role
+from secretariat.core.roles import Permission, Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.errors import RoleError, UnknownUserError
 from secretariat.features.association.user_accounts import SaveUserAccount
@@ -149,3 +149,9 @@ def test_commands_use_the_remembered_person_or_the_option(run: Run, tmp_path: Pa
     users = json.loads(run("--db", file, "users", "list", "--json").out)
     assert [(user["name"], user["role"]) for user in users if user["is_you"]] == [("Paul", "secretariat")]
     assert "Secrétariat" in run("restore", backup, file).err
+
+
+def test_refusal_names_those_who_may_with_the_specific_role_first(marie: Application) -> None:
+    marie.store.role = Role.SECRETARIAT
+    assert marie.store.find_refusal(Permission.MONEY).endswith("demandez à Paul ou à Marie.")
+    assert marie.store.find_refusal(Permission.ADMINISTRATION).endswith("demandez à Marie.")

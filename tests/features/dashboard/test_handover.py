@@ -11,10 +11,14 @@ from secretariat.application import Application
 from secretariat.bootstrap import open_association
 from secretariat.core.encryption import EncryptionKey, register_key
 from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.roles import Role
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.file_encryption import change_file_key
+from secretariat.db.shared_folder import start_sharing
 from secretariat.db.store import Store
+from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.dashboard.handover import prepare_handover
+from tests.helpers import shared_association
 from tests.helpers.club import create_club
 from tests.helpers.families import add_person
 from tests.helpers.pdf.pdf_samples import texts
@@ -39,11 +43,14 @@ def test_handover_holds_a_complete_copy_and_only_entered_facts(app: Application,
     text = read_note(note)
     for fact in ("La clé du local est chez Paul.", "Saison 2026-2027 1 adhérent", "40,00 € de cotisations"):
         assert fact in text
-    assert ("Ne travaillez pas dans la copie" in text) == app.store.is_server
-    assert not any(absent in text for absent in ("Procès-verbaux", "Prochaines réunions", "feuille de"))
-    (file,) = note.parent.glob("*.secretariat")
-    with closing(Application(Store.open(file))) as copy:
-        assert copy.history() == app.history()
+    assert ("Aucun fichier" in text) == app.store.is_server
+    assert not any(absent in text for absent in ("Procès-verbaux", "Prochaines réunions", "fiche de secours"))
+    if app.store.is_server:
+        assert list(note.parent.iterdir()) == [note]
+    else:
+        (file,) = note.parent.glob("*.secretariat")
+        with closing(Application(Store.open(file))) as copy:
+            assert copy.history() == app.history()
     assert prepare_handover(app, stick, "").parent != note.parent
 
 
@@ -75,7 +82,30 @@ def test_failed_copy_leaves_no_folder(app: Application, stick: Path, monkeypatch
         raise InfrastructureError("full")
 
     create_club(app)
+    app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY, own_name="Marie"))
     monkeypatch.setattr(app, "copy_to", fail)
     with pytest.raises(InfrastructureError):
-        prepare_handover(app, stick, "")
+        prepare_handover(app, stick, "", "Jeanne")
+    assert [user.name for user in app.users.list_users()] == ["Marie", "Paul"]
     assert list(stick.iterdir()) == []
+
+
+@pytest.mark.parametrize("successor", ["Jeanne Roux", "Paul"])
+def test_successor_has_the_full_role_in_the_copy(app: Application, stick: Path, successor: str) -> None:
+    create_club(app)
+    app.users.save(SaveUserAccount(name="Paul", role=Role.MONEY, own_name="Marie"))
+    note = prepare_handover(app, stick, "", successor)
+    assert f"choisissez « {successor} »" in read_note(note)
+    (file,) = note.parent.glob("*.secretariat")
+    with closing(Application(Store.open(file))) as copy:
+        assert copy.users.find(successor).role is Role.FULL
+
+
+def test_association_shared_through_a_folder_gives_only_the_note(tmp_path: Path, stick: Path) -> None:
+    settings = Settings(actor="Marie")
+    (tmp_path / "bureau").mkdir()
+    link = start_sharing(shared_association.create_club(tmp_path / "club.secretariat", settings), tmp_path / "bureau")
+    with closing(open_association(link.local_file, settings)) as app:
+        note = prepare_handover(app, stick, "")
+    assert list(note.parent.iterdir()) == [note]
+    assert "« bureau »" in read_note(note)

@@ -34,6 +34,8 @@ _PERFORMERS = {
     "mail/": BOTH,
     "mail/service/send_attempts:": AUTOMATIC,
     "meetings/": SECRETARY,
+    "meetings/service/agenda_and_documents:remove_document": BOTH,
+    "meetings/service/agenda_and_documents:save_document": BOTH,
     "meetings/service/convocations:complete_sender": BOTH,
     "members/": BOTH,
     "members/service/categories_fields_and_lists:remove_college": SECRETARY,
@@ -48,7 +50,6 @@ _PERFORMERS = {
     "projects/": SECRETARY,
     "related_members/": SECRETARY,
     "reports/": BOTH,
-    "reports/service:attach_to_assembly": SECRETARY,
     "tasks/": BOTH,
     "volunteering/": BOTH,
 }

@@ -310,7 +310,7 @@ class FinancialReportPage(Page):
             basis = AccountingBasis.ACCRUAL if is_cash else AccountingBasis.CASH
             act(self.context, lambda _progress: service.set_basis(basis), owner=self)
 
-    @needs(Permission.SECRETARIAT)
+    @needs(Permission.COMMON)
     def attach_to_assembly(self) -> None:
         """Add the PDF to the documents of the coming assembly; once it is there, open that assembly."""
         if self.detail is None or (assembly := self.detail.assembly) is None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
 
 from PySide6.QtCore import QSize
@@ -9,7 +10,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
-from secretariat.features.dashboard.handover import prepare_handover
+from secretariat.core.roles import Permission
+from secretariat.features.dashboard.handover import is_shared, prepare_handover
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
@@ -24,25 +26,45 @@ class HandoverDialog(ModalDialog):
     """Say what a handover is and what the user must do herself, and write its folder."""
 
     def __init__(self, window: QWidget, context: UiContext) -> None:
-        super().__init__(window, _("Hand over"), size=QSize(640, 460))
+        super().__init__(window, _("Hand over"), size=QSize(640, 520 if context.opened.users.users else 460))
         self._window, self._context = window, context
         app = context.opened
-        self._is_shared = app.store.is_server or app.shared_folder is not None
-        summary = _(
-            "Your successor gets a copy of the file and a one-page note: how to open it, the officers, the amounts"
-            " owed and what remains to be done."
-        )
+        self._is_shared = is_shared(app)
+        if self._is_shared:
+            summary = _(
+                "Your successor gets a one-page note: how to open the shared association, the officers, the amounts"
+                " owed and what remains to be done."
+            )
+        else:
+            summary = _(
+                "Your successor gets a copy of the file and a one-page note: how to open it, the officers, the amounts"
+                " owed and what remains to be done."
+            )
         self.form = RecordForm(context, "handover", None)
+        self._successor: Callable[[], str] = lambda: ""
+        advice = []
+        if app.users.users and not app.store.role.allows(Permission.ADMINISTRATION):
+            advice.append(
+                _("First ask {name} to add your successor to the users.", name=app.users.find_administrator())
+            )
+        elif app.users.users and (app.store.is_server or app.store.is_read_only):
+            advice.append(_("First add your successor in Settings › Users."))
+        elif app.users.users:
+            self._successor = self.form.add_text(
+                "successor",
+                _("Your successor’s name"),
+                "",
+                required=True,
+                suggestions=(user.name for user in app.users.users),
+                help=_("This person will be a user with the role “Everything”."),
+            )
         self._message = self.form.add_paragraphs("message", _("A word for your successor (optional)"), "", height=110)
         self.form.finish()
         self.form.submitted.connect(self.submit)
-        advice = []
-        if app.store.administrators:
-            advice.append(_("First add your successor in Settings › Users."))
         if app.store.key is not None:
-            advice.append(_("The copy stays protected, but not the note. Hand over the recovery sheet separately."))
+            advice.append(_("The password does not protect the note. Hand over the recovery sheet separately."))
         warning = (
-            _("Give your successor access to the shared association. The copy is only an archive.")
+            _("Give your successor access to the shared association. No copy of the file is made.")
             if self._is_shared
             else _("Afterwards, stop working in your own file: your successor would not get your changes.")
         )
@@ -55,20 +77,22 @@ class HandoverDialog(ModalDialog):
             _("Choose a stick or a folder…"), "primary", icon="folder", on=self.submit, is_default=True
         )
         self.enable_draft(context.drafts, self.form.draft_name, self.form)
-        self.form.focus("message")
+        self.form.focus(next(iter(self.form.fields)))
 
     def submit(self) -> None:
         """Ask for the destination and write the copy and the note. The dialog stays open if that fails."""
-        if not self.submit_button.isEnabled() or (parent := ask_folder(self, _("Where to put the folder"))) is None:
+        if not self.submit_button.isEnabled() or not self.form.validate_all():
             return
-        app, message = self._context.opened, self._message()
+        if (parent := ask_folder(self, _("Where to put the folder"))) is None:
+            return
+        app, message, successor = self._context.opened, self._message(), self._successor().strip()
         self.submit_button.setEnabled(False)
         job = act(
             self._context,
-            lambda progress: prepare_handover(app, parent, message, progress),
+            lambda _progress: prepare_handover(app, parent, message, successor),
             on_done=self._finish,
             on_refused=self._show_error,
-            title=_("Copying"),
+            title=_("Hand over"),
             owner=self,
         )
         job.ended.connect(self._enable_submit)

@@ -119,7 +119,9 @@ class HomePage(Page):
         self.payment_button = button(
             _("Payment received"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
         )
-        self.event_button = button(_("Event"), icon="calendar", on=lambda: go(NewEventRoute()), needs=Permission.COMMON)
+        self.event_button = button(
+            _("Event"), icon="calendar", on=lambda: go(NewEventRoute()), needs=NewEventRoute.permission
+        )
         self.member_button = button(_("New member"), "primary", icon="plus", on=self.new_record)
         return self.payment_button, self.event_button, self.member_button
 
@@ -250,6 +252,8 @@ class HomePage(Page):
 
     def _show_greeting(self, today: date) -> None:
         actor = getattr(self.context.settings, "actor", "")
+        if (app := self.context.app) is not None and app.users.users:
+            actor = app.users.current.name if app.users.current else ""
         first = actor.split()[0] if actor.split() else ""
         hello = _("Good day, {name}", name=first) if first else _("Good day")
         week = _("week {number}", number=today.isocalendar().week)

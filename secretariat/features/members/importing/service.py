@@ -183,7 +183,7 @@ class MemberImportService:
     def _add_role_notes(self, report: ImportReport) -> ImportReport:
         if self.may_record_payments:
             return report
-        name, notes = next(iter(self._store.administrators), ""), []
+        name, notes = next(iter(self._store.list_allowed_users(Permission.ADMINISTRATION)), ""), []
         if report.rate_questions:
             notes.append(
                 _("Your role cannot create a rate. Choose an existing one, or ask {name} to create it.", name=name)

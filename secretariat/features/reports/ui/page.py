@@ -87,7 +87,7 @@ class ReportHeaderBar(Panel):
             "primary",
             icon="link",
             tip=_("Attaches the PDF to the assembly and freezes the report"),
-            needs=Permission.SECRETARIAT,
+            needs=Permission.COMMON,
         )
         titles = column(None, row(self.title, self.years, self.pill, None, spacing=6), self.subtitle, None, spacing=0)
         bar = wrap_layout(
@@ -420,7 +420,7 @@ class ReportPage(Page):
         if self.detail is not None and self._confirm_freeze(report := self.detail.report, _("Freeze the report")):
             self._run(partial(self.context.opened.reports.freeze, report.year, compared_year=report.compared_year))
 
-    @needs(Permission.SECRETARIAT)
+    @needs(Permission.COMMON)
     def attach_to_assembly(self) -> None:
         """Freeze the report and add its PDF to the documents of the general assembly."""
         if self.detail is None or (assembly := find_assembly_to_attach(self.detail)) is None:

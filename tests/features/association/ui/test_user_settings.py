@@ -51,3 +51,25 @@ def test_unknown_computer_reads_until_its_user_is_chosen(window: MainWindow, hom
     assert (store.role, store.actor) == (Role.MONEY, "Camille Morel")
     assert window.current_page().payment_button.isEnabled()
     assert "Camille Morel" in window.header.last_control.toolTip()
+
+
+def test_home_follows_the_user_and_lowering_ones_own_role_is_confirmed(window: MainWindow, home: Path) -> None:
+    open_club(window, home, has_users=False)
+    app = window.context.opened
+    app.users.save(SaveUserAccount(name="Jeanne Roux", role=Role.FULL))
+    settle(window)
+    app.users.identify("Jeanne Roux")
+    window.follow_user()
+    settle(window)
+    assert window.current_page().header.title.text() == "Bonjour Jeanne"
+    window.go_to(UsersRoute())
+    settle(window)
+    card = find_settings(window).section("users").list.cards[1]
+    card.form.set_values({"role": Role.MONEY})
+    for answer, role in ((False, Role.FULL), (True, Role.MONEY)):
+        window.context.ask = lambda *_question, answer=answer, **_options: answer
+        card.save()
+        settle(window)
+        assert app.store.role is role
+    assert not window.current_page().event_button.isEnabled()
+    find_settings(window).accept()

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
+from secretariat.core.roles import Role
 from secretariat.db.store import Store
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.bookkeeping.ui.financial_report_page import FinancialReportPage
@@ -79,6 +80,7 @@ def test_the_report_of_a_year_that_the_assembly_does_not_approve_is_attached_onl
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=20))
     )
     year = app.reports.reporting_year(meeting_id)
+    app.store.role = Role.MONEY
     page.show_year(year + 1)
     settle(window)
     for answer in (False, True):

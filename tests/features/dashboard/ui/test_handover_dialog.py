@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from secretariat.core.roles import Role
+from secretariat.features.association.user_accounts import SaveUserAccount
 from secretariat.features.dashboard.ui import handover_dialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import texts
@@ -17,12 +19,16 @@ def test_handover_keeps_a_refused_message_then_writes_the_folder(
     opened: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(handover_dialog, "ask_folder", lambda *_arguments: tmp_path)
+    opened.context.opened.users.save(SaveUserAccount(name="Paul Girard", role=Role.MONEY))
+    settle(opened)
     notices: list[str] = []
     opened.context.notices.posted.connect(lambda notice: notices.append(notice.text))
     opened.menus.actions["hand_over"].trigger()
     settle(opened)
     (dialog,) = opened.findChildren(handover_dialog.HandoverDialog)
-    dialog.form.set_values({"message": "Une ligne.\n" * 60})
+    dialog.submit_button.click()
+    assert dialog.form.invalid_keys() == ("successor",)
+    dialog.form.set_values({"successor": "Jeanne Roux", "message": "Une ligne.\n" * 60})
     dialog.submit_button.click()
     settle(opened)
     assert dialog.form.invalid_keys() == ("message",)
@@ -31,4 +37,5 @@ def test_handover_keeps_a_refused_message_then_writes_the_folder(
     settle(opened)
     (note,) = tmp_path.glob("Passation */*.pdf")
     assert "Bon courage" in texts(note.read_bytes())[0]
+    assert opened.context.opened.users.find("Jeanne Roux").role is Role.FULL
     assert "Ne travaillez plus" in notices[-1]
