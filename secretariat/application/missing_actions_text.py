@@ -52,8 +52,25 @@ def format_action_time(action: JournalAction, zone: tzinfo) -> str:
     return _("{date} at {time}", date=format_short_date(at.date()), time=format_time(at.time()))
 
 
-def list_action_details(action: JournalAction) -> list[str]:
-    return [join_details(record.title, record.description) for record in action.records]
+def format_cause(report: MissingActionsReport) -> str:
+    """Say who worked at the same time, if someone did, and what to do."""
+    if report.current_actors and report.current_actors[0] not in {action.actor for action in report.actions}:
+        return _(
+            "{name} worked at the same time, and that version was kept. Enter again here what is missing.",
+            name=report.current_actors[0],
+        )
+    return _("Work was done in two versions of the association’s file. Enter again here what is missing.")
+
+
+def list_action_details(action: JournalAction, reports: Sequence[MissingActionsReport]) -> list[str]:
+    """Describe the records of an action, and mark those that seem to have been entered again."""
+    mark = _("✓ Seems already entered again")
+    return [
+        join_details(
+            mark if any(record in report.reentered for report in reports) else "", record.title, record.description
+        )
+        for record in action.records
+    ]
 
 
 def iter_number_sections(reports: Sequence[MissingActionsReport]) -> Iterator[tuple[str, list[str]]]:
@@ -82,7 +99,7 @@ def format_reports(reports: Sequence[MissingActionsReport], workstation: str, zo
         lines.append(format_origin(report))
         for action in report.actions:
             lines.append(f"- {join_details(format_action_time(action, zone), action.actor, action.sentence)}")
-            lines += [f"    {detail}" for detail in list_action_details(action)]
+            lines += [f"    {detail}" for detail in list_action_details(action, reports)]
     for heading, sentences in iter_number_sections(reports):
         lines += ["", heading, *(f"- {sentence}" for sentence in sentences)]
     return "\n".join(lines)

@@ -31,12 +31,19 @@ from secretariat.db.file_lineage_check import (
     read_association_identity,
     read_last_entry_key,
 )
-from secretariat.db.journal_actions import JournalAction, RecordDetail, find_same_number, read_action_values
+from secretariat.db.journal_actions import (
+    JournalAction,
+    RecordDetail,
+    find_reentered,
+    find_same_number,
+    read_action_values,
+)
 from secretariat.db.raw_sqlite import raw_connection, read_file_key
 
 logger = logging.getLogger("secretariat")
 
 _SET_ASIDE_NAME = re.compile(r".+-(avant-(\d{4}|restauration-)|abîmé-).*")  # by an upgrade, a restore or a repair
+_ACTORS_SINCE = "SELECT actor FROM journal_entry WHERE id >= ? AND message != '' ORDER BY id"
 _ACKNOWLEDGED_FILE = "acknowledged.txt"
 _MAX_ORIGIN_LENGTH = 80
 
@@ -56,6 +63,8 @@ class MissingActionsReport:
     Attributes:
         version_file: None if no copy holds the actions, and only this computer's list of them is left.
         origin: Name, without its extension, of the backup or conflicted copy in which the version was found.
+        reentered: The records that seem to have been typed again in the current file.
+        current_actors: The author of each labelled action that only the current file has, oldest first.
         reusable_numbers: Records whose number the current file has not given yet.
     """
 
@@ -64,6 +73,8 @@ class MissingActionsReport:
     reusable_numbers: tuple[RecordDetail, ...]
     version_file: Path | None
     origin: str = ""
+    reentered: frozenset[RecordDetail] = frozenset()
+    current_actors: tuple[str, ...] = ()
 
 
 def find_versions_folder(file: Path) -> Path:
@@ -198,6 +209,9 @@ def _build_report(current: Path, version_file: Path | None, actions: list[Journa
     numbered = {(record.table, record.number): record for action in actions for record in action.records}
     duplicates, reusable = [], []
     with raw_connection(current) as connection:
+        actors = tuple(actor for (actor,) in connection.execute(_ACTORS_SINCE, (actions[0].id,)))
+        records = [record for action in actions for record in action.records]
+        reentered = frozenset(record for record in records if find_reentered(connection, record))
         for record in (record for record in numbered.values() if record.number):
             others = find_same_number(connection, record)
             if not others:
@@ -210,6 +224,8 @@ def _build_report(current: Path, version_file: Path | None, actions: list[Journa
         actions=tuple(action for action in actions if action.message),
         duplicate_numbers=tuple(duplicates),
         reusable_numbers=tuple(reusable),
+        reentered=reentered,
+        current_actors=actors,
         version_file=version_file,
         origin=version_file.stem.partition("-")[2] if version_file else "",
     )

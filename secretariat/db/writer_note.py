@@ -19,6 +19,7 @@ from secretariat.core.encryption import KeyRequiredError, decrypt_bytes, encrypt
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_day_month, format_time
+from secretariat.core.unsafe_locations import detect_location_risk
 from secretariat.core.user_dirs import versions_root
 from secretariat.db.errors import ReadOnlyError
 from secretariat.db.raw_sqlite import read_file_key
@@ -86,7 +87,10 @@ def check_no_other_writer(file: Path) -> None:
 def _parse_other_writer(note: Path, content: bytes) -> FileInUseError | None:
     host, path, home = (content[start : start + _DIGEST_SIZE] for start in range(0, _HEADER_SIZE, _DIGEST_SIZE))
     own_host, own_path, own_home = _identify_computer(note)
-    if not content or (host == own_host and (path == own_path or home == own_home)):
+    # Computers may have the same name, and the path of a share or of a synchronised folder is often the same for all.
+    if not content or (
+        host == own_host and (home == own_home or (path == own_path and not detect_location_risk(note)))
+    ):
         return None
     try:
         name, since = json.loads(decrypt_bytes(content[_HEADER_SIZE:]))

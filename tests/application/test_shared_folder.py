@@ -355,6 +355,15 @@ def test_sqlite_accepts_the_address_of_a_file_on_a_windows_share() -> None:
         sqlite3.connect(uri, uri=True)
 
 
+def test_two_computers_of_the_same_name_do_not_both_write_in_a_synchronised_folder(
+    marie: Volunteer, paul: Volunteer, tmp_path: Path
+) -> None:
+    (tmp_path / "Dropbox").mkdir()
+    marie.file = paul.file = create_club(tmp_path / "Dropbox" / "Judo.secretariat", marie.settings)
+    marie.open()
+    assert "Marie travaille" in str(paul.open().store.read_only_error)
+
+
 @pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="the simulation forks the processes that it kills")
 def test_no_action_vanishes_in_silence_in_simulated_histories() -> None:

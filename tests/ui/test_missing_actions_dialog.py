@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QLabel
 
 from secretariat.db.kept_versions import list_other_versions
 from secretariat.ui.shell.main_window import MainWindow
@@ -64,6 +65,22 @@ def test_the_list_is_shown_at_opening_and_its_banner_stays_until_acknowledged(
     banner.list_button.click()
     find_shown(window, MissingActionsDialog)[0].done_button.click()
     assert find_shown(window, MissingActionsBanner) == []
+
+
+def test_the_list_names_who_else_worked_and_marks_what_was_entered_again(
+    window: MainWindow, dialog: MissingActionsDialog, file: Path
+) -> None:
+    assert any(label.text().startswith("Paul a travaillé en même temps") for label in dialog.findChildren(QLabel))
+    assert "ressaisi" not in dialog.reader.toPlainText()
+    dialog.reject()
+    window.close_association()
+    settle(window)
+    pay_and_close("Marie", file, 112)
+    window.open_target(str(file))
+    (dialog,) = find_shown(window, MissingActionsDialog)
+    lines = dialog.reader.toPlainText().splitlines()
+    dialog.reject()
+    assert ["112,00" in line for line in lines if "déjà ressaisi" in line] == [True]
 
 
 def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_deleted(

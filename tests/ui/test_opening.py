@@ -201,7 +201,7 @@ def _tagline(window: MainWindow, typed: str = "") -> str:
     return shown
 
 
-def test_what_the_assistant_has_warned_of_is_not_said_again(
+def test_a_file_created_in_a_synchronised_folder_is_offered_sharing(
     window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     folder = home / "OneDrive - Amis"
@@ -212,8 +212,7 @@ def test_what_the_assistant_has_warned_of_is_not_said_again(
     )
     window.create_association()
     settle(window)
-    assert window.context.app is not None
-    assert warned(window) is None
+    assert warned(window).share_button.isVisible()
 
 
 def test_an_association_that_was_being_opened_is_closed_with_the_window(

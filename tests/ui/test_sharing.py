@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication, QLabel
 
-from secretariat.db.kept_versions import list_missing_actions
 from secretariat.db.shared_folder import start_sharing
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
 from secretariat.ui.shell.sharing import ReadOnlyBanner, SharingDialog
 from tests.helpers.shared_association import Volunteer, create_club, list_amounts, pay
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
@@ -132,8 +132,9 @@ def test_a_writer_whose_version_lost_gets_the_other_one_at_once(
     paul.close()
     _refresh(window, here)
     assert list_amounts(window.context.opened) == [222]
-    (report,) = list_missing_actions(window.context.opened.store.file)
-    assert [action.actor for action in report.actions] == ["Camille Morel"]
+    dialog = window.findChild(MissingActionsDialog)
+    assert "111,00" in dialog.reader.toPlainText()
+    dialog.reject()
 
 
 def test_opening_the_shared_copy_again_keeps_her_the_writer(

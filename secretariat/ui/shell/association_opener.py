@@ -27,7 +27,6 @@ from secretariat.hookspecs.window import FILE_OPENERS
 from secretariat.ui.actions import act
 from secretariat.ui.shell.association_summary_loader import (
     OpenedAssociation,
-    format_file_location_warning,
     load_association_summary,
 )
 from secretariat.ui.shell.missing_actions import hide_missing_actions, show_missing_actions
@@ -286,10 +285,6 @@ class AssociationOpener(QObject):
             settings.actor = request.actor
             settings.save()
             window.show_actor()
-        if format_file_location_warning(file) and file.parent != Path.home():  # chosen despite the page's warning
-            from secretariat.ui.shell.unsafe_database_location_banner import dismiss_location_warning
-
-            dismiss_location_warning(settings, str(file))
 
         def work(_progress: Progress) -> OpenedAssociation:
             app = self.new_with(str(file), settings)

@@ -21,6 +21,8 @@ class MissingActionsBanner(ResultStrip):
     def __init__(self, window: Any, reports: list[MissingActionsReport]) -> None:
         from secretariat.application.missing_actions_text import format_headline
 
+        # One kept version at a time, with the actions that no version holds.
+        reports = [reports[0], *(report for report in reports[1:] if report.version_file is None)]
         headline = format_headline(reports, window.context.opened.store.workstation)
         super().__init__("warn", headline, _("Look at the list, and enter again what is missing."))
         self._window, self._reports = window, reports
@@ -29,12 +31,9 @@ class MissingActionsBanner(ResultStrip):
         window.show_banner(self)
 
     def show_list(self) -> None:
-        """List the actions of the first kept version, with those that no version holds."""
         from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
 
-        first, *others = self._reports
-        reports = [first, *(report for report in others if report.version_file is None)]
-        dialog = MissingActionsDialog(self._window, reports)
+        dialog = MissingActionsDialog(self._window, self._reports)
         dialog.versions_changed.connect(lambda window=self._window: show_missing_actions(window))
         dialog.open()
 

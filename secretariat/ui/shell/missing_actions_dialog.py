@@ -11,8 +11,8 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QTextBrowser, QWidget
 
 from secretariat.application import missing_actions_text as text
-from secretariat.core.i18n import _
-from secretariat.core.locale_formatting import join_details
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list, join_details
 from secretariat.core.roles import Permission
 from secretariat.db.kept_versions import MissingActionsReport, acknowledge_reports, delete_version, keep_version
 from secretariat.ui import theme
@@ -36,7 +36,7 @@ class MissingActionsDialog(ModalDialog):
         super().__init__(
             settings or window,
             text.format_headline(reports, store.workstation),
-            _("Work was done in two versions of the association’s file. Enter again here what is missing."),
+            text.format_cause(reports[0]),
             size=QSize(820, 560),
         )
         self._window, self._settings, self._reports, self._file = window, settings, reports, store.file
@@ -57,7 +57,7 @@ class MissingActionsDialog(ModalDialog):
         for index, widget in enumerate((self.print_button, self.copy_button)):
             self.footer.insertWidget(index, widget)
         if settings is None:
-            self.done_button = self.add_button(_("Do not remind me again"), on=self.acknowledge)
+            self.done_button = self.add_button(_("Everything is entered again"), on=self.acknowledge)
         elif self._version is not None:
             self.delete_button = self.add_button(_("Delete that version…"), "danger", on=self.delete_version)
         self.add_button(_("Close"), "primary", on=self.reject, is_default=True).setFocus()
@@ -67,7 +67,7 @@ class MissingActionsDialog(ModalDialog):
         parts = []
         for action in self._actions:
             author = join_details(text.format_action_time(action, self._zone), action.actor)
-            details = "".join(f"<br>{escape(detail)}" for detail in text.list_action_details(action))
+            details = "".join(f"<br>{escape(detail)}" for detail in text.list_action_details(action, self._reports))
             parts.append(f"<p><b>{escape(action.sentence)}</b>{details}<br><span {muted}>{escape(author)}</span></p>")
         for heading, sentences in text.iter_number_sections(self._reports):
             parts += [f"<hr><p><b>{escape(heading)}</b></p>", *(f"<p>{escape(line)}</p>" for line in sentences)]
@@ -82,7 +82,7 @@ class MissingActionsDialog(ModalDialog):
         rows = [
             (text.format_action_time(action, self._zone) if not index else "", action.actor if not index else "", line)
             for action in self._actions
-            for index, line in enumerate((action.sentence, *text.list_action_details(action)))
+            for index, line in enumerate((action.sentence, *text.list_action_details(action, self._reports)))
         ]
         for heading, sentences in text.iter_number_sections(self._reports):
             rows += [(heading if not index else "", "", line) for index, line in enumerate(sentences)]
@@ -127,6 +127,14 @@ class MissingActionsDialog(ModalDialog):
             "What was done only in the current file will be missing in its turn. You will find its list in Settings › "
             "Backups › Other versions."
         )
+        if actors := self._reports[0].current_actors:
+            removed = ngettext(
+                "{count} action by {names} will be removed.",
+                "{count} actions by {names} will be removed.",
+                len(actors),
+                names=format_list(list(dict.fromkeys(actors))),
+            )
+            warning = f"{removed} {warning}"
         title, verb, safe = _("Go back to the other version?"), _("Go back to that version"), _("Keep the current file")
         if window.context.ask(self, title, warning, verb=verb, safe=safe, is_final=True):
             self._close_dialogs()

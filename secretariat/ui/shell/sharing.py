@@ -252,11 +252,15 @@ class ReadOnlyBanner(ResultStrip):
             is_free = can_take_over = False
             self.set_result("info", _("Your role lets you look at everything, but change nothing."))
         elif is_free:
-            self.set_result("ok", _("Nobody else is working in the association any more."))
+            detail = _("What you see is out of date until you start working.") if is_outdated else ""
+            self.set_result("ok", _("Nobody else is working in the association any more."), detail)
         elif is_reading:
             self.set_result("warn", str(obstacle), _("You can look at everything, but change nothing."))
         else:
-            detail = _("Your changes stay on this computer, and will go to the folder as soon as possible.")
+            detail = _(
+                "Your changes stay on this computer until the folder is back. If someone else works meanwhile, you may "
+                "have to enter them again."
+            )
             self.set_result("warn", str(obstacle or ""), detail)
         if is_reading and is_followed:  # disabled buttons give the present reason
             store.read_only_error = ReadOnlyError(_MAY_START) if is_free else obstacle or ReadOnlyError()
