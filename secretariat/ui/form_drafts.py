@@ -18,6 +18,12 @@ from secretariat.core.user_dirs import drafts_folder
 Draft = dict[str, Any]
 
 
+def move_drafts(old_target: str, new_target: str) -> None:
+    """Make the drafts, if there are any, follow an association to another file or to a server."""
+    with suppress(OSError):
+        drafts_file(old_target).replace(drafts_file(new_target))
+
+
 class FormDrafts:
     """Hold drafts by name (« member:12 »). ``persist`` is called on each change, to survive a crash."""
 

@@ -12,8 +12,10 @@ from pathlib import Path
 
 import pytest
 
+import secretariat.bootstrap
 import secretariat.core.catalogues
 import secretariat.core.i18n
+import secretariat.core.key_storage
 import secretariat.core.lock_preserving_file_reads
 import secretariat.core.logging_setup
 import secretariat.core.postcode_lookup
@@ -22,6 +24,7 @@ import secretariat.core.sandbox
 import secretariat.core.search_query
 import secretariat.core.tempfiles
 import secretariat.core.unsafe_locations
+import secretariat.core.untrusted_files
 import secretariat.core.workstation_settings
 import secretariat.db.action_log
 import secretariat.db.backup
@@ -40,6 +43,7 @@ import secretariat.features.association.default_letter_texts
 import secretariat.features.bookkeeping.ui.transactions_list
 import secretariat.features.charters.signatory_export
 import secretariat.features.charters.ui.page
+import secretariat.features.dashboard.handover
 import secretariat.features.evoting.service
 import secretariat.features.evoting.ui.export_import_dialog
 import secretariat.features.grants.service
@@ -69,6 +73,7 @@ import secretariat.ui.dialogs.file_chooser
 import secretariat.ui.form_drafts
 import secretariat.ui.pdf_preview_and_printing
 import secretariat.ui.shell.help_and_about_dialogs
+import secretariat.ui.shell.protection
 import secretariat.ui.theme
 from secretariat.application import Application
 from secretariat.core.atomic_write import write_atomically
@@ -136,6 +141,11 @@ OPENERS = {
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
     secretariat.db.shared_folder: "the shared copy, which SQLite never opens, its notes and a new copy",
+    secretariat.bootstrap: "no file: it starts the sharing of a folder",
+    secretariat.core.key_storage: "the wrapped keys of this computer",
+    secretariat.core.untrusted_files: "a new file, made by replacing, and its mark",
+    secretariat.features.dashboard.handover: "a new file, made by replacing",
+    secretariat.ui.shell.protection: "a new file, made by replacing",
     secretariat.core.resources: "the icons of the program",
     secretariat.features.mail.ui.shared.composer_page: "letters that were just written",
     secretariat.features.mail.ui.shared.message_dialogs: "a file that went with a message",

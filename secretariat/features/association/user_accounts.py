@@ -13,7 +13,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator, copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission, Role
-from secretariat.core.text_normalization import normalize
+from secretariat.core.text_normalization import is_same_name, normalize
 from secretariat.core.workstation_settings import Settings
 from secretariat.db import server_logins
 from secretariat.db.change_feed import Changes
@@ -242,4 +242,4 @@ def _load_users(session: Session) -> list[UserAccountRow]:
 
 
 def _find_by_name(users: Sequence[UserAccountRow], name: str) -> UserAccountRow | None:
-    return next((user for user in users if normalize(user.name) == normalize(name)), None)
+    return next((user for user in users if is_same_name(user.name, name)), None)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 import sys
 from collections.abc import Callable
 from contextlib import suppress
@@ -15,13 +14,13 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit
 
 from secretariat.core.credentials import save_password
 from secretariat.core.errors import InfrastructureError, SecretariatError
-from secretariat.core.file_names import ASSOCIATION_SUFFIX, ensure_folder
+from secretariat.core.file_names import ASSOCIATION_SUFFIX
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.server_address import DEFAULT_PORT, OPTIONAL_TLS_MODES, ServerAddress, format_recent_target
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.form_drafts import drafts_file
+from secretariat.ui.form_drafts import move_drafts
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
@@ -240,9 +239,7 @@ class ServerDialog(ModalDialog):
         settings.remember_file(report.destination)
         settings.save()
         if not report.is_password_lost:
-            with suppress(OSError, InfrastructureError):
-                ensure_folder(drafts_file(report.destination).parent)
-                shutil.copyfile(drafts_file(file), drafts_file(report.destination))
+            move_drafts(file, report.destination)
         self._window.opening.open_at_startup(report.destination)
         warning = _(
             "The file “{name}” is no longer the association: tell the others not to work in it."

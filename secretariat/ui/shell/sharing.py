@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-import shutil
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import QSize, QTimer
 from PySide6.QtWidgets import QApplication, QLineEdit
 
-from secretariat.core.errors import InfrastructureError
-from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_, _
 from secretariat.core.roles import Permission, Role
 from secretariat.db.errors import ReadOnlyError
@@ -21,7 +17,7 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs import file_chooser
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.form_drafts import drafts_file
+from secretariat.ui.form_drafts import move_drafts
 from secretariat.ui.shell.missing_actions import show_missing_actions
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label
 from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
@@ -107,9 +103,7 @@ def share_through(window: Any, folder: Path) -> None:
         local_file = start_sharing(file, folder).local_file
         if local_file != str(file):
             window.settings.recent_files = [path for path in window.settings.recent_files if path != str(file)]
-            with suppress(OSError, InfrastructureError):
-                ensure_folder(drafts_file(local_file).parent)
-                shutil.move(drafts_file(str(file)), drafts_file(local_file))
+            move_drafts(str(file), local_file)
         return Path(local_file)
 
     window.opening.reopen(
