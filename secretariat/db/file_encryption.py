@@ -64,7 +64,9 @@ def change_file_key(file: Path, key: EncryptionKey | None, *, now: datetime, act
         # A full disk would leave the entry in the WAL, which is not renamed.
         if not write_checksum(staged) or Path(f"{staged}-wal").exists() or not is_intact(staged):
             raise InfrastructureError(N_("The disk is full. Free some space, then try again: nothing was lost."))
-    rewrite_action_details(file)
+    with raw_connection(file, mode="rw") as connection:  # closed last, it removes the WAL that readers leave behind
+        read_last_entry_key(connection)
+        rewrite_action_details(file)
 
 
 def list_outdated_copies(file: Path) -> list[Path]:

@@ -54,14 +54,18 @@ def ask_open_file(parent: QWidget | None, title: str, file_types: Sequence[tuple
 
 
 def ask_save_file(
-    parent: QWidget | None, title: str, name: str, file_types: Sequence[tuple[str, str]] = ()
+    parent: QWidget | None,
+    title: str,
+    name: str,
+    file_types: Sequence[tuple[str, str]] = (),
+    folder: Path | None = None,
 ) -> Path | None:
-    """Ask for a file to save to; None if cancelled.
+    """Ask for a file to save to, starting in ``folder`` or else in the last one used; None if cancelled.
 
     The name is made valid on all systems. If it has none of the listed extensions, that of the chosen file type is
     added.
     """
-    start = str(Path(_get_last_folder()) / safe_file_name(name))
+    start = str(Path(folder or _get_last_folder()) / safe_file_name(name))
     chosen, kind = choose_path(parent, title, start, file_types, QFileDialog.FileMode.AnyFile)
     path = _remember_folder(chosen)
     return with_safe_name(_ensure_extension(path, kind, file_types)) if path is not None else None

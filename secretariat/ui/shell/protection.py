@@ -8,13 +8,12 @@ from pathlib import Path
 from typing import Any
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFileDialog, QLineEdit
+from PySide6.QtWidgets import QLineEdit
 
 from secretariat.core import key_storage
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.encryption import EncryptionKey, KeyRequiredError, normalize_key_text
 from secretariat.core.errors import UserError
-from secretariat.core.file_names import find_unused_path
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.logging_setup import clear_logs
 from secretariat.core.progress import Progress
@@ -121,16 +120,12 @@ class NewKeyDialog(KeyStepsDialog):
         send_to_printer(self.context, self, self._sheet, 1, on_done=self._on_sheet_issued)
 
     def _save_sheet(self) -> None:
-        # Not ``ask_save``, which starts in the last folder used: often the shared one.
-        app, folder = self.context.opened, file_chooser.find_start_folder(documents_folder())
-        start = (Path.home() if _is_shared_place(app, folder) else folder) / (_("Recovery sheet") + ".pdf")
-        file_types = [(_("PDF document"), "*.pdf")]
-        chosen, _kind = file_chooser.choose_path(
-            self, _("Save as"), str(start), file_types, QFileDialog.FileMode.AnyFile
-        )
-        if not chosen:
+        # The last folder used is often the shared one.
+        app, documents = self.context.opened, file_chooser.find_start_folder(documents_folder())
+        folder = Path.home() if _is_shared_place(app, documents) else documents
+        name, file_types = _("Recovery sheet") + ".pdf", [(_("PDF document"), "*.pdf")]
+        if (target := file_chooser.ask_save_file(self, _("Save as"), name, file_types, folder)) is None:
             return
-        target = Path(chosen) if chosen.lower().endswith(".pdf") else find_unused_path(Path(f"{chosen}.pdf"))
         self.problem.hide()
 
         def work() -> None:
