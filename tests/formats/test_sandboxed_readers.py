@@ -14,7 +14,6 @@ import secretariat.core.disk_backed_map
 import secretariat.features.accounting.documents
 import secretariat.features.association.ui.logo_and_signatory_settings
 import secretariat.features.grants.documents
-import secretariat.features.mail.service.enqueue_pause_and_withdraw
 import secretariat.features.reports.ui.chapter_editor
 import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
@@ -127,9 +126,6 @@ OWN = {
     secretariat.pdf.merge_and_sanitize: ("counts and binds, unread, pages written here or anew by the process apart"),
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
-    secretariat.features.mail.service.enqueue_pause_and_withdraw: (
-        "messages written here a moment ago, in a file without a name"
-    ),
     secretariat.selftest: "PDFs written here",
     secretariat.features.grants.documents: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
