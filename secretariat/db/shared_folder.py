@@ -15,7 +15,7 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, field, replace
-from datetime import datetime
+from datetime import UTC, datetime
 from enum import Enum, auto
 from pathlib import Path
 from typing import Any
@@ -233,7 +233,7 @@ def update_link(file: Path, **values: Any) -> None:
 def announce_move(file: Path, server: str) -> None:
     """If a local file is shared, leave a note that stops the others because the association is now on a server."""
     if link := find_local_link(file):
-        note = WorkNote(workstation=_SERVER, name=server, since=datetime.now().astimezone(), takeovers=_MANY_TAKEOVERS)
+        note = WorkNote(workstation=_SERVER, name=server, since=datetime.now(UTC), takeovers=_MANY_TAKEOVERS)
         _write_note(get_notes_folder(Path(link.shared_file)), note, file)
 
 
@@ -581,7 +581,7 @@ class SharedFolder:
                 notes[file] = WorkNote(
                     workstation=str(values["workstation"]),
                     name=" ".join(str(values["name"]).split())[:_MAX_NAME_LENGTH],
-                    since=datetime.fromisoformat(values["since"]).astimezone(),
+                    since=datetime.fromisoformat(values["since"]).astimezone(UTC),
                     takeovers=int(values["takeovers"]),
                     last_entry=(int(entry[0]), str(entry[1]), str(entry[2])) if entry else None,
                 )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -32,3 +33,20 @@ def create_at_revision(revision: str, file: Path | str, tmp_path: Path, monkeypa
     monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
     monkeypatch.setattr("secretariat.db.migrate._check_expected_columns", lambda *_of: None)  # its tables are older
     Store.create(file).close()
+
+
+def open_old_store(target: str, **options: Any) -> Store:
+    """Open a database at an old revision, lending its journal the column that today's store writes."""
+    store = Store.open(target, **options)
+    _alter_journal(store, "ADD COLUMN permission VARCHAR")
+    return store
+
+
+def close_old_store(store: Store) -> None:
+    _alter_journal(store, "DROP COLUMN permission")
+    store.close()
+
+
+def _alter_journal(store: Store, change: str) -> None:
+    with store.engine.execution_options(secretariat_write=True).begin() as connection:
+        connection.exec_driver_sql(f"ALTER TABLE journal_entry {change}")

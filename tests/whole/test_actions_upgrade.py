@@ -18,7 +18,7 @@ from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.tasks.commands import SaveTask
 from secretariat.features.tasks.rules import TaskState, TaskTerm
-from tests.helpers.revisions import create_at_revision
+from tests.helpers.revisions import close_old_store, create_at_revision, open_old_store
 
 _ANY = {bool: False, int: 1, str: "", date: date(2027, 1, 1)}
 _SALON = {"name": "Salon", "objective_id": 1, "person_id": 1, "horizon": "medium", "state": "in_progress"}
@@ -48,7 +48,7 @@ def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.Fi
             connection.execute("DROP DATABASE IF EXISTS oldactions")
             connection.execute("CREATE DATABASE oldactions TEMPLATE template0")
     create_at_revision("0027", target, tmp_path, monkeypatch)
-    store = Store.open(target, actor="Camille Morel")
+    store = open_old_store(target, actor="Camille Morel")
     with RetryableOperation(device="Téléphone 1").activate(), store.write("Sample") as unit:
         _insert(unit, "association", time_zone="Pacific/Noumea")
         _insert(unit, "party", kind="person", name="Camille Morel")
@@ -65,7 +65,7 @@ def upgraded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.Fi
         unit.session.execute(actions.update().where(actions.c.id == 2).values(_DROPPED))
         before = {"state": "to_do", "closed_on": None, "standing": ""}
         unit.row_changes.append(RowChange("action", 2, 2, "update", before, to_journal_value(_DROPPED)))
-    store.close()
+    close_old_store(store)
     monkeypatch.undo()
     app = Application(Store.open(target))
     yield app

@@ -31,7 +31,7 @@ from secretariat.features.meetings.models import Meeting
 from secretariat.features.members.models import Party
 from secretariat.features.members.rules import Channel, PartyKind
 from tests.helpers.encrypted_files import FILE_KINDS, copy_as, encrypt_file
-from tests.helpers.revisions import FORMER_TABLES, create_at_revision
+from tests.helpers.revisions import FORMER_TABLES, close_old_store, create_at_revision, open_old_store
 from tests.helpers.whole.migrations import _insert
 
 # What made files is never edited: a change is a new script. Add a script here once it has made files.
@@ -292,7 +292,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
         with psycopg.connect(target.replace("/tenth", "/postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE tenth TEMPLATE template0")
     create_at_revision("0010", target, tmp_path, monkeypatch)
-    store = Store.open(target, actor="Yasmine", workstation="here")
+    store = open_old_store(target, actor="Yasmine", workstation="here")
     with store.write("Convocations made") as unit:
         party = unit.add(Party(kind=PartyKind.ORGANISATION, name="Abeille", sort_key="abeille", folded_name="abeille"))
 
@@ -337,7 +337,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
         ):
             unit.session.execute(table.insert().values(**shared | more))
         unit.row_changes.append(RowChange("convocation_issued", 1, 5, "block"))
-    store.close()
+    close_old_store(store)
     monkeypatch.undo()
     application = Application(Store.open(target, workstation="here"))
     rows = sorted(application.meetings.convocation_log(1), key=lambda row: row.id)

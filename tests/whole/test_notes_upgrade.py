@@ -12,7 +12,7 @@ import sqlalchemy as sa
 from secretariat.application import Application
 from secretariat.db.change_journal import RowChange
 from secretariat.db.store import Store
-from tests.helpers.revisions import create_at_revision
+from tests.helpers.revisions import close_old_store, create_at_revision, open_old_store
 
 EXCHANGES = [["2027-03-01", "Le comptable est absent", ""], ["2027-03-08", "Paiera le 15", "2027-03-15"]]
 _ANY = {bool: False, int: 1, str: "1", date: date(2027, 1, 1)}
@@ -39,7 +39,7 @@ def test_exchanges_become_notes_and_the_last_one_can_still_be_undone(
         with psycopg.connect(target.replace("/oldnotes", "/postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE oldnotes TEMPLATE template0")
     create_at_revision("0024", target, tmp_path, monkeypatch)
-    store = Store.open(target, actor="Camille Morel")
+    store = open_old_store(target, actor="Camille Morel")
     with store.write("Exchange with {name} noted", name="Caillou") as unit:
         for name, given in _GIVEN.items():
             table = sa.Table(name, sa.MetaData(), autoload_with=unit.session.connection(), resolve_fks=False)
@@ -49,7 +49,7 @@ def test_exchanges_become_notes_and_the_last_one_can_still_be_undone(
             RowChange("due", 1, 1, "update", {"exchanges": EXCHANGES[:1]}, {"exchanges": EXCHANGES})
         )
         noted_at = unit.now
-    store.close()
+    close_old_store(store)
     monkeypatch.undo()
     app = Application(Store.open(target))
     before = {note.text: note for note in app.notes.notes_of(1)}

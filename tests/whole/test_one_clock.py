@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import secretariat.application.backup_manager
 import secretariat.cli.database_maintenance_and_undo
 import secretariat.db.backup
 import secretariat.db.backup_mirror
+import secretariat.db.server_backup
+import secretariat.db.writer_note
 from tests.helpers.discovery import (
     find_modules,
 )
@@ -13,6 +16,9 @@ WITHOUT_ONE = {
     secretariat.cli.database_maintenance_and_undo: (
         "names a file beside a damaged or replaced one, while no association is open"
     ),
+    secretariat.application.backup_manager: "only the file of a kept version says when it was kept",
+    secretariat.db.server_backup: "names the backup of a server whose schema is too old to give its time zone",
+    secretariat.db.writer_note: "speaks before the file is open; the window says it again in the association's zone",
     secretariat.db.backup: "reads what the first versions wrote",
     secretariat.db.backup_mirror: "reads what the first versions wrote",
 }
