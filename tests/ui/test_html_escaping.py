@@ -28,6 +28,7 @@ from sqlalchemy import String, Text
 import secretariat.features.mail.ui.composer.preview
 import secretariat.ui
 import secretariat.ui.shell.main_window_menus
+import secretariat.ui.shell.missing_actions_dialog
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Record
@@ -195,6 +196,7 @@ def test_every_menu_shows_names_as_they_are() -> None:
 def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
     """What is painted makes its own tooltips, where the pointer of a walk does not come."""
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
-    assert find_modules(markup, UI) == {secretariat.features.mail.ui.composer.preview}, (
-        "which reads its own marks of bold"
-    )
+    assert find_modules(markup, UI) == {
+        secretariat.features.mail.ui.composer.preview,  # reads its own marks of bold
+        secretariat.ui.shell.missing_actions_dialog,  # gives escaped text to a browser of HTML
+    }

@@ -241,7 +241,7 @@ def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
 
 
 @pytest.mark.parametrize("target", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)], indirect=True)
-def test_only_a_file_gets_a_reminder_to_keep_a_copy_elsewhere(window: MainWindow, target: str) -> None:
+def test_a_file_and_a_server_both_get_a_reminder_to_keep_a_copy_elsewhere(window: MainWindow, target: str) -> None:
     app = bootstrap.open_association(target, window.settings)
     app.association.create_association(CreateAssociation(name="Chorale"))
     window.settings.ui["first_used"] = {app.store.target: "2020-01-01"}
@@ -251,8 +251,8 @@ def test_only_a_file_gets_a_reminder_to_keep_a_copy_elsewhere(window: MainWindow
     keys = {item.key for item in _home(window).today.visible_items()}
     steps = {step.key for step in _home(window).first_steps.steps}
     assert "members" in steps
-    assert ("backup" in steps) == ("://" not in target)
-    assert ("copy" in keys) == ("://" not in target)
+    assert "backup" in steps
+    assert "copy" in keys
 
 
 def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
