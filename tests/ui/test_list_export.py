@@ -123,8 +123,8 @@ def test_every_list_is_written_as_it_is_shown(
 @pytest.mark.parametrize("name", [name for name in SCREENS if name not in ("home", "minutes", "scales")])
 def test_the_keys_give_the_list_of_the_screen(opened: MainWindow, name: str) -> None:
     page = show(opened, name)
-    # The month is no table; on the day of an event there is one beside it.
-    tables = [] if name == "events" else _tables(page)
+    # The month is no table; on the day of an event there is one beside it, and beside the list.
+    tables = [] if name == "events" else [page.list] if name == "event list" else _tables(page)
     if not isinstance(page, Page) or not tables:
         close_dialogs(opened)
         return

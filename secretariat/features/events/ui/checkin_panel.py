@@ -38,7 +38,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.permissions import needs
+from secretariat.ui.permissions import needs, restrict
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, row
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -59,6 +59,7 @@ class EventCheckInPanel(QWidget):
         self.title = label("", "strong")
         self.status_label = label("", "small")
         self.field = ScanField()
+        restrict(Permission.SECRETARIAT, self.field)
         self.namesake_hint = label(
             _("Registered already, below. Enter: somebody else of this name."), "small", wrap=True
         )

@@ -61,10 +61,10 @@ class SettingsDialog(ModalDialog):
         self._sections: dict[str, SettingsSection] = {}
         self._buttons: dict[str, QPushButton] = {}
         self._group = QButtonGroup(self)
-        self.nav = Panel("surface", margins=(12, 4, 8, 4), spacing=0)
+        self.nav = Panel("surface", margins=(12, 0, 8, 0), spacing=0)
         for heading, specs in groupby(self._specs, key=lambda spec: spec.heading):
             if heading:
-                self.nav.add(row(label(_(heading), "caption"), margins=(10, 6, 0, 2)))
+                self.nav.add(row(label(_(heading), "caption"), margins=(10, 2, 0, 0)))
             self.nav.add(*map(self._build_nav_button, specs))
         nav = ScrollColumn(self.nav)
         nav.setFixedWidth(context.theme.px(_NAV_WIDTH))
