@@ -10,6 +10,7 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QLabel
 
 from secretariat.db.kept_versions import list_other_versions
+from secretariat.db.writer_note import get_note_file
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.missing_actions import MissingActionsBanner
 from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
@@ -115,6 +116,8 @@ def test_a_window_whose_file_is_taken_over_can_only_look_until_the_other_has_clo
     assert banner.take_over_button.isVisible()
     with on_other_computer():
         paul.close()
+        # Here both share one process, where a connection of the window that lingers keeps the note in place.
+        get_note_file(file).unlink(missing_ok=True)
     banner.refresh()
     settle(window)
     assert banner.work_button.isVisible()

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date, time
+from datetime import date, time, timedelta
 from decimal import Decimal
 from itertools import chain, cycle, islice
 
@@ -86,6 +86,11 @@ def _announce(app: Application) -> None:
     today = _today(app)
     app.events.create_event(
         CreateEvent(title="Café des adhérents", starts_on=today, starts=time(8), ends_on=today, ends=time(9))
+    )
+    # Whatever the hour, this one is over, so the activity report counts it.
+    day = today - timedelta(days=1)
+    app.events.create_event(
+        CreateEvent(title="Visite du port", starts_on=day, starts=time(8), ends_on=day, ends=time(9))
     )
 
 
@@ -221,7 +226,7 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
     """And after all of it, each shows what it shows in a window that was just opened."""
     settings, address = Settings(actor="Camille Morel"), server.format(name="postgres").replace("/postgres?", "/seats?")
     with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
-        connection.execute("CREATE DATABASE seats")
+        connection.execute("CREATE DATABASE seats TEMPLATE template0")
     application = bootstrap.new_association(address, settings)
     build_demo(application, members=40)
     ensure_bank_statement(application)  # the window writes nothing itself: it would say when it did
@@ -247,7 +252,7 @@ def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server
         fresh.open_target(address)
         settle(fresh)
         show(fresh, "tasks by objective")  # Accueil remembers this choice, which the other window made above
-        for name in [key for key in SCREENS if key != "events"]:  # whose panel shows the event looked at last
+        for name in [key for key in SCREENS if key not in ("events", "event list")]:  # they keep the last event shown
             seen = []
             for main_window in (window, fresh):
                 screen = show(main_window, name)

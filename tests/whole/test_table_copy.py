@@ -267,7 +267,7 @@ def test_a_server_is_backed_up_once_a_day_if_it_changed(
 
 def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) -> None:
     engine = create_server_engine(url)
-    execute_on(server.format(name="postgres"), f"CREATE DATABASE {engine.url.database}")
+    execute_on(server.format(name="postgres"), f"CREATE DATABASE {engine.url.database} TEMPLATE template0")
     with engine.begin() as connection:
         migrate.run_migrations(connection, "0030")
         connection.exec_driver_sql("INSERT INTO counter VALUES ('PAI-2027', 12)")
