@@ -379,7 +379,7 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
         "Convocation de la présidente adressée le 1er juin 2027 par courriel et par courrier.",
         "À l’ouverture, on compte 2 membres présents et un représenté.",
         "Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi.",
-        "Le quorum est atteint : 52 présents ou représentés sur 178, pour 45 requis.",
+        "Le quorum est atteint : 52 présents ou représentés sur 178 (minimum : 45).",
         "## 1. Comptes 2026",
         "**Résolution.** L’assemblée approuve les comptes.",
         "Résolution **adoptée** à l’unanimité (52 voix). Vote à main levée. Majorité requise : plus de la moitié des"

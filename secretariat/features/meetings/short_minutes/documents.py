@@ -42,7 +42,7 @@ def build_short_minutes_document(
         state = ""
         if earlier:
             state = _(
-                "Version {number} of {date}, which replaces that of {earlier}",
+                "Version {number} of {date}, replacing the version of {earlier}",
                 number=len(earlier) + 1,
                 date=format_date(signed_on),
                 earlier=format_date(earlier[-1].signed_on),
@@ -83,7 +83,7 @@ def format_file_stem(page: ShortMinutesPage) -> str:
 def format_followed_heading(content: ShortMinutes) -> str:
     since = min(task.since for task in content.followed)
     day = format_short_date(since)
-    return _("To follow up since {date}", date=day[:5] if (content.held_on - since).days < 365 else day)
+    return _("Tasks to follow up since {date}", date=day[:5] if (content.held_on - since).days < 365 else day)
 
 
 def format_office(person: ListedPerson) -> str:

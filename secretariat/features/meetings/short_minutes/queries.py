@@ -251,8 +251,8 @@ def _format_quorum(session: Session, meeting: Meeting, people: Sequence[ListedPe
     count = count_quorum(figures, dict.fromkeys(by_id, 1), present, holders)
     values = {"counted": count.counted, "base": count.base, "needed": count.threshold}
     if count.is_reached:
-        return _("The quorum is reached: {counted} of {base}, for {needed} required.", **values)
-    return _("The quorum is not reached: {counted} of {base}, for {needed} required.", **values)
+        return _("The quorum is reached: {counted} of {base} ({needed} required).", **values)
+    return _("The quorum is not reached: {counted} of {base} ({needed} required).", **values)
 
 
 def build_roll_entries(people: Sequence[ListedPerson]) -> list[RollEntry]:

@@ -113,7 +113,7 @@ class ShortMinutesService(MinutesOutputActions):
         """Sign the minutes today and add them to the minute book, as a new version if they were corrected."""
         with self._store.write("") as unit:
             session, meeting, today = unit.session, _lock_short_meeting(unit, meeting_id), self._today(unit)
-            unit.label(N_("Notes of “{title}” added to the register"), title=meeting.title)
+            unit.label(N_("Notes of “{title}” added to the minute book"), title=meeting.title)
             unit.is_undoable = False
             page = queries.load_page(session, meeting)
             if page.is_finished:
@@ -145,7 +145,7 @@ class ShortMinutesService(MinutesOutputActions):
             if page.is_finished:
                 raise ShortMinutesError(N_("These notes are already finished."))
             if page.versions:
-                unit.label(N_("Correction of “{title}” abandoned"), title=meeting.title)
+                unit.label(N_("Correction of “{title}” discarded"), title=meeting.title)
                 unit.is_undoable = False
                 _store_content(unit, meeting, page.content, _load_last_version(unit, meeting, page.content.body))
                 meeting.minutes_state = MinutesState.SEALED
@@ -164,13 +164,16 @@ class ShortMinutesService(MinutesOutputActions):
         """Choose the kind of minutes of a meeting and of its committee's next ones. Text already typed is kept."""
         with self._store.write("") as unit:
             meeting = lock_meeting(unit, meeting_id)
-            unit.label(N_("Kind of minutes of “{title}” changed"), title=meeting.title)
+            unit.label(N_("Type of minutes of “{title}” changed"), title=meeting.title)
             if load_signed_records(unit.session, meeting_id):
                 raise ShortMinutesError(N_("These notes are already finished."))
             unit.get(Committee, meeting.body_id).has_formal_minutes = is_formal
             if not is_formal and not meeting_queries.has_short_minutes(unit.session, meeting):
                 raise ShortMinutesError(
-                    N_("This meeting has a sitting or votes on record. It keeps its formal minutes.")
+                    N_(
+                        "This meeting was run live or has recorded votes. Its formal minutes cannot be replaced "
+                        "with notes."
+                    )
                 )
             minutes = meeting_queries.load_minutes_record(unit.session, meeting_id)
             if minutes is not None and minutes.is_short and is_formal:
@@ -198,7 +201,7 @@ class ShortMinutesService(MinutesOutputActions):
                 annexes=[Enclosure(key="document", label=_("Meeting notes"), is_personal=False)],
             )
             letter, *annexes = fields["enclosures"]
-            fields["enclosures"] = (replace(letter, label=_("This message as a letter")), *annexes)
+            fields["enclosures"] = (replace(letter, label=_("Paper version of this message")), *annexes)
             if writer := fields["stationery"].actor:  # a note between colleagues is signed by whoever writes it
                 signer = SignatoryRow(
                     id=0, version=0, name=writer, title="", position=0, is_default=True, signature=None

@@ -74,7 +74,7 @@ MINUTES = (
     "Seconde convocation du conseil d’administration adressée le 26 mars 2027 par courriel.",
     "10 membres présents, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
     *POUVOIRS,
-    "Le quorum est atteint : 13 présents ou représentés sur 25, pour 9 requis."
+    "Le quorum est atteint : 13 présents ou représentés sur 25 (minimum : 9)."
     " Il est fixé au tiers au moins des membres (art. 19).",
     "Les résolutions sont votées à main levée."
     " Majorité requise : deux tiers au moins des suffrages exprimés (art. 20).",

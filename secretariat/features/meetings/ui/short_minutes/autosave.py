@@ -119,7 +119,9 @@ class ShortMinutesAutosaver(QObject):
         self.content, is_conflict = merge_short_minutes(base, self.content, page.content)
         self.page = page
         if has_conflict or is_conflict:
-            self.problem = _("Somebody changed the same passage on another computer. Both texts are kept: check them.")
+            self.problem = _(
+                "These notes were also edited on another computer. Check them: a passage may appear twice."
+            )
         self.changed.emit()
 
     def _on_saved(self, sent: ShortMinutes, saved: SavedShortMinutes | None) -> None:

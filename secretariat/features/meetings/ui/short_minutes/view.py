@@ -114,7 +114,7 @@ class ShortMinutesView(Page):
             on=lambda: self._when_saved(self._finish),
             needs=Permission.SECRETARIAT,
         )
-        self.finish.setToolTip(_("Sign the notes and add them to the register"))
+        self.finish.setToolTip(_("Sign the notes and add them to the minute book"))
         self.correct = button(pgettext("notes", "Correct"), icon="edit", on=self._start_correction)
 
     def _lay_out(self) -> None:
@@ -222,7 +222,9 @@ class ShortMinutesView(Page):
         if is_locked:
             last = page.versions[-1]
             status = _(
-                "Finished on {date}, no. {number} of the register", date=format_date(last.signed_on), number=last.number
+                "Finished on {date}, no. {number} of the minute book",
+                date=format_date(last.signed_on),
+                number=last.number,
             )
         elif page.versions:
             status = _("This correction will be version {number}.", number=len(page.versions) + 1)
@@ -362,7 +364,7 @@ class ShortMinutesView(Page):
 
         def offer_sending(_result: object) -> None:
             send = partial(self.context.go_to, SendShortMinutesRoute(meeting_id, is_finished=True))
-            self.context.notify(_("The notes are in the register."), action=_("Send them"), on_action=send)
+            self.context.notify(_("The notes are in the minute book."), action=_("Send them"), on_action=send)
 
         saver.is_correcting = False
         if saver.page.is_finished:  # nothing was corrected
@@ -375,7 +377,7 @@ class ShortMinutesView(Page):
         assert self.saver is not None
         page, menu = self.saver.page, PlainMenu(self)
         if page.versions:
-            menu.addAction(_("See the versions in the register"), lambda: self.context.go_to(MinuteBookRoute()))
+            menu.addAction(_("See the versions in the minute book"), lambda: self.context.go_to(MinuteBookRoute()))
         else:
             menu.addAction(
                 _("Write formal minutes"), lambda: self._when_saved(self._choose_formal), needs=Permission.SECRETARIAT
@@ -387,7 +389,7 @@ class ShortMinutesView(Page):
         if page.meeting_id is not None:
             menu.addAction(_("See the meeting’s details"), self.left.emit)
         if page.is_started and not page.is_finished:
-            name = _("Abandon the correction") if page.versions else _("Delete these notes")
+            name = _("Discard the correction") if page.versions else _("Delete these notes")
             menu.addAction(name, partial(self._discard, name))
         return menu
 
@@ -416,6 +418,6 @@ class ShortMinutesView(Page):
 
 def _format_todo(todo: TodoLine) -> str:
     text = todo.text if len(todo.text) <= _MAX_TODO_TEXT else f"{todo.text[:_MAX_TODO_TEXT]}…"
-    person = _("for {name}", name=todo.person) if todo.person else _("nobody named")
+    person = _("for {name}", name=todo.person) if todo.person else _("unassigned")
     due = _("before {date}", date=format_short_date(todo.due_on)) if todo.due_on else _("no date")
     return f"{TODO_MARK} " + _("Task “{text}”: {details}", text=text, details=join_details(person, due))
