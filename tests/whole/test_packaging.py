@@ -21,8 +21,18 @@ WINDOWS = {
     "python_version": "3.13",
     "python_full_version": "3.13.2",
 }
-# Of the development extra, what checks the source or starts a server: done on Linux only.
-LINUX_ONLY = {"authlib", "check-jsonschema", "grimp", "import-linter", "mypy", "oidc-provider-mock", "ruff", "typst"}
+# Of the development extra, what checks the source, builds the guide or starts a server: done on Linux only.
+LINUX_ONLY = {
+    "authlib",
+    "check-jsonschema",
+    "grimp",
+    "import-linter",
+    "mkdocs",
+    "mypy",
+    "oidc-provider-mock",
+    "ruff",
+    "typst",
+}
 
 
 def _locked() -> dict[str, str]:

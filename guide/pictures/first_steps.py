@@ -1,0 +1,42 @@
+"""Stage the welcome page, the window and the settings."""
+
+from __future__ import annotations
+
+from guide.scene import Scene, Subject, picture
+from secretariat.core.routes import FeatureSettingsRoute
+from secretariat.features.member_directory.routes import PrintCardsRoute
+
+
+@picture("demonstration", on="welcome")
+def welcome_page(scene: Scene) -> Subject:
+    return scene.window
+
+
+@picture("creer-association", on="welcome")
+def new_association(scene: Scene) -> Subject:
+    scene.click("Créer")
+    scene.fill("Nom de l’association", "Les Marcheurs du Marais")
+    return scene.dialog
+
+
+@picture("accueil", size=(1366, 720))  # wide enough for the names of the tabs
+def home(scene: Scene) -> Subject:
+    return scene.window
+
+
+@picture("reglages", on="empty")
+def settings(scene: Scene) -> Subject:
+    return scene.open_settings("association")
+
+
+@picture("fonctionnalites")
+def features(scene: Scene) -> Subject:
+    return scene.go_to(FeatureSettingsRoute())
+
+
+@picture("exemple-pdf")
+def cards(scene: Scene) -> Subject:
+    scene.go_to(PrintCardsRoute())
+    scene.choose_file(file := scene.folder / "cartes.pdf")
+    scene.click("Enregistrer en PDF")
+    return file  # or, from a print preview: scene.get_previewed_pdf()
