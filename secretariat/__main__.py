@@ -82,7 +82,7 @@ def _open_window(target: str | None, fill: Callable[[Application, Progress], Non
     from secretariat.core.i18n import N_, _
 
     if not has_screen() and os.environ.get("QT_QPA_PLATFORM") != "offscreen":
-        sys.stderr.write(_(N_("There is no screen here: use the commands (secretariat --help).")) + "\n")
+        sys.stderr.write(_(N_("No display is available. Use the command line (secretariat --help).")) + "\n")
         return 1
     from secretariat.core.workstation_settings import load_settings
     from secretariat.ui.shell.app import run_window
@@ -110,7 +110,7 @@ def _quit_running_instance() -> int:
     if ask_to_quit():
         return 0
     if sys.stderr is not None:
-        sys.stderr.write(_(N_("Secrétariat is still open: finish what its window asks, then try again.")) + "\n")
+        sys.stderr.write(_(N_("Secrétariat is still open. Answer the question in its window, then try again.")) + "\n")
     return 1
 
 

@@ -59,12 +59,12 @@ def format_cause(report: MissingActionsReport) -> str:
             "{name} worked at the same time, and that version was kept. Enter again here what is missing.",
             name=report.current_actors[0],
         )
-    return _("Work was done in two versions of the association’s file. Enter again here what is missing.")
+    return _("There are two versions of the association’s file. Enter the following actions again.")
 
 
 def list_action_details(action: JournalAction, reports: Sequence[MissingActionsReport]) -> list[str]:
     """Describe the records of an action, and mark those that seem to have been entered again."""
-    mark = _("✓ Seems already entered again")
+    mark = _("✓ Probably entered again already")
     return [
         join_details(
             mark if any(record in report.reentered for report in reports) else "", record.title, record.description
@@ -89,7 +89,7 @@ def iter_number_sections(reports: Sequence[MissingActionsReport]) -> Iterator[tu
         yield _("Numbers used twice: replace any document that was already handed out"), duplicates
     if reusable := [record for report in reports for record in report.reusable_numbers]:
         lines = [join_details(record.title, record.description) for record in reusable]
-        yield _("Numbers already used in the other version, which this file may give again"), lines
+        yield _("Numbers already used in the other version (risk of duplicates)"), lines
 
 
 def format_reports(reports: Sequence[MissingActionsReport], workstation: str, zone: tzinfo) -> str:

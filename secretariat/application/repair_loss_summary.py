@@ -29,9 +29,9 @@ def format_repair_losses(repaired: RepairResult) -> str:
     if all(lost.values()):
         summary = _("Lines lost, at most: {count}", count=format_number(sum(lost.values())))
     else:
-        summary = _("Lines may be missing, and they could not be counted")
+        summary = _("Some data may be lost")
     return (
-        _("{said}. To be checked against your papers: {named}.", said=summary, named=labels)
+        _("{said}. Check this data against your paper records: {named}.", said=summary, named=labels)
         if labels
         else f"{summary}."
     )

@@ -55,7 +55,7 @@ class CommandContext:
         """
         if not self._opened:
             if not self.target:
-                raise NoDatabaseGivenError(N_("Name the association: secretariat --db FILE.secretariat …"))
+                raise NoDatabaseGivenError(N_("Specify the association: secretariat --db FILE.secretariat …"))
             from secretariat.db.errors import WrongPasswordError
 
             try:

@@ -27,8 +27,7 @@ class FileAlteredError(UserError):
 
 
 _ALTERED_MESSAGE = N_(
-    "The file is not as Secrétariat left it: it is damaged, or another program changed it. Run “secretariat"
-    " repair FILE”, or open it in the window; the earlier copies stay."
+    "The file is damaged, or another program changed it. Run “secretariat repair FILE”. Your backups are kept."
 )
 
 
@@ -38,9 +37,9 @@ class MinuteBookBrokenError(UserError):
 
 def add_commands(commands: Any) -> None:
     """Register the commands that create, check, back up and restore a database, and those of its history."""
-    demo = add_command(commands, "demo", create_demo, _("make a demonstration association and open it"))
+    demo = add_command(commands, "demo", create_demo, _("create a demonstration association and open it"))
     demo.add_argument("file", nargs="?", default="demonstration.secretariat", metavar="FILE")
-    demo.add_argument("--members", type=parse_positive_int, metavar="N", help=_("as many members as asked"))
+    demo.add_argument("--members", type=parse_positive_int, metavar="N", help=_("number of members to create"))
     profile = demo.add_mutually_exclusive_group()
     profile.add_argument("--profile", choices=("metropole", "caledonie"), default="metropole")
     profile.add_argument(
@@ -50,14 +49,17 @@ def add_commands(commands: Any) -> None:
         const="club",
         help=_("a club of persons, not a business network"),
     )
-    demo.add_argument("--no-window", action="store_true", help=_("only write the file"))
-    demo.add_argument("--keep", action="store_true", help=_("go on with the one that is there, if any"))
+    demo.add_argument("--no-window", action="store_true", help=_("create the file without opening it"))
+    demo.add_argument("--keep", action="store_true", help=_("reuse the demonstration if it already exists"))
 
     new = add_command(commands, "new", create_association, _("create an association"))
     new.add_argument("file", metavar="FILE")
     new.add_argument("--name", required=True)
     new.add_argument(
-        "--members", choices=[kind.value for kind in MemberKind], default="both", help=_("who the members are")
+        "--members",
+        choices=[kind.value for kind in MemberKind],
+        default="both",
+        help=_("kind of members: individuals, organisations or both"),
     )
     new.add_argument(
         "--year-starts",
@@ -75,13 +77,13 @@ def add_commands(commands: Any) -> None:
     )
     new.add_argument("--currency", choices=("EUR", "XPF"), default="EUR")
 
-    check = add_command(commands, "check", check_database, _("integrity, schema version, counts"), has_json=True)
+    check = add_command(commands, "check", check_database, _("check the file and show its main figures"), has_json=True)
     check.add_argument("--acknowledge", action="store_true", help=_("stop the warning about missing actions"))
 
-    backup = add_command(commands, "backup", write_backup, _("write a verified copy"))
+    backup = add_command(commands, "backup", write_backup, _("make a verified backup"))
     backup.add_argument("copy", metavar="TARGET")
 
-    restore = add_command(commands, "restore", restore_database, _("put a backup in the place of a file"))
+    restore = add_command(commands, "restore", restore_database, _("restore a backup"))
     restore.add_argument("source", metavar="SOURCE")
     restore.add_argument("place", metavar="TARGET")
 
@@ -91,18 +93,18 @@ def add_commands(commands: Any) -> None:
     copy.add_argument("source", metavar="SOURCE")
     copy.add_argument("destination", metavar="DESTINATION")
 
-    repair = add_command(commands, "repair", repair_database, _("save what a damaged file still holds"))
+    repair = add_command(commands, "repair", repair_database, _("repair a damaged file"))
     repair.add_argument("file", metavar="FILE")
 
     encrypt = add_command(commands, "encrypt", encrypt_database, _("encrypt the file under a new key, and print it"))
     encrypt.add_argument("--keep-backups", action="store_true", help=_("leave the older backups as they are"))
     add_command(commands, "decrypt", decrypt_database, _("remove the protection of the file and of its backups"))
 
-    history = add_command(commands, "history", show_history, _("the latest actions"), has_json=True)
+    history = add_command(commands, "history", show_history, _("show the latest actions"), has_json=True)
     history.add_argument("--limit", type=parse_positive_int, default=20)
-    undo = add_command(commands, "undo", undo_last, _("take the last action back"))
+    undo = add_command(commands, "undo", undo_last, _("undo the last action"))
     undo.add_argument("entry", nargs="?", type=parse_positive_int, metavar="ID")
-    add_command(commands, "redo", redo_last, _("make the undone action again"))
+    add_command(commands, "redo", redo_last, _("redo the last undone action"))
 
 
 def create_demo(context: CommandContext, arguments: Any) -> None:
@@ -118,14 +120,14 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
     has_window = not arguments.no_window and context.has_screen()
     fill = partial(build_demo, profile=arguments.profile, members=arguments.members)
     if is_reused:
-        echo(_("The demonstration association is there already: {file}", file=file))
+        echo(_("The demonstration association already exists: {file}", file=file))
     else:
         remove_old_demo(file)
         if has_window:
             context.fill_target = fill
         else:
             fill(context.create(str(file)), ConsoleProgress())
-            echo(_("Demonstration association written: {file}", file=file))
+            echo(_("Demonstration association created: {file}", file=file))
     if has_window:
         context.open_target = str(file)
     if has_window or arguments.no_window:
@@ -140,8 +142,8 @@ def create_demo(context: CommandContext, arguments: Any) -> None:
         print_convocations(app, app.meetings.next_assembly_reference(), letters, progress=ConsoleProgress())
     echo(
         _(
-            "There is no screen here: the membership cards ({cards}) and the convocations ({letters}) were written "
-            "beside it.",
+            "No display is available. The membership cards ({cards}) and the convocations ({letters}) were saved in "
+            "the same folder.",
             cards=cards.name,
             letters=letters.name,
         )
@@ -225,7 +227,7 @@ def check_database(context: CommandContext, arguments: Any) -> None:
     if report["register"] != "ok":
         if is_altered:
             echo_error(_(_ALTERED_MESSAGE))
-        raise MinuteBookBrokenError(N_("The register of minutes is broken. {reason}"), reason=report["register"])
+        raise MinuteBookBrokenError(N_("The minute book has been altered. {reason}"), reason=report["register"])
     if is_altered:
         raise FileAlteredError(_ALTERED_MESSAGE)
 
@@ -236,7 +238,7 @@ _CHECK_LABELS = {
     "association": N_("Association"),
     "members": N_("Active members"),
     "up_to_date": N_("Members with nothing overdue"),
-    "late": N_("Members late"),
+    "late": N_("Members overdue"),
     "jobs_represented": N_("Jobs represented"),
     "departments": N_("Departments"),
     "events": N_("Events of the year"),
@@ -257,7 +259,7 @@ def write_backup(context: CommandContext, arguments: Any) -> None:
         return
     target = check_output_path(arguments.copy, ending=SUFFIX)
     context.app.copy_to(target)
-    echo(_("Verified copy written: {file}", file=target))
+    echo(_("Backup saved and verified: {file}", file=target))
 
 
 def restore_database(context: CommandContext, arguments: Any) -> None:
@@ -312,8 +314,8 @@ def _print_copy_report(report: CopyReport) -> None:
             if table.row_count
         ],
     )
-    echo(_("Lines copied, read again and found identical: {count}", count=format_number(report.row_count)))
-    echo(_("Verified copy written: {file}", file=report.destination))
+    echo(_("Rows copied and verified: {count}", count=format_number(report.row_count)))
+    echo(_("Backup saved and verified: {file}", file=report.destination))
 
 
 def repair_database(context: CommandContext, arguments: Any) -> None:
@@ -323,11 +325,11 @@ def repair_database(context: CommandContext, arguments: Any) -> None:
 
     context.check_administration(Path(arguments.file).absolute())
     repaired = repair_file(Path(arguments.file).absolute(), now=datetime.now())
-    echo(_("Lines read: {count}", count=format_number(repaired.read)))
+    echo(_("Rows recovered: {count}", count=format_number(repaired.read)))
     echo(_("Lines taken from the last backup: {count}", count=format_number(repaired.copied)))
     echo(format_repair_losses(repaired) or _("No line was lost."))
     unsure = format_number(repaired.unsure)
-    echo(_("Lines read that no backup confirms (a letter or a figure may have changed): {count}", count=unsure))
+    echo(_("Rows recovered but not verified (they may contain errors): {count}", count=unsure))
     if repaired.kept is not None:
         echo(_("The replaced file was kept: {file}", file=repaired.kept.name))
 
@@ -390,7 +392,7 @@ def _convert_copies(context: CommandContext, file: Path, *, is_skipped: bool) ->
     if not is_skipped:
         echo_error(_("Older backups converted: {count}", count=len(reencrypt_copies(file))))
     for copy in list_outdated_copies(file):
-        echo_error(_("Left as it was: {file}", file=copy))
+        echo_error(_("Backup not changed: {file}", file=copy))
     echo_error(_("Copies that you made yourself elsewhere are not changed."))
 
 
@@ -422,4 +424,4 @@ def undo_last(context: CommandContext, arguments: Any) -> None:
 
 def redo_last(context: CommandContext, _arguments: Any) -> None:
     """Redo the last undone action."""
-    echo(_("Done again: {label}", label=context.app.redo()))
+    echo(_("Redone: {label}", label=context.app.redo()))

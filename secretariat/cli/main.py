@@ -75,7 +75,7 @@ def build_parser(command_name: str = "") -> argparse.ArgumentParser:
         "--user", dest="present_user", metavar=_("NAME"), default="", help=_("work as this user, for this command only")
     )
     parser.add_argument(
-        "--self-test", metavar="FILE", nargs="?", const="", default=None, help=_("check the installed program itself")
+        "--self-test", metavar="FILE", nargs="?", const="", default=None, help=_("check the program’s installation")
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
@@ -126,7 +126,7 @@ def run(
     except CommandFailedError:
         return CommandResult(code=1)
     except (OperationCancelledError, KeyboardInterrupt):
-        echo_error(_("Stopped: nothing was changed."))
+        echo_error(_("Command interrupted. Nothing was changed."))
         return CommandResult(code=1)
     except BrokenPipeError:
         return CommandResult(code=0)
@@ -177,5 +177,5 @@ def _close(context: CommandContext) -> None:
 
 
 UNEXPECTED_ERROR_MESSAGE = N_(
-    "Something unexpected happened and nothing was changed. The details are in the program’s log file."
+    "An unexpected error occurred. Nothing was changed. The details are in the program’s log file."
 )

@@ -16,15 +16,12 @@ from secretariat.core.i18n import N_
 from secretariat.core.lock_preserving_file_reads import check_not_database
 from secretariat.core.tempfiles import register_temp_path
 
-_FULL = N_("The disk is full: “{name}” was not written. Free some space, then try again.")
-_NO_FOLDER = N_("The folder “{folder}” does not exist: “{name}” was not written. Choose another folder.")
-_OPEN_ELSEWHERE = N_(
-    "“{name}” cannot be replaced: it is open in another program or protected."
-    " Close it or choose another name, then try again."
-)
+_FULL = N_("“{name}” was not saved because the disk is full. Free some space, then try again.")
+_NO_FOLDER = N_("“{name}” was not saved because the folder “{folder}” does not exist. Choose another folder.")
+_OPEN_ELSEWHERE = N_("“{name}” is open in another program or write-protected. Close it or choose another name.")
 _NO_RIGHT = N_("Nothing can be written in the folder “{folder}”: “{name}” was not written. Choose another folder.")
 _TOO_LONG = N_("The name “{name}” is too long in the folder “{folder}”. Choose a shorter name or another folder.")
-_OTHERWISE = N_("“{name}” could not be written ({reason}). Choose another folder, then try again.")
+_OTHERWISE = N_("“{name}” could not be saved ({reason}). Choose another folder.")
 
 _ACCESS_ERRNOS = frozenset(
     (errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.ETXTBSY, errno.EISDIR, errno.EEXIST)

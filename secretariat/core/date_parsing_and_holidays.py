@@ -112,7 +112,7 @@ def parse_date(text: str, tense: DateTense, today: date, *, require_year: bool =
     """
     day = _parse_date_text(text, tense, today, require_year=require_year)
     if tense.is_past and day > today:
-        raise InvalidDateError(N_("{day} is still to come: type a day that has passed."), day=_format_date(day))
+        raise InvalidDateError(N_("{day} is in the future. Enter a past date."), day=_format_date(day))
     if day < add_months(today, -12 * tense.value[2]):
         raise InvalidDateError(N_("{day} is more than 90 years ago: check the year."), day=_format_date(day))
     if tense is not DateTense.COMING:
@@ -347,4 +347,6 @@ def _format_date(day: date) -> str:
 
 
 def _build_year_error(day: date) -> InvalidDateError:
-    return InvalidDateError(N_("The year {year} cannot be right: type one from 1800 to 2200."), year=f"{day.year:04}")
+    return InvalidDateError(
+        N_("The year {year} is not valid. Enter a year between 1800 and 2200."), year=f"{day.year:04}"
+    )

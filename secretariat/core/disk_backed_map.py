@@ -40,7 +40,7 @@ class DiskBackedMap(Mapping[int, T]):
                     written += self._file.write(data[written:])
             except OSError as error:
                 raise InfrastructureError(
-                    N_("The disk of this computer is too full for so long a list: make room, then try again.")
+                    N_("There is not enough disk space to read this list. Free some space, then try again.")
                 ) from error
         self._extents[key] = offset, written
 

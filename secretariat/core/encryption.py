@@ -31,8 +31,8 @@ class KeyRequiredError(UserError):
     def __init__(self, identifier: bytes) -> None:
         super().__init__(
             N_(
-                "This association is protected, and the key given is not its own. Open it in the window with your"
-                " password, or put the key of its recovery sheet in SECRETARIAT_KEY."
+                "This key does not open this association. Open it in the window with your password, or put the key of"
+                " its recovery sheet in SECRETARIAT_KEY."
             )
             if os.environ.get(KEY_VARIABLE)
             else N_(

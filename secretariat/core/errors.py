@@ -32,8 +32,7 @@ class StaleRecordError(UserError):
 
     def __init__(self, message: str | None = None, **values: object) -> None:
         super().__init__(
-            message
-            or N_("This record was changed elsewhere in the meantime. Look at it again, then redo your change."),
+            message or N_("This record was changed in the meantime. Reopen it, then make your change again."),
             **values,
         )
 

@@ -64,7 +64,7 @@ def ensure_folder(folder: Path) -> Path:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
         raise InfrastructureError(
-            N_("The folder “{folder}” cannot be created. Check its rights or choose another one."), folder=folder
+            N_("The folder “{folder}” cannot be created. Choose another location."), folder=folder
         ) from error
     return folder
 

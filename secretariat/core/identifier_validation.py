@@ -17,7 +17,7 @@ class InvalidIdentifierError(UserError):
 
 
 _SEPARATORS = dict.fromkeys(map(ord, " \t\n.-/\u00a0\u202f\u2009\u2011\u2013()"))
-_WRONG_KEY = N_("The check digit is wrong: check the last digit.")
+_WRONG_KEY = N_("This number is not valid. Check each digit.")
 
 
 _LA_POSTE = "356000000"
@@ -58,7 +58,7 @@ def check_siret(text: str) -> str:
     """
     digits = text.replace(" ", "")
     if len(digits) != 14 or not (digits.isascii() and digits.isdecimal()) or digits == "0" * 14:
-        digits = _parse_digits(text, 14, N_("A SIRET has fourteen digits: this one has {count}."))
+        digits = _parse_digits(text, 14, N_("A SIRET has 14 digits. You entered {count}."))
     if are_sirets((digits,)):
         return digits
     return check_siret_fully(digits)
@@ -88,12 +88,12 @@ def check_vat(text: str) -> str:
         raise InvalidIdentifierError(N_("A VAT number begins with the country, for example FR11123456782."))
     if number.startswith("FR") and len(number) != 13:
         raise InvalidIdentifierError(
-            N_("A French VAT number has thirteen characters: this one has {count}."), count=len(number)
+            N_("A French VAT number has 13 characters. You entered {count}."), count=len(number)
         )
     try:
         vat.validate(number)
     except ValidationError:
-        raise InvalidIdentifierError(N_("This VAT number is not valid: check its key and its digits.")) from None
+        raise InvalidIdentifierError(N_("This VAT number is not valid. Check each digit.")) from None
     return number
 
 
@@ -117,7 +117,7 @@ def check_rna(text: str) -> tuple[str, str | None]:
     if re.fullmatch(r"W\d{9}", number, re.ASCII):
         return number, None
     if re.fullmatch(r"W\d[0-9A-Z]{2}\d{6}", number, re.ASCII):
-        return number, _("This RNA number holds letters, as in Corsica and overseas: check it.")
+        return number, _("This RNA number contains letters, which is rare outside Corsica and overseas. Check it.")
     raise InvalidIdentifierError(N_("An RNA number is W and nine digits, for example W791234567."))
 
 
@@ -168,18 +168,15 @@ def check_iban_fully(number: str) -> str:
         return str(IBAN(number, validate_bban=True))
     except InvalidCountryCode:
         raise InvalidIdentifierError(
-            N_("No country of the IBAN system has the code {code}: check the first two letters."), code=number[:2]
+            N_("An IBAN cannot start with {code}. Check the first two letters."), code=number[:2]
         ) from None
     except InvalidLength:
         raise InvalidIdentifierError(
-            N_(
-                "This IBAN has {count} characters, which is not the length of its country (27 in France): "
-                "complete or correct it."
-            ),
+            N_("This IBAN has the wrong length: {count} characters (27 in France). Correct it."),
             count=len(number),
         ) from None
     except SchwiftyException:
-        raise InvalidIdentifierError(N_("The check key of this IBAN is wrong: check each group of digits.")) from None
+        raise InvalidIdentifierError(N_("This IBAN is not valid. Check each group of digits.")) from None
 
 
 def check_bic(text: str) -> str:
@@ -202,7 +199,8 @@ def check_email(text: str) -> str:
     if not has_ascii_local_part(address):
         local, _at, domain = address.partition("@")
         raise InvalidIdentifierError(
-            N_("Mail programs refuse an accent before the @: is it “{offer}”?"), offer=f"{normalize(local)}@{domain}"
+            N_("An e-mail address has no accent before the @. Did you mean “{offer}”?"),
+            offer=f"{normalize(local)}@{domain}",
         )
     local, at, domain = address.partition("@")
     if (
@@ -234,13 +232,11 @@ def check_email_fully(address: str) -> str:
     from email_validator import EmailNotValidError, validate_email
 
     if "@" not in address:
-        raise InvalidIdentifierError(N_("An e-mail address holds an @, for example name@example.fr."))
+        raise InvalidIdentifierError(N_("An e-mail address contains an @, for example name@example.fr."))
     try:
         return validate_email(address, check_deliverability=False).normalized
     except EmailNotValidError:
-        raise InvalidIdentifierError(
-            N_("“{text}” is not an e-mail address: check what stands before and after the @."), text=address
-        ) from None
+        raise InvalidIdentifierError(N_("“{text}” is not a valid e-mail address. Check it."), text=address) from None
 
 
 # Ten-digit numbers of metropolitan France; similar overseas numbers take the slow path.
@@ -317,15 +313,18 @@ def check_phone_fully(number: str, territory: Territory = "metropole", postcode:
         if region == "NC":
             raise InvalidIdentifierError(
                 N_(
-                    "This telephone number does not exist: type six digits, for example 26.12.34 "
-                    "({count} digits typed)."
+                    "This telephone number is not valid ({count} digits entered). Enter six digits, for example "
+                    "26.12.34."
                 ),
                 count=digits,
             )
         if digits > 9 and any(map(str.isalpha, number)):
-            raise InvalidIdentifierError(N_("Type the ten digits alone: the words beside them belong in the notes."))
+            raise InvalidIdentifierError(N_("Enter only the ten digits. Put any details in the notes."))
         raise InvalidIdentifierError(
-            N_("This telephone number does not exist: type ten digits, or + and the country ({count} digits typed)."),
+            N_(
+                "This telephone number is not valid ({count} digits entered). Enter ten digits, or + and the "
+                "country code."
+            ),
             count=digits,
         )
     return str(phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164))
@@ -334,10 +333,12 @@ def check_phone_fully(number: str, territory: Territory = "metropole", postcode:
 def _parse_digits(text: str, length: int, wrong_length: str) -> str:
     digits = text.translate(_SEPARATORS)
     if re.fullmatch(r"\d([.,]\d+)?E\+?\d+", text.strip(), re.IGNORECASE):
-        cut = N_("A spreadsheet has cut this number to “{text}”: give its column the type “text”, then type it again.")
+        cut = N_("The spreadsheet shortened this number to “{text}”. Format its column as “Text”, then enter it again.")
         raise InvalidIdentifierError(cut, text=collapse_spaces(text))
     if digits and not (digits.isascii() and digits.isdecimal()):
-        raise InvalidIdentifierError(N_("“{text}” may hold digits only: remove the rest."), text=collapse_spaces(text))
+        raise InvalidIdentifierError(
+            N_("“{text}” must contain only digits. Remove the other characters."), text=collapse_spaces(text)
+        )
     if len(digits) != length:
         raise InvalidIdentifierError(wrong_length, count=len(digits))
     if not int(digits):

@@ -68,7 +68,7 @@ def unlock_with_password(identifier: bytes, password: str) -> None:
     holder, holder_entry = _find_holder(identifier)
     keys = _unwrap_keys(AESGCM(_derive(password, holder_entry["salt"]))) if holder_entry else {}
     if holder not in keys:
-        raise UserError(N_("This password is not the right one. Check the Caps Lock key, then try again."))
+        raise UserError(N_("Incorrect password. Check the Caps Lock key, then try again."))
     for key in keys.values():
         unlock_with_key(key)
     try:

@@ -23,11 +23,9 @@ from secretariat.core.progress import Progress
 
 _EMPTY = N_("“{file}” is empty: check that it is the right file.")
 _SIDECAR_SUFFIXES = ("-wal", "-shm", "-journal")
-_NOT_WRITTEN = N_("“{name}” holds an association or another database: nothing is written over it. Choose another name.")
-_NOT_READ = N_("“{name}” holds an association or another database: open it with File ▸ Open, or choose another file.")
-_NOT_REGULAR_FILE = N_(
-    "“{name}” is a device or a pipe, not a file that can be read to its end: choose an ordinary file."
-)
+_NOT_WRITTEN = N_("“{name}” contains an association or a database and cannot be replaced. Choose another name.")
+_NOT_READ = N_("“{name}” contains an association or a database. Open it with File › Open, or choose another file.")
+_NOT_REGULAR_FILE = N_("“{name}” is not a regular file. Choose another file.")
 _CHUNK_SIZE = 1 << 20
 
 # Held while a file is probed, and while a connection is opened.

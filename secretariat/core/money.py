@@ -115,7 +115,7 @@ def _parse_unsigned(cleaned: str, typed: str, currency: Currency) -> Decimal:
     whole, fraction = (cleaned[:mark], cleaned[mark + 1 :]) if mark >= 0 else (cleaned, "")
     if mark >= 0 and re.fullmatch(r"\d{3}", fraction, re.ASCII) and re.fullmatch(r"[\d.,]+", whole, re.ASCII):
         raise InvalidAmountError(
-            N_("“{text}” may be read in two ways: type it without thousands separators, for example {example}."),
+            N_("The amount “{text}” is ambiguous. Enter it without thousands separators, for example {example}."),
             text=typed,
             example=currency.example,
         )

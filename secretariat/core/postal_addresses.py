@@ -111,7 +111,7 @@ def find_address_error(address: PostalAddress) -> UserError | None:
     if not address.name.strip():
         return UnusableAddressError(N_("The address has no name: add the addressee."))
     if not f"{address.building}{address.street}{address.locality}{address.postcode}{address.city}".strip():
-        return UnusableAddressError(N_("No postal address is recorded: add one."))
+        return UnusableAddressError(N_("The postal address is missing. Add it to the record."))
     if not address.city.strip():
         return UnusableAddressError(N_("The address has no city: add it."))
     if get_address_country(address) not in _COUNTRIES:

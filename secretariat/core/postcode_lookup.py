@@ -224,7 +224,7 @@ def check_postcode(text: str, territory: Territory = "metropole") -> str:
             example=example,
         )
     if (find_departement(digits) is None and not digits.startswith(("00", "980"))) or digits == "00000":
-        raise InvalidPostcodeError(N_("No French postcode begins like {text}: check its first digits."), text=digits)
+        raise InvalidPostcodeError(N_("The postcode {text} does not exist. Check its first digits."), text=digits)
     return digits
 
 

@@ -23,9 +23,7 @@ _CODE_BYTES = 10
 _GRACE_DAYS = 365
 _CARD, _PROXY = "ASSO1", "POUV1"
 _PREFIX_PATTERN = re.compile(r"(ASSO|POUV)\d*\|", re.IGNORECASE)
-UNKNOWN_CODE_MESSAGE = N_(
-    "This code was not made by the association, or was badly read: scan it again, or look for the name."
-)
+UNKNOWN_CODE_MESSAGE = N_("This QR code is not recognised. Scan it again, or search for the name.")
 
 
 class CodeRejectedError(UserError):

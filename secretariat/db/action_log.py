@@ -24,7 +24,7 @@ from secretariat.db.file_lineage_check import JournalEntryKey
 from secretariat.db.journal_actions import JournalAction
 
 SEEN_SUFFIX, LOST_SUFFIX = ".seen", ".lost"
-_UNKNOWN_ACTION = N_("Action whose details are no longer on this computer")
+_UNKNOWN_ACTION = N_("Action (details not available on this computer)")
 _lock = threading.RLock()  # backups shorten a log in the background
 
 

@@ -51,16 +51,14 @@ def check_attachment_size(content: bytes, file_name: str) -> None:
             N_("“{name}” is empty: choose another file, or save it again first."), name=file_name
         )
     if len(content) > MAX_ATTACHMENT_SIZE:
-        raise AttachmentTooLargeError(
-            N_("“{name}” is larger than 25 MB. Reduce it, or keep it in a folder and quote its name."), name=file_name
-        )
+        raise AttachmentTooLargeError(N_("“{name}” is larger than 25 MB. Choose a smaller file."), name=file_name)
 
 
 def check_attachment_file_size(path: Path) -> None:
     """Raise ``AttachmentTooLargeError`` if a file on disk exceeds the limit, without reading it."""
     with suppress(OSError):
         if (size := path.stat().st_size) > MAX_ATTACHMENT_SIZE:
-            message = N_("“{name}” weighs {size}: 25 MB at most are kept. Reduce it, or note in which folder it is.")
+            message = N_("“{name}” is {size}, and the limit is 25 MB. Choose a smaller file.")
             raise AttachmentTooLargeError(message, name=path.name, size=format_file_size(size))
 
 
@@ -71,7 +69,7 @@ def read_attachment_file(path: Path, progress: Progress | None = None) -> bytes:
     ``OperationCancelledError``.
     """
     if path.is_dir():
-        raise UserError(N_("“{name}” is a folder: open it, and take the files in it."), name=path.name)
+        raise UserError(N_("“{name}” is a folder. Open it and choose the files to attach."), name=path.name)
     check_attachment_file_size(path)
     try:
         content = read_user_file(path, MAX_ATTACHMENT_SIZE, progress)

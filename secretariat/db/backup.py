@@ -86,7 +86,8 @@ def export_database_copy(source: Path, target: Path) -> None:
     check_different_files(source, target)
     if target.exists() and not is_earlier_copy(source, target):
         raise WrongFileError(
-            N_("“{name}” is not an earlier copy of this association. Choose another name."), name=target.name
+            N_("“{name}” already exists and is not a backup of this association. Choose another name."),
+            name=target.name,
         )
     copy_database(source, target)
 

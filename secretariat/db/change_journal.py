@@ -103,7 +103,7 @@ class HistoryRow:
         """Return the action's label, with a prefix if the entry is an undo or a redo."""
         if self.kind == "undo":
             return _("Undone: {label}", label=self.label)
-        return _("Done again: {label}", label=self.label) if self.kind == "redo" else self.label
+        return _("Redone: {label}", label=self.label) if self.kind == "redo" else self.label
 
 
 def to_journal_value(value: Any) -> Any:

@@ -140,7 +140,7 @@ def check_database_file(file: Path) -> None:
     exists = os.path.exists(file)  # does not raise for an unreachable share or a forbidden folder
     if _URL.match(str(file)) and not exists:
         raise WrongFileError(
-            N_("“{name}” is an address this program does not know. Use postgresql://… or the name of a file."),
+            N_("The address “{name}” is not recognised. Use postgresql://… or a file name."),
             name=str(file).split(":", 1)[0],
         )
     if not exists:
@@ -151,7 +151,7 @@ def check_database_file(file: Path) -> None:
     if application_id is None:
         if file.suffix.casefold() == ".secretariat":
             raise DamagedFileError(
-                N_("“{name}” is damaged, or was not written by Secrétariat. Choose another file, or a backup."),
+                N_("“{name}” is damaged or is not a Secrétariat file. Choose another file, or a backup."),
                 name=file.name,
             )
         raise WrongFileError(
@@ -177,8 +177,8 @@ def _check_no_triggers_or_views(file: Path) -> None:
     if is_unsafe:
         raise WrongFileError(
             N_(
-                "“{name}” is refused: another program added instructions to it (a trigger or a view) that could"
-                " falsify your data. Choose another file, or a backup."
+                "“{name}” was modified by another program, which could falsify your data. Choose another file, or a "
+                "backup."
             ),
             name=file.name,
         )
@@ -265,7 +265,7 @@ def create_database_file(file: Path) -> None:
     if file.exists():
         raise WrongFileError(N_("“{name}” already exists. Choose another name, or open it."), name=file.name)
     fault = InfrastructureError(
-        N_("The file “{name}” cannot be created here. Check the rights of the folder and the space left."),
+        N_("The file “{name}” cannot be created in this folder. Choose another folder, or free some space."),
         name=file.name,
     )
     try:

@@ -76,18 +76,12 @@ class UndoDependencyError(UndoConflictError):
 
     def __init__(self, message: str = "", **values: object) -> None:
         super().__init__(
-            message
-            or N_(
-                "This action can no longer be undone: what it created is used elsewhere by now."
-                " First remove what was added since."
-            ),
+            message or N_("This action can no longer be undone because later entries depend on it. Delete them first."),
             **values,
         )
 
 
-DAMAGED_FILE_MESSAGE = N_(
-    "“{name}” is damaged and is left as it is. Have it repaired: in the window, or by “secretariat repair FILE”."
-)
+DAMAGED_FILE_MESSAGE = N_("“{name}” is damaged. Open it in Secrétariat to repair it, or run “secretariat repair FILE”.")
 _DAMAGE_MARKERS = ("malformed", "not a database", "corrupt", "could not decode", "ioerr_read", "ioerr_short_read")
 _ACCESS_MESSAGES = (
     (("locked", "busy"), N_("“{name}” is being written by another window. Wait a moment, then try again.")),
@@ -97,11 +91,11 @@ _ACCESS_MESSAGES = (
     ),
     (
         ("readonly", "read-only", "unable to open database file", "permission denied"),
-        N_("“{name}” cannot be written here. Check the rights of its folder, or copy it to your documents."),
+        N_("“{name}” cannot be changed in this folder. Copy it to your documents, then open the copy."),
     ),
     (
         ("disk i/o error",),
-        N_("The disk of “{name}” does not answer. Check that it is plugged in, or the network, then try again."),
+        N_("The disk of “{name}” is not responding. Check its connection or the network, then try again."),
     ),
 )
 

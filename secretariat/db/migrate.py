@@ -18,8 +18,8 @@ from secretariat.db.errors import WrongFileError
 _LOCK = 0x53435254  # advisory lock, so that two workstations never upgrade at once
 _ALEMBIC_LOCK = threading.Lock()  # Alembic keeps its connection in a global, and a backup may run in another thread
 _TRIAL_VERSION_MESSAGE = N_(
-    "“{name}” was made by a trial version of Secrétariat, whose tables were others. Export its members with that"
-    " version, then import them here."
+    "“{name}” comes from a trial version of Secrétariat and cannot be opened. Export its members with that version, "
+    "then import them here."
 )
 
 
@@ -102,7 +102,7 @@ def migrate(engine: Engine, before: Callable[[], Path | None] | None = None, *, 
                     _run_and_note_migrations(connection, before)
                     _restore_sequences(connection, sequences)
                     if connection.exec_driver_sql("PRAGMA foreign_key_check").first() is not None:
-                        raise InfrastructureError(N_("The upgrade was stopped: the file was left as it was."))
+                        raise InfrastructureError(N_("The upgrade was interrupted. The file was not changed."))
                     if name:
                         _check_expected_columns(connection, name)
             finally:

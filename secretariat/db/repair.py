@@ -28,9 +28,7 @@ from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database, read_schema
 from secretariat.db.writer_note import check_no_other_writer
 
-UNRECOVERABLE_MESSAGE = N_(
-    "Nothing can be read in “{name}” any more, and no copy of it was found. Choose another file."
-)
+UNRECOVERABLE_MESSAGE = N_("“{name}” is unreadable and no backup was found. Choose another file.")
 _UNVERSIONED_TABLES = frozenset(
     {journal_entry.name, counter.name, "alembic_version"}
 )  # their rows change and have no version

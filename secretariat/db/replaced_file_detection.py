@@ -43,8 +43,8 @@ from secretariat.db.raw_sqlite import connect_to_file, raw_connection
 if TYPE_CHECKING:
     from sqlalchemy import Engine
 
-_MISSING = N_("“{name}” is no longer in its place. Put it back, or plug its disk in again, then try again.")
-_REPLACED = N_("Another file was put in the place of “{name}” while it was open: nothing was recorded. Open it again.")
+_MISSING = N_("“{name}” was moved or deleted. Put it back or reconnect its disk, then try again.")
+_REPLACED = N_("“{name}” was replaced while it was open. Nothing was saved. Open it again.")
 _BUSY = N_("“{name}” is being written by another window. Wait a moment, then try again.")
 _TIMEOUT_S = 8.0
 _WITHOUT_WAL = "ro&immutable=1"

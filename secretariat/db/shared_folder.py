@@ -60,7 +60,7 @@ _SERVER, _MANY_TAKEOVERS = "server", 1_000  # the note that announces a move out
 _UNREACHABLE = N_("The shared folder “{folder}” cannot be reached. Plug in the stick, or check the connection.")
 _NOT_ARRIVED = N_("The latest version of the association has not arrived in the shared folder yet.")
 _OUTDATED = N_("A newer version of the association has arrived in the shared folder.")
-_MOVED = N_("The association was moved to {server}. Use File ▸ Connect to a server.")
+_MOVED = N_("The association was moved to {server}. Use File › Connect to a server.")
 _OTHER_ASSOCIATION = N_("“{name}”, in the shared folder, holds another association.")
 
 

@@ -58,7 +58,7 @@ _UNCOPYABLE = N_(
     "Nothing was copied: the table “{table}” holds a value that cannot be copied, such as an invisible character or"
     " a text that is too long. Correct it, then try again."
 )
-_DIFFERENT = N_("Nothing was copied: the table “{table}” was not the same when the copy was read again.")
+_DIFFERENT = N_("The copy was cancelled because the table “{table}” differed from the original. Try again.")
 
 
 class DestinationNotEmptyError(WrongFileError):
@@ -212,7 +212,7 @@ def _fill_file(file: Path, revision: str, key: EncryptionKey | None) -> Iterator
         write_checksum(partial)
         if not is_intact(partial):
             raise InfrastructureError(
-                N_("The copy “{name}” was not the same when it was read again, and was thrown away. Try another disk."),
+                N_("The copy “{name}” contained errors and was deleted. Try another disk."),
                 name=file.name,
             )
         if os.path.exists(file):

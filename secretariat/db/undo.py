@@ -32,9 +32,9 @@ ReplayGuard = Callable[[WriteUnit, Sequence[RowChange]], None]
 # The rows of deleted blocks, by table and first id.
 DeletedBlocks = dict[tuple[str, int], Any]
 
-_CHANGED_SINCE = N_("This action can no longer be undone: what it touched was changed since. First undo “{later}”.")
+_CHANGED_SINCE = N_("This action can no longer be undone because its data has changed since. First undo “{later}”.")
 _KEPT_BY_UNDONE_ACTION = N_(
-    "This action can no longer be undone: “{later}” was undone, but keeps its number and what this action created."
+    "This action can no longer be undone: “{later}” depends on it and stays in the file, even though it was undone."
 )
 
 

@@ -33,13 +33,10 @@ from secretariat.db.engines_and_file_checks import APPLICATION_ID, create_privat
 from secretariat.db.errors import WrongFileError, is_corruption_error, translate_access_error
 from secretariat.db.raw_sqlite import connect_to_file, has_trigger_or_view, raw_connection, read_file_key
 
-_ALTERED = N_(
-    "“{name}” is damaged, or another program changed it: nothing was copied, and the earlier copies stay. Open it in"
-    " the window to have it repaired."
-)
-_DIFFERENT = N_("The copy “{name}” was not the same when it was read again, and was thrown away. Try another disk.")
+_ALTERED = N_("“{name}” is damaged and was not backed up. Older backups are kept. Open it in Secrétariat to repair it.")
+_DIFFERENT = N_("The copy “{name}” contained errors and was deleted. Try another disk.")
 _NOT_WRITTEN = N_(
-    "The copy “{name}” could not be written ({reason}). Check that its disk is still there, or choose another."
+    "The backup “{name}” could not be saved ({reason}). Check that the disk is connected, or choose another one."
 )
 _TABLE_OR_INDEX = re.compile(r'CREATE (TABLE "?\w+"? ?\(|(UNIQUE )?INDEX )')
 
@@ -221,7 +218,7 @@ def is_intact(copy: Path) -> bool:
 def check_different_files(source: Path, target: Path) -> None:
     """Raise ``WrongFileError`` if the source and target are the same file."""
     if source.resolve() == target.resolve():
-        raise WrongFileError(N_("“{name}” would be written over itself. Choose another name."), name=target.name)
+        raise WrongFileError(N_("“{name}” is the original file. Choose another name."), name=target.name)
 
 
 def translate_copy_error(error: sqlite3.Error, source: Path, target: Path) -> InfrastructureError:

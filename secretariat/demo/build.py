@@ -50,7 +50,7 @@ def check_demo_member_count(profile: str, members: int | None) -> None:
     if members and profile == CLUB_PROFILE:
         raise UserError(N_("The demonstration club has a fixed size. Leave out --members."))
     if members and members < (minimum := PROFILES[profile].board + BOARD_RESERVE_COUNT):
-        raise UserError(N_("The demonstration needs {count} members at least, for its board."), count=minimum)
+        raise UserError(N_("The demonstration needs at least {count} members."), count=minimum)
 
 
 def is_demo_reusable(file: Path, today: date) -> bool:

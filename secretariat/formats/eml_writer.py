@@ -34,7 +34,7 @@ _NAME_WORD_BYTES = 690
 _FILE_NAME_SECTION = 75  # characters; once encoded, they still fit the 998 bytes of a line
 _PLAIN_NAME = re.compile(r"[\w '&+-]*")  # needs no quotation marks
 _MEDIA_TYPE = re.compile(r"(?!multipart/)[\w.+-]+/[\w.+-]+(?:; ?[\w-]+=[\w.+-]+)*", re.ASCII | re.IGNORECASE)
-_INVALID_ADDRESS_MESSAGE = N_("No message can be sent to “{address}”: correct it on the member’s record.")
+_INVALID_ADDRESS_MESSAGE = N_("The e-mail address “{address}” is not valid. Correct it on the member’s record.")
 
 
 class InvalidMailAddressError(UserError):

@@ -66,8 +66,8 @@ def decode_text(data: bytes, encoding: str | None = None) -> tuple[str, str]:
         line = data.count(newline, start, start + error.start) + 1
         raise UnreadableFileError(
             N_(
-                "Line {line} holds characters that are not {encoding}: choose another encoding, "
-                "or save the file again as “CSV UTF-8”."
+                "Line {line} contains characters that are not {encoding}. Save the file again as “CSV UTF-8”, or "
+                "choose another encoding."
             ),
             line=line,
             encoding=codec.upper(),

@@ -96,10 +96,7 @@ def translate_sandbox_errors(results: Iterator[Any], name: str) -> Iterator[Any]
     except WorkerDiedError as error:
         _log.warning("a list could not be read apart: %s", error)
         raise UnreadableFileError(
-            N_(
-                "“{file}” is damaged, or much too large: open it in the program that made it, save it again, then "
-                "try once more."
-            ),
+            N_("“{file}” is damaged or too large. Save it again in its original program, then try again."),
             file=name or "?",
         ) from None
 

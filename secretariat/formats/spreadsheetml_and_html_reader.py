@@ -56,7 +56,7 @@ def read_spreadsheetml(data: bytes, sheet: str | None = None) -> tuple[list[Row]
                 element.clear()
     except DefusedXmlException:
         raise UnreadableFileError(
-            N_("This file holds XML instructions that a table does not need: it was not opened.")
+            N_("This XML file was not opened, for security reasons. Ask for the list as CSV, XLSX or ODS.")
         ) from None
     except (ParseError, ValueError, LookupError):
         raise build_damaged_workbook_error() from None

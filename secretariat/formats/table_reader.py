@@ -34,7 +34,7 @@ FILE_LIMIT = 300_000_000
 """Maximum file size in bytes; enough for a million members."""
 
 STATEMENT_NOT_LIST_MESSAGE = N_(
-    "“{file}” is a bank statement, not a list: its place is Dues ▸ Bank, or “secretariat bank import”."
+    "“{file}” is a bank statement. Import it in Accounts › Bank, or with “secretariat bank import”."
 )
 """Error shown when a bank statement is given where a list is expected."""
 
@@ -105,7 +105,7 @@ def read_table(
         decoded, used_encoding = decode_text(data, encoding)
         text = fix_mojibake(decoded)
         if text != decoded:
-            warnings.append(_("Broken accents were mended: “Ã©” is “é” again."))
+            warnings.append(_("Garbled accents were corrected (“Ã©” becomes “é”)."))
         kind, rows, used_delimiter = _read_text(text, delimiter)
         rows = [Row(line + above, cells) for line, cells in rows] if above else rows
         if kind == "html":
@@ -113,7 +113,10 @@ def read_table(
         elif _is_truncated(text, rows):
             line = rows.pop().line
             warnings.append(
-                _("The file stops in the middle of line {line}, which is left out: is it whole?", line=line)
+                _(
+                    "Line {line}, the last one, is incomplete and was skipped. Check that the file is complete.",
+                    line=line,
+                )
             )
     if not rows:
         raise UnreadableFileError(N_("“{file}” holds no line: check that it is the right file."), file=file_name or "?")
@@ -195,7 +198,7 @@ def read_import_file(source: Path, progress: Progress | None = None) -> bytes:
 
 def _build_too_large_error(file_name: str) -> UnreadableFileError:
     return UnreadableFileError(
-        N_("“{file}” is too large to be a list: split it, then import the parts."), file=file_name
+        N_("“{file}” is too large. Split the list into several files, then import them."), file=file_name
     )
 
 
@@ -216,9 +219,7 @@ def _check_may_be_table(data: bytes, file_name: str) -> None:
     if data.startswith(b"{\\rtf"):
         raise build_text_document_error()
     if data.startswith(b"SQLite format 3\0"):
-        raise UnreadableFileError(
-            N_("“{file}” is a database, not a table: open it with File ▸ Open instead."), file=name
-        )
+        raise UnreadableFileError(N_("“{file}” is a database, not a table. Open it with File › Open."), file=name)
     start = data[:400].lstrip(b"\xef\xbb\xbf \r\n\t").upper()
     if start.startswith(b"BEGIN:VCALENDAR"):
         raise UnreadableFileError(N_("“{file}” is a calendar, not a list: choose the list."), file=name)
@@ -226,7 +227,7 @@ def _check_may_be_table(data: bytes, file_name: str) -> None:
         raise UnreadableFileError(STATEMENT_NOT_LIST_MESSAGE, file=name)
     if start.startswith((b"{", b"[")) and b'":' in start.replace(b" ", b""):
         raise UnreadableFileError(
-            N_("“{file}” is in JSON, for programs: export the list as CSV, XLSX or ODS."), file=name
+            N_("“{file}” is in JSON format, which cannot be imported. Export the list as CSV, XLSX or ODS."), file=name
         )
     if _is_vcard(data):
         raise UnreadableFileError(
@@ -288,12 +289,12 @@ def _build_table(
     width = _compute_width(headers, body)
     if width > _MAX_COLUMNS:
         raise UnreadableFileError(
-            N_("This list has {count} columns: delete those that lie far from its table, then save it."), count=width
+            N_("This list has too many columns ({count}). Delete the unused columns, then save it."), count=width
         )
     warnings: list[str] = []
     if layout.header_index is None:
         headers = tuple(_("Column {number}", number=number) for number in range(1, width + 1))
-        warnings.append(_("This file has no headers: its columns are told by their place."))
+        warnings.append(_("This file has no column headers. Check what each column contains."))
     else:
         if not layout.is_certain:
             warnings.append(
@@ -317,7 +318,7 @@ def _build_table(
             above = {row.cells for row in rows[: layout.first_index]}
             body = [row for row in body if row.cells not in above]
             warnings.append(
-                _("The headers stand again in line {line}: repeated headers are left out.", line=repeated_lines[0])
+                _("The column headers are repeated in line {line}. Such lines are skipped.", line=repeated_lines[0])
             )
     top_index = layout.header_index if layout.group_index is None else layout.group_index
     preamble_count = layout.first_index if top_index is None else top_index

@@ -61,9 +61,7 @@ def write_table(
     """
     write = _WRITERS.get(target.suffix.lower())
     if write is None:
-        raise UnknownExtensionError(
-            N_("“{file}”: end the name with .csv, .xlsx or .ods to say what kind of file you want."), file=target.name
-        )
+        raise UnknownExtensionError(N_("End the name “{file}” with .csv, .xlsx or .ods."), file=target.name)
     with write_atomically(target) as partial:
         write(partial, [_clean(header) for header in headers], _clean_with_progress(rows, progress), title)
 

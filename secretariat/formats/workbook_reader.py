@@ -48,9 +48,7 @@ def detect_zip_workbook_format(data: bytes) -> str:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             entries = {entry.filename: entry for entry in archive.infolist()}
             if sum(entry.file_size for entry in entries.values()) > UNPACKED_LIMIT:
-                raise UnreadableFileError(
-                    N_("This workbook is too large once unpacked: save the useful sheet alone, as CSV.")
-                )
+                raise UnreadableFileError(N_("This workbook is too large. Save only the sheet that you need, as CSV."))
             if any(name.startswith("xl/workbook") for name in entries):
                 _check_xlsx_used_range(archive, entries)
                 return "xlsx"
@@ -168,9 +166,9 @@ def _read_visible_rows(workbook: Any, name: str, data: bytes, warnings: list[str
         warnings.append(_("Some formulas have no value: open the workbook in your spreadsheet program, then save it."))
     if warnings is not None and (lines := _find_highlighted_lines(visible, marks.highlights)):
         named = ", ".join(map(str, lines[:_MAX_LISTED_LINES])) + ("…" if len(lines) > _MAX_LISTED_LINES else "")
-        warnings.append(_("Colours and crossed-out words are not read: look at lines {lines}.", lines=named))
+        warnings.append(_("Colours and strikethrough are ignored. Check lines {lines}.", lines=named))
     if warnings is not None and marks.has_comments:
-        warnings.append(_("The comments on cells are not read: copy what matters into a column."))
+        warnings.append(_("Cell comments are not imported. Copy them into a column if you need them."))
     return visible
 
 
@@ -306,5 +304,5 @@ def _check_ods_used_range(xml: bytes) -> None:
 
 def _build_used_range_error() -> UnreadableFileError:
     return UnreadableFileError(
-        N_("This sheet has cells very far from its table: delete the empty rows and columns around it, then save it.")
+        N_("This sheet is too large. Delete the empty rows and columns around the table, then save it.")
     )

@@ -206,7 +206,7 @@ def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
         lines += [value_strips[0]._replace(texts=(label_text, first._replace(mark=None))), *value_strips[1:]]
     high = sum_strip_heights(lines)
     if part.code:
-        alt_text = _("QR code that fills in the transfer")
+        alt_text = _("QR code to pay by bank transfer")
         lines.append(Strip(max(0.0, _CODE_SIDE + 1.2 - high), draws=partial(_draw_code, part.code, alt_text, high)))
     strips = [Strip(2.6), *lines, Strip(2.6)]
     return [gap(4.0), *(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]]

@@ -137,7 +137,7 @@ def sanitize_enclosure(title: str, content: bytes) -> bytes:
     if pages := sanitize_pdf(content):
         return pages
     raise UnreadablePdfError(
-        N_("“{title}” cannot be put behind the letters: it is no readable PDF. Send it apart."), title=title
+        N_("“{title}” is not a readable PDF and cannot be printed with the letters. Send it separately."), title=title
     )
 
 

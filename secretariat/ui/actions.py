@@ -106,7 +106,7 @@ class _RetryableAction:
         context, verb = self._context, _("Try again")
         call: Callable[[], Any] = self.start
         if isinstance(error, ReopenRequiredError):
-            verb, call = _("Open it again"), lambda: context.go_to(ReopenFileRoute())
+            verb, call = _("Reopen the file"), lambda: context.go_to(ReopenFileRoute())
         context.notify(str(error), kind="warning", action=verb if context.app is self._app else "", on_action=call)
 
 
@@ -144,7 +144,7 @@ def act(
 
 def confirm_duplicate_payment(context: UiContext, parent: QWidget, error: DuplicatePaymentError) -> bool:
     """Ask the user whether to record a payment that looks like a duplicate."""
-    return context.ask(parent, _("Is this another payment?"), str(error), verb=_("Record it too"))
+    return context.ask(parent, _("Is this another payment?"), str(error), verb=_("Record it anyway"))
 
 
 def submit_form_command(

@@ -16,21 +16,21 @@ def format_last_backup(status: BackupStatus, today: date) -> str:
     """Summarise the last backup in a few words, such as « copie vérifiée à 18 h 02 »."""
     backed_up_at = status.created_at
     if status.is_damaged:
-        return _("last copy damaged")
+        return _("last backup damaged")
     if backed_up_at is None:
-        return _("no copy yet")
+        return _("no backup yet")
     if backed_up_at.date() == today:
-        return _("copy verified at {time}", time=locale_formatting.format_time(backed_up_at.time()))
-    return _("copy verified on {day}", day=locale_formatting.format_short_day_month(backed_up_at.date(), today))
+        return _("backup verified at {time}", time=locale_formatting.format_time(backed_up_at.time()))
+    return _("backup verified on {day}", day=locale_formatting.format_short_day_month(backed_up_at.date(), today))
 
 
 def format_backup_status(status: BackupStatus) -> str:
     """Describe when the last backup was verified, and the state of the backup mirror."""
     if status.is_damaged:
-        return _("The last copy was found damaged: a new one is made when the file is closed.")
+        return _("The last backup is damaged. A new one will be made when the file is closed.")
     if status.created_at is None:
-        return _("No copy has been made yet: the first one is made after your next change.")
-    backup_text = _("Last copy, read again whole: {when}.", when=format_backup_time(status.created_at))
+        return _("There is no backup yet. The first one will be made after your next change.")
+    backup_text = _("Last verified backup: {when}.", when=format_backup_time(status.created_at))
     return f"{backup_text} {format_mirror_status(status)}".strip()
 
 
@@ -40,11 +40,15 @@ def format_mirror_status(status: BackupStatus) -> str:
         return ""
     name = status.mirror.name or str(status.mirror)  # a drive's root has no name, only its letter
     if status.mirrored_at is None:
-        return _("“{place}” has none yet: plug it in.", place=name)
+        return _("“{place}” has no backup yet. Plug in this USB stick or disk.", place=name)
     if not status.is_mirror_available:
         when = format_backup_time(status.mirrored_at)
-        return _("“{place}” is not there, its last backup is of {when}: plug it in.", place=name, when=when)
-    return _("In “{place}”: {when}.", place=name, when=format_backup_time(status.mirrored_at))
+        return _(
+            "“{place}” was not found. Plug in this USB stick or disk: its last backup dates from {when}.",
+            place=name,
+            when=when,
+        )
+    return _("Last backup in “{place}”: {when}.", place=name, when=format_backup_time(status.mirrored_at))
 
 
 def format_backup_time(at: datetime) -> str:

@@ -44,12 +44,16 @@ def open_file(context: UiContext, path: Path) -> None:
     If no program opens it, offers to show its folder.
     """
     if path.suffix.lower() not in _SAFE_EXTENSIONS.split():
-        message = _("“{name}” may be a program: it was not started. Ask for the document as a PDF.", name=path.name)
+        message = _(
+            "“{name}” was not opened because it may be a program. Ask for the document as a PDF.", name=path.name
+        )
         context.notify(message, kind="warning")
         return
 
     def on_failure() -> None:
-        context.notify(_("No program opens “{name}” here.", name=path.name), kind="warning", written=path)
+        context.notify(
+            _("No program on this computer can open “{name}”.", name=path.name), kind="warning", written=path
+        )
 
     open_external_url(QUrl.fromLocalFile(str(path)), on_failure)
 
@@ -73,7 +77,7 @@ def copy_addresses(context: UiContext, addresses: Sequence[str]) -> None:
     """Copy e-mail addresses to the clipboard, separated by semicolons, and show a notice."""
     QGuiApplication.clipboard().setText("; ".join(addresses))
     if len(addresses) == 1:
-        context.notify(_("Address copied: paste it where you write your message."))
+        context.notify(_("Address copied. Paste it into your mail program."))
         return
     message = ngettext(
         "{count} address copied: paste it in “Bcc”", "{count} addresses copied: paste them in “Bcc”", len(addresses)

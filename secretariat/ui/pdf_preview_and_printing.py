@@ -206,7 +206,9 @@ def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
     def render_print_page(number: int) -> RenderedPdfPage:
         page = render_pdf_page(content, number - 1, _DPI / 72, progress)
         if not page.pixels:
-            message = N_("Page {page} is damaged or too heavy: printing was stopped. Ask for another copy of this PDF.")
+            message = N_(
+                "Printing stopped because page {page} is damaged or too large. Ask for another copy of this PDF."
+            )
             raise UserError(message, page=number)
         return page
 

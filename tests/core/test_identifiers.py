@@ -35,13 +35,13 @@ def test_valid_sirets_are_kept(siret: str) -> None:
 def test_a_wrong_key_says_to_check_the_last_digit(siret: str) -> None:
     with pytest.raises(InvalidIdentifierError) as caught:
         check_siret(siret)
-    assert str(caught.value) == "Clé de contrôle fausse\u00a0: vérifiez le dernier chiffre."
+    assert str(caught.value) == "Ce numéro n’est pas valide. Vérifiez chaque chiffre."
 
 
 def test_a_wrong_length_says_how_many_digits_there_are() -> None:
     with pytest.raises(InvalidIdentifierError) as caught:
         check_siret("7328293200007")
-    assert str(caught.value) == "Un SIRET a quatorze chiffres\u00a0: celui-ci en a 13."
+    assert str(caught.value) == "Un SIRET a 14 chiffres. Vous en avez saisi 13."
 
 
 @pytest.mark.parametrize("cut", ["7,32829E+13", "7.32829e+13", "7E+13"])

@@ -56,7 +56,7 @@ def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
     assert format_last_backup(status, today).replace("\xa0", " ") == "sauvegarde vérifiée le 3 juin"
     assert "branchez" in format_backup_status(status)
     damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
-    assert format_last_backup(damaged, today) == "dernière sauvegarde abîmée"
+    assert format_last_backup(damaged, today) == "dernière sauvegarde endommagée"
     assert "abîmée" in format_backup_status(damaged)
 
 

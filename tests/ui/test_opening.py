@@ -368,7 +368,7 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWind
     settle(opened)
     assert "a pris la place" in notice.text.text()
     assert not opened._watch.isActive()
-    assert notice.action.text() == "Ouvrir de nouveau"
+    assert notice.action.text() == "Rouvrir le fichier"
     before = opened.context.app
     notice.action.click()
     settle(opened)

@@ -645,7 +645,7 @@ def test_rules_stand_under_their_chapters_and_are_found_by_a_word(
     section.kind.set_value(MeetingKind.BUREAU)
     section._show_rules()
     headings = [section.model.heading_at(line) for line in section.model.heading_lines()]
-    assert headings[:4] == ["Convocation", "Qui vote", "Quorum", "Pouvoirs"]
+    assert headings[:4] == ["Convocation", "Droit de vote", "Quorum", "Pouvoirs"]
     section.kind.set_value(MeetingKind.COMMISSION)
     section._show_rules()
     names = {line.id for line in section.model.shown_rows()}

@@ -15,12 +15,12 @@ from secretariat.core.roles import Role
 def add_commands(commands: Any) -> None:
     """Register the commands that switch the optional features, and those that manage the users."""
     features = add_command_group(commands, "features", _("list the optional features, switch one on or off"))
-    add_command(features, "list", list_features, _("the optional features, and which are on"), has_json=True)
+    add_command(features, "list", list_features, _("list the optional features and their state"), has_json=True)
     names = [feature.name for feature in list_optional_features()]
     for action, help_text in (("on", _("switch a feature on")), ("off", _("switch a feature off; its data is kept"))):
         parser = add_command(features, action, switch_feature, help_text)
         parser.add_argument("name", choices=names, metavar=_("NAME"), help=", ".join(names))
-    users = add_command_group(commands, "users", _("the people who work in the association, and their roles"))
+    users = add_command_group(commands, "users", _("manage users and their roles"))
     add_command(users, "list", list_users, _("list the users"), has_json=True)
     for action, run, help_text in (
         ("add", save_user, _("add a user; the first one adds you too, with the role full")),

@@ -168,7 +168,7 @@ class SetTemplate:
 def _check_identity(check: FieldValidator, territory: Territory) -> None:
     request = check.request
     check.collapse_all_spaces("purpose")
-    check.require("name", N_("An association needs a name."))
+    check.require("name", N_("Enter the association’s name."))
     check.parse("currency", lambda code: get_currency(code).code)
     check.require("currency")
     check.parse("time_zone", _parse_time_zone)

@@ -15,7 +15,7 @@ def load_default_template(name: str, *, has_organisations: bool = True) -> str:
     """Load the bundled body of a letter template. Raises ``UserError`` if the name is unknown."""
     file = resource_path("templates", f"{name}.txt")
     if not file.is_file():
-        raise NotFoundError(N_("There is no letter called “{name}”."), name=name)
+        raise NotFoundError(N_("There is no letter template named “{name}”."), name=name)
     body = file.read_text(encoding="utf-8")
     return body if has_organisations else _HEADCOUNT_CLAUSE.sub("", body)
 

@@ -205,9 +205,9 @@ class AssociationService(BaseService):
                     queries.load_template_body(unit.session, row.name),
                 )
                 if current not in (command.previous, (command.subject, command.body)):
-                    raise TemplateConflictError(N_("This model was changed since you began"))
+                    raise TemplateConflictError(N_("This template was changed in the meantime"))
             if title := command.name.partition(":")[2]:  # a custom template
-                message = N_("Model “{title}” kept") if body else N_("Model “{title}” deleted")
+                message = N_("Template “{title}” saved") if body else N_("Template “{title}” deleted")
                 unit.label(message, title=title)
             if not body and not subject:
                 if row is not None:

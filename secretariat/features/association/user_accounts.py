@@ -122,7 +122,9 @@ class UserAccountsService(BaseService):
         self._apply_role()
         user = self.find(name)
         if self.is_decided_by_login and user != self.current:
-            raise UserError(N_("On a server, your login says who you are. Connect again with another login."))
+            raise UserError(
+                N_("On a server, the user depends on the login. To change user, connect again with another login.")
+            )
         if not remember:
             self._remember = lambda _name: None
         self.current = user

@@ -70,13 +70,13 @@ def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
                 parent.clear()
     except DefusedXmlException:
         raise UnreadableFileError(
-            N_("This file holds XML instructions that a statement does not need: it was not opened.")
+            N_("This XML file was not opened, for security reasons. Download the statement again from your bank.")
         ) from None
     except (ParseError, ValueError, LookupError):
         raise UnreadableFileError(TRUNCATED_MESSAGE, file=file_name) from None
 
 
-TRUNCATED_MESSAGE = N_("“{file}” is damaged, or its end is missing: download the statement from your bank once more.")
+TRUNCATED_MESSAGE = N_("“{file}” is damaged or incomplete. Download the statement again from your bank.")
 
 
 def _get_local_name(element: Element) -> str:

@@ -156,7 +156,7 @@ def _find_excluded_states(
             f"state {bank_keywords.normalize_bank_status(state)}",
         )
         if not has_balances and answers.get(subject) not in ("yes", "no"):
-            yes, no = _("Yes: “{state}” counts", state=state), _("No: leave “{state}” out", state=state)
+            yes, no = _("Yes, import the “{state}” lines", state=state), _("No, skip the “{state}” lines", state=state)
             raise AmbiguousStatementError(
                 StatementQuestion(subject, (("yes", yes), ("no", no)), _format_sample(state_rows))
             )
@@ -197,7 +197,7 @@ def _find_truncated_line(lines: Sequence[Row], day: int, last: Row | None, answe
     ):
         return None
     if answers.get("end") not in ("cut", "whole"):
-        choices = (("cut", _("No: import the file without it")), ("whole", _("Yes, it is whole")))
+        choices = (("cut", _("No, import the file without this line")), ("whole", _("Yes, this line is complete")))
         raise AmbiguousStatementError(StatementQuestion("end", choices, _format_sample([last])))
     return last.line if answers["end"] == "cut" else None
 

@@ -127,7 +127,7 @@ class ModalDialog(QDialog):
             self.reject()
 
         discard_button = button(
-            _("Forget it"), "quiet", compact=True, on=discard_draft, tip=_("Close and forget what was typed")
+            _("Discard the draft"), "quiet", compact=True, on=discard_draft, tip=_("Close and discard what was typed")
         )
         for index, widget in enumerate((pill, discard_button), 1):
             self.head.insertWidget(index, widget, 0, Qt.AlignmentFlag.AlignTop)

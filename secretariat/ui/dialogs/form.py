@@ -57,7 +57,7 @@ class FormDialog(ModalDialog):
         self.problems = FormErrorSummary()
         self.body.addWidget(self.problems)
         self.cancel = self.add_button(_("Close"), on=self.reject)
-        self.cancel.setToolTip(_("Close; what was typed is kept"))
+        self.cancel.setToolTip(_("Close and keep what was typed"))
         self.record = self.add_button(verb, "primary", icon="check", on=self.submit)
         form.submitted.connect(self.submit)
         self.problems.chosen.connect(form.focus)

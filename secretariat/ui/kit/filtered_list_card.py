@@ -137,7 +137,7 @@ class FilteredListCard(CardPanel):
         """Build the notes for a printed list: the active filter and search, then the totals."""
         text, state = self.search.text().strip(), self._get_filter_label()
         criteria = ", ".join(filter(None, (state, _("“{text}”", text=text) if text else "")))
-        return (_("A filter is in force: {name}.", name=criteria) if criteria else "", " · ".join(totals))
+        return (_("A filter is active: {name}.", name=criteria) if criteria else "", " · ".join(totals))
 
     def _get_filter_label(self) -> str:
         """Return the label of the selected chip; empty for the first one, which shows everything."""
@@ -180,6 +180,6 @@ class FilteredListCard(CardPanel):
         text = self.search.text().strip()
         title = _("Nothing matches “{text}”", text=text) if text else self._empty_text
         state = self._get_filter_label()
-        self.empty.set_texts(title, _("A filter is in force: {name}.", name=state) if state else "")
+        self.empty.set_texts(title, _("A filter is active: {name}.", name=state) if state else "")
         self.empty.suggest_similar_names(text, map(self.get_name, self.model.filtered_rows()), self.search.setText)
         self.empty.set_actions([button(_("Show everything"), icon="x", on=self.clear_filters)] if state or text else [])

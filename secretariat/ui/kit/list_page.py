@@ -55,7 +55,7 @@ class ListPage(Page, Generic[R]):
     new_label: ClassVar[str] = ""  # without it, the page has no « Nouveau » button and no toolbar
     search_hint: ClassVar[str] = N_("Search")
     empty_icon: ClassVar[str] = "list"
-    empty_title: ClassVar[str] = N_("Nothing here")
+    empty_title: ClassVar[str] = N_("The list is empty")
     empty_hint: ClassVar[str] = ""
     has_ticks: ClassVar[bool] = False  # the table is then a ``CheckableTableView`` that calls ``is_ticked``
 
@@ -73,7 +73,7 @@ class ListPage(Page, Generic[R]):
             [("all", self.get_all_label(), bool), *self.list_filters()],
             hint=_(self.search_hint),
             name=_(self.title),
-            nothing=_("Nothing here"),
+            nothing=_("The list is empty"),
             is_ticked=self.is_ticked if self.has_ticks else None,
         )
         self.list.get_name = next((entry for entry in columns if entry.kind == "strong"), columns[0]).text

@@ -178,7 +178,7 @@ class FormSection(SettingsSection):
         self.form.sending.forget_draft = partial(self.context.drafts.discard, self.draft_name())
         if draft is not None:
             self.form.restore_draft(draft)
-            self.strip.set_result("info", _("Here is what you had typed and not recorded yet."))
+            self.strip.set_result("info", _("Your unsaved changes were recovered."))
             self.strip.show()
         self._is_filling = False
 

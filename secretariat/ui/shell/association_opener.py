@@ -164,13 +164,13 @@ class AssociationOpener(QObject):
             self.reopen()
         elif isinstance(error, _StrayCopyError):
             self._show_welcome_if_failed("")
-            text = _("“{name}” is another copy of your shared association, to be read only", name=Path(target).name)
+            text = _("“{name}” is another copy of your shared association, read-only", name=Path(target).name)
             self.open_read_only_copy(Path(target), text)
         elif isinstance(error, _FileIsCopyError):
             if self._window.context.app is None and error.message:
                 self.open_target(error.message)
             copy = Path(target)
-            banner_text = _("“{name}” is a copy of your association, to be read only", name=copy.name)
+            banner_text = _("“{name}” is a copy of your association, read-only", name=copy.name)
             self.open_read_only_copy(copy, banner_text, is_usable=True)
         elif not isinstance(error, _PasswordRequiredError):
             self._show_error(error)
@@ -232,7 +232,7 @@ class AssociationOpener(QObject):
     def choose_file(self) -> None:
         """Ask for an association file or a member list, and open or import it."""
         kinds = [
-            (_("What can be opened"), f"*{ASSOCIATION_SUFFIX} {MEMBER_LIST_PATTERNS}"),
+            (_("All supported files"), f"*{ASSOCIATION_SUFFIX} {MEMBER_LIST_PATTERNS}"),
             (_("Secrétariat files"), f"*{ASSOCIATION_SUFFIX}"),
             (_("Lists of members"), MEMBER_LIST_PATTERNS),
         ]
@@ -405,7 +405,7 @@ class AssociationOpener(QObject):
             if isinstance(replaced, SecretariatError):
                 window.context.notify(str(replaced), kind="warning")
             else:
-                window.context.notify(_("Restored; the file it replaces is kept as {name}", name=replaced.name))
+                window.context.notify(_("Backup restored. The former file is kept as {name}", name=replaced.name))
 
         window.leave_association()
         act(window.context, work, on_done=on_done, title=_("Restoring"), owner=self)

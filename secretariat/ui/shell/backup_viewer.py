@@ -41,7 +41,7 @@ def open_backup_viewer(
     viewer.opening.delegate_to(window.opening)
     viewer.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
     banner = ResultStrip(
-        "warn", banner_text, _("Nothing can be changed here; close this window to go back to your file.")
+        "warn", banner_text, _("You cannot change anything here. Close this window to go back to your file.")
     )
     banner.add_action(button(_("Close"), "secondary", compact=True, on=viewer.close))
     if usable_file is not None:

@@ -26,8 +26,8 @@ if TYPE_CHECKING:
 def offer_repair(window: Any, file: Path) -> None:
     """Ask whether to repair a damaged file, then repair and open it. The damaged file is kept beside it."""
     text = _(
-        "All that can still be read is taken over; the rest comes from the last good backup. The damaged file is kept"
-        " beside the repaired one."
+        "Readable data will be recovered, and the rest will come from the last backup. A copy of the damaged file "
+        "will be kept."
     )
     title = _("“{name}” is damaged. Repair it?", name=file.name)
     if not window.context.ask(window, title, text, verb=_("Repair"), safe=_("Change nothing"), is_final=False):
@@ -76,8 +76,8 @@ def format_repair_summary(repaired: RepairResult) -> str:
 
     parts = [
         ngettext(
-            "Repaired: {count} line read",
-            "Repaired: {count} lines read",
+            "File repaired: {count} row recovered",
+            "File repaired: {count} rows recovered",
             repaired.read,
             shown=locale_formatting.format_number(repaired.read),
         )
@@ -91,7 +91,7 @@ def format_repair_summary(repaired: RepairResult) -> str:
     if not repaired.unsure:
         return text
     unsure = _(
-        "No backup confirms {count} of them: a letter or a figure may have changed there, check what matters most.",
+        "Of these rows, {count} could not be verified and may contain errors. Check your important data.",
         count=locale_formatting.format_number(repaired.unsure),
     )
     return f"{text} {unsure}"
@@ -103,8 +103,8 @@ class AlteredFileBanner(QObject):
     def __init__(self, window: Any) -> None:
         self.strip = ResultStrip(
             "warn",
-            _("This file is not as Secrétariat left it: its disk damages it, or another program changed it."),
-            _("No backup is made of it until it is repaired; the earlier ones stay."),
+            _("This file is damaged, or another program changed it."),
+            _("It will not be backed up until it is repaired. Older backups are kept."),
         )
         super().__init__(self.strip)
         self._window = window
@@ -125,9 +125,7 @@ class AlteredFileBanner(QObject):
 
 def report_missing_file(window: Any, file: Path) -> None:
     """Warn that the last opened file is missing, and offer its newest intact backup once one is found."""
-    message = _(
-        "“{name}” is no longer in its place. Put it back, or plug its disk in again, then try again.", name=file.name
-    )
+    message = _("“{name}” was moved or deleted. Put it back or reconnect its disk, then try again.", name=file.name)
     window.context.notify(message, kind="warning")
 
     def work(_progress: Progress) -> Path | None:
@@ -169,7 +167,7 @@ def adopt_backup(window: Any, source: Path) -> None:
     def on_done(file: Path) -> None:
         window.settings.remember_file(str(file))
         message = _("You work in {file} from now on.", file=file)
-        numbering_warning = _("Numbers of payments and members that were given since will be given again.")
+        numbering_warning = _("Note that payment and member numbers assigned since this backup will be reused.")
         notify = partial(window.context.notify, f"{message} {numbering_warning}", kind="warning")
         window.open_target(str(file)).finished.connect(lambda _opened: notify())
 

@@ -21,7 +21,9 @@ def delete_demonstration(window: Any, context: UiContext) -> bool:
     if app is None or app.store.file is None:
         return False
     file, target = app.store.file, app.store.target
-    message = _("“{name}” and its backups leave this computer. Your own associations are not touched.", name=file.name)
+    message = _(
+        "“{name}” and its backups will be deleted from this computer. Your own associations are kept.", name=file.name
+    )
     if not context.ask(window, _("Delete the example data?"), message, verb=_("Delete the example data")):
         return False
     window.leave_association()

@@ -222,9 +222,9 @@ _ASSET_LICENCES = (
     (N_("Pictograms and drawings"), "MIT", N_("drawn for Secrétariat")),
 )
 _QT_NOTICE = N_(
-    "Qt and PySide6 are used under the GNU Lesser General Public License, version 3. They stand in files of their "
-    "own beside the program: you may replace them by your own versions, study them and change them. Their source "
-    "code is offered at download.qt.io."
+    "Qt and PySide6 are used under the GNU Lesser General Public License, version 3. They are separate files beside "
+    "the program: you may replace them with your own versions, study them and change them. Their source code is "
+    "available at download.qt.io."
 )
 
 
@@ -244,12 +244,12 @@ class AboutDialog(ModalDialog):
             spacing=2,
         )
         fill_layout(
-            self.body, row(AppLogo(44), (heading, 1), spacing=14), label(_("Licences of what is shipped"), "strong")
+            self.body, row(AppLogo(44), (heading, 1), spacing=14), label(_("Licences of the components"), "strong")
         )
         self.text = QPlainTextEdit(format_licences())
         self.text.setReadOnly(True)
         self.text.setProperty("readOnly", True)
-        self.text.setAccessibleName(_("Licences of what is shipped"))
+        self.text.setAccessibleName(_("Licences of the components"))
         fill_layout(self.body, (self.text, 1), label(_(_QT_NOTICE), "small", wrap=True))
         self.add_button(_("Copy the details"), icon="note", on=self.copy_details)
         self.add_button(_("Close"), "primary", is_default=True).clicked.connect(self.accept)
@@ -284,7 +284,7 @@ def _get_licence_name(package: metadata.PackageMetadata) -> str:
     stated = package["License"] if "License" in package else ""  # noqa: SIM401  (it is no mapping)
     text = stated.strip().splitlines()
     short = text[0] if text and len(text[0]) <= 60 else ""
-    return ", ".join(names) or short or _("see its own files")
+    return ", ".join(names) or short or _("see the component’s files")
 
 
 def format_support_details() -> str:

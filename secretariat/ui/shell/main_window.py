@@ -223,7 +223,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
     def handle_scan(self, code: str) -> bool:
         """Warn that a barcode scan was not handled, and explain where scans are accepted."""
-        message = _("Nothing was recorded of this scan: codes are read at the door of an event or of a meeting.")
+        message = _("This QR code was ignored. First open the check-in of an event or a meeting.")
         self.context.notify(message, kind="warning")
         return True
 
@@ -396,7 +396,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
             ),
             MenuAction(
                 "export_records",
-                _("Export whole &records…"),
+                _("Export full &records…"),
                 self.export_records,
                 ("Ctrl+Shift+E",),
                 _("mail merge addresses contacts word excel"),
@@ -445,9 +445,9 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
                 )
                 for number, tab in enumerate(tabs, start=1)
             ),
-            MenuAction("next_part", _("&Next part of the tab"), self.next_part, ("Ctrl+Tab", "Ctrl+PgDown")),
+            MenuAction("next_part", _("&Next page of the tab"), self.next_part, ("Ctrl+Tab", "Ctrl+PgDown")),
             MenuAction(
-                "previous_part", _("&Previous part of the tab"), self.previous_part, ("Ctrl+Shift+Tab", "Ctrl+PgUp")
+                "previous_part", _("&Previous page of the tab"), self.previous_part, ("Ctrl+Shift+Tab", "Ctrl+PgUp")
             ),
             None,
             MenuAction("refresh", _("Re&fresh"), self.refresh, ("F5",)),
@@ -545,7 +545,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         """Redo the last undone action, unless an undo or redo is already running."""
         app = self.context.app
         if app is not None and self._undo_job is None:
-            self._track_undo_job(act(self.context, lambda _progress: app.redo(), title=_("Doing again")))
+            self._track_undo_job(act(self.context, lambda _progress: app.redo(), title=_("Redoing")))
 
     def _track_undo_job(self, job: Job) -> None:
         def ended() -> None:
@@ -569,7 +569,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         elif changes.operation in self.context.notices.quiet_operations and not changes.notices:
             self._enable_undo_in_dialog()
         elif changes.label and not changes.is_typing:
-            label = _("Done again: {label}", label=changes.label) if changes.kind == "redo" else changes.label
+            label = _("Redone: {label}", label=changes.label) if changes.kind == "redo" else changes.label
             # A notice about side effects stays until it is dismissed.
             text = " ".join((f"{label}.", *changes.notices)) if changes.notices else label
             kind: NoticeKind = "warning" if changes.notices else "done"

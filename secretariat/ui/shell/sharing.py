@@ -27,8 +27,8 @@ REFRESH_INTERVAL_MS = 5_000
 _DIALOG_WIDTH = 600
 _ONE_AT_A_TIME = N_("One person works at a time. Meanwhile the others can look at everything, but change nothing.")
 _CLOSE_WHEN_DONE = N_(
-    "Your changes go to the folder by themselves. Close Secrétariat when you have finished, so that someone else can"
-    " work."
+    "Your changes are copied to the folder automatically. Close Secrétariat when you have finished, so that others "
+    "can work."
 )
 _MAY_START = N_("Click “Start working”, at the top of the window, to make changes.")
 

@@ -20,8 +20,8 @@ def format_new_file_warning(file: PurePath) -> str:
     if detect_location_risk(file) is None:
         return ""
     return _(
-        "A file can be damaged in a synchronised or network folder. Choose a folder of this computer; File ▸ Share "
-        "through a folder then lets you work together."
+        "A file can be damaged in a synchronised or network folder. Choose a folder on this computer. To work "
+        "together, then use File › Share through a folder."
     )
 
 

@@ -92,7 +92,7 @@ class WelcomePage(Page):
         middle = Panel("window", margins=(32, 8, 32, 8), spacing=0)
         centre = Qt.AlignmentFlag.AlignHCenter
         title = label(_("Welcome to Secrétariat"), "hero", wrap=True)
-        sentence = label(_("Members, dues, events, meetings and minutes, in one single folder."), "lead", wrap=True)
+        sentence = label(_("Manage your members, dues, events, meetings and minutes."), "lead", wrap=True)
         for text_label in (title, sentence):
             text_label.setAlignment(centre)
         middle.add(None)
@@ -101,7 +101,7 @@ class WelcomePage(Page):
         recent = self._build_recent_files()
         if recent is not None:
             middle.add(recent, 12)
-        privacy_note = label(_("Everything stays on this computer. No account to create, no data sent."), "muted")
+        privacy_note = label(_("Your data stays on this computer. There is no account to create."), "muted")
         middle.add(row(None, ThemedIcon("lock", "text2", 16), privacy_note, None), None)
         return middle
 
@@ -110,7 +110,7 @@ class WelcomePage(Page):
             "building",
             "accent",
             _("Create my association"),
-            _("Its name, its rates and your list of members. One page is enough."),
+            _("Enter its name and its rates, then import your list of members."),
             _("Create my association"),
             "Ctrl+N",
             self.create_requested.emit,
@@ -120,7 +120,7 @@ class WelcomePage(Page):
             "folder",
             "neutral",
             _("Open an existing association"),
-            _("A Secrétariat file, a backup, or a spreadsheet of members to take over."),
+            _("Open a Secrétariat file, a backup or an Excel list of members."),
             _("Open…"),
             "Ctrl+O",
             self.open_requested.emit,

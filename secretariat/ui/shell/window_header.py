@@ -70,7 +70,7 @@ class WindowHeader(QFrame):
         self.menus = QPushButton()
         set_prop(self.menus, kind="bare")
         self.menus.setAccessibleName(_("Menus"))
-        self.menus.setToolTip(_("Menus: file, edit, help… (Alt)"))
+        self.menus.setToolTip(_("File, Edit, Help and other menus (Alt)"))
         self.menus.clicked.connect(self.menus_pressed)
         set_layout_spacing(QHBoxLayout(self.menus), 2, 2, 2, 2, spacing=0).addWidget(AppLogo())
         fill_layout(layout, self.menus, 4)
@@ -111,7 +111,7 @@ class WindowHeader(QFrame):
         self.search_icon.hide()
         fill_layout(layout, self.search_icon, 8)
         self.undo = icon_button("undo", _("Undo"), on=self.undo_pressed.emit, key="Ctrl+Z")
-        self.notices = icon_button("bell", _("Notices"), on=self.notices_pressed.emit)
+        self.notices = icon_button("bell", _("History and notifications"), on=self.notices_pressed.emit)
         self.settings = icon_button("settings", _("Settings"), on=self.settings_pressed.emit, key="Ctrl+,")
         self.help = icon_button("help", _("Help"), on=self.help_pressed.emit, key="F1")
         for tool_button in (self.undo, self.notices, self.settings, self.help):
@@ -142,7 +142,7 @@ class WindowHeader(QFrame):
     def show_actor(self, name: str) -> None:
         """Show the current user's avatar, with the name as tooltip."""
         self._avatar.set_name(name)
-        tooltip = _("You are {name}", name=name) if name else _("Say who you are")
+        tooltip = _("You are {name}", name=name) if name else _("Enter your name")
         self._actor.setToolTip(tooltip)
         self._actor.setAccessibleName(tooltip)
 

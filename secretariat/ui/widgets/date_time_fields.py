@@ -54,7 +54,7 @@ class DateEdit(ValueEdit[date]):
         day = self.value()
         if self._tense is not DateTense.ENTRY or day is None or day > add_months(self._today(), -12 * 90):
             return ""
-        return _("More than 90 years ago: is the year right?")
+        return _("This date is more than 90 years ago. Check the year.")
 
     def _parse(self, text: str) -> date:
         return parse_date(text, self._tense, self._today())

@@ -87,7 +87,7 @@ class Chip(QPushButton):
         self.setText(text + ("     " if self._kind == "field" else ""))
         self.setAccessibleName(caption)
         if self._value:
-            self.setAccessibleDescription(_("Filter in force: {name}", name=self._label))
+            self.setAccessibleDescription(_("Active filter: {name}", name=self._label))
         self.updateGeometry()
 
 

@@ -60,7 +60,7 @@ class NoticeBar(QFrame):
         self.folder = button(_("Open the folder"), "undo", compact=True, on=self._show_folder)
         self._written: Path | None = None
         self._cap = KeyCap("Ctrl+Z", inverse=True)
-        self._close = icon_button("x", _("Close the notice"), on=self.dismiss, kind="inverse", compact=True)
+        self._close = icon_button("x", _("Close the message"), on=self.dismiss, kind="inverse", compact=True)
         self._key = wrap_layout(row(self._cap, 8, spacing=0))
         self.setLayout(
             row(
@@ -209,7 +209,7 @@ class NoticeBar(QFrame):
             show_in_folder(
                 written,
                 lambda: self.show_message(
-                    _("No window shows folders here. The file is: {path}", path=written), kind="warning"
+                    _("The folder could not be opened. The file is here: {path}", path=written), kind="warning"
                 ),
             )
 

@@ -38,7 +38,9 @@ class _PdfPageCanvas(QWidget):
         super().__init__(parent)
         self.image: QImage | None = None
         self.display_size = QSize(1, 1)
-        text = _("This page cannot be shown: it is damaged, locked or too heavy. Ask for another copy of this PDF.")
+        text = _(
+            "This page cannot be shown because it is damaged, locked or too large. Ask for another copy of this PDF."
+        )
         self.error_label = label(text, wrap=True)
         self.error_label.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.setLayout(column(self.error_label, margins=(24, 0, 24, 0)))
@@ -91,8 +93,8 @@ class PdfPreview(QWidget):
                 None,
                 self._previous,
                 self._next,
-                icon_button("minus", _("Smaller"), on=lambda: self.step_zoom(-1), repeatable=True),
-                icon_button("plus", _("Larger"), on=lambda: self.step_zoom(1), repeatable=True),
+                icon_button("minus", _("Zoom out"), on=lambda: self.step_zoom(-1), repeatable=True),
+                icon_button("plus", _("Zoom in"), on=lambda: self.step_zoom(1), repeatable=True),
                 icon_button("expand", _("Fit the page"), on=self.fit),
                 spacing=4,
                 margins=(12, 6, 12, 6),

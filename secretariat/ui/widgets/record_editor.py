@@ -116,7 +116,11 @@ class RecordEditor(QFrame):
         self.subtitle.setVisible(bool(subtitle))
         self.draft_pill = Pill(_("Draft kept"), "neutral", "none")
         self.discard_button = button(
-            _("Forget it"), "quiet", compact=True, on=self.discard_and_close, tip=_("Close and forget what was typed")
+            _("Discard the draft"),
+            "quiet",
+            compact=True,
+            on=self.discard_and_close,
+            tip=_("Close and discard what was typed"),
         )
         self._show_draft(False)
         head = row(
@@ -125,14 +129,14 @@ class RecordEditor(QFrame):
             self.draft_pill,
             self.discard_button,
             8,
-            icon_button("x", _("Close; what was typed is kept"), on=self.close_keeping, key="Esc"),
+            icon_button("x", _("Close and keep what was typed"), on=self.close_keeping, key="Esc"),
             margins=(24, 12, 16, 12),
         )
         body = Panel("surface", margins=(24, 14, 24, 16))
         body.add(form)
         form.finish()
         self.problems = FormErrorSummary()
-        self.cancel = button(_("Close"), on=self.close_keeping, tip=_("Close; what was typed is kept"))
+        self.cancel = button(_("Close"), on=self.close_keeping, tip=_("Close and keep what was typed"))
         self.record = button(verb, "primary", icon="check", on=self.submit)
         self.foot = row(
             None, self.cancel, KeyCap("Esc"), 4, self.record, KeyCap("Ctrl+Return"), margins=(24, 12, 24, 12)

@@ -54,7 +54,7 @@ class QuorumBase(TextChoices):
 
     ROLL = "roll", N_("Members on the roll")
     ROLL_UP_TO_DATE = "roll_up_to_date", N_("Members on the roll who are up to date")
-    VOTES = "votes", N_("Votes of the roll")
+    VOTES = "votes", N_("Total votes of the members")
 
 
 class BlankProxyPolicy(TextChoices):
@@ -79,7 +79,7 @@ class HolderDeparturePolicy(TextChoices):
     """List the ways of handling a proxy whose holder leaves the meeting."""
 
     LAPSE = "lapse", N_("The proxy lapses")
-    SUSPEND = "suspend", N_("The proxy waits for the holder’s return")
+    SUSPEND = "suspend", N_("The proxy is suspended until the holder returns")
     PASS_ON = "pass_on", N_("The proxy may be given to another person present")
 
 
@@ -92,7 +92,7 @@ class MajorityBase(TextChoices):
     PRESENT_AND_REPRESENTED = "present_and_represented", N_("Members present and represented")
     PRESENT = "present", N_("Members present")
     ROLL = "roll", N_("Members on the roll with a vote")
-    CONSENT = "consent", N_("All who took part, with less than this share against")
+    CONSENT = "consent", N_("All voters (passed if the votes against stay below the threshold)")
 
 
 class TieBreak(TextChoices):
@@ -106,21 +106,21 @@ class TieBreak(TextChoices):
 class EmptyCollegePolicy(TextChoices):
     """List the ways of handling the weight of a college with no vote for or against (AG-28)."""
 
-    LOST = "lost", N_("Its weight is lost")
-    REDISTRIBUTED = "redistributed", N_("Its weight goes to the other colleges")
+    LOST = "lost", N_("Its share of the votes is not counted")
+    REDISTRIBUTED = "redistributed", N_("Its share of the votes goes to the other colleges")
 
 
 class StatuteRuleGroup(TextChoices):
     """List the groups in which statute rules are presented."""
 
     NOTICE = "notice", N_("Convening")
-    VOTERS = "voters", N_("Who votes")
+    VOTERS = "voters", N_("Voting rights")
     QUORUM = "quorum", N_("Quorum")
     PROXIES = "proxies", N_("Proxies")
     MAJORITY = "majority", N_("Votes and majorities")
     ELECTIONS = "elections", N_("Elections")
     DISTANCE = "distance", N_("At a distance")
-    GUARD = "guard", N_("Precautions")
+    GUARD = "guard", N_("Risk warnings")
 
 
 CURRENCY_LABELS = (("EUR", N_("Euro")), ("XPF", N_("CFP franc")))

@@ -129,8 +129,8 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _count("notice_days", N_("Days of notice"), 15, defaults=_small_meeting_defaults(8)),
         _count("notice_months", N_("Months of notice"), 0, kinds=ASSEMBLIES, goes_with="notice_days", most=12),
         _choice("notice_mode", N_("How days are counted"), NoticeMode.CLEAR, NOTICE_MODE_LABELS),
-        _yes_no("notice_by_email", N_("Convocations may leave by e-mail"), True, kinds=ASSEMBLIES),
-        _choice("convening_organ", N_("Organ that convenes"), ConveningOrgan.PRESIDENT, CONVENING_ORGAN_LABELS),
+        _yes_no("notice_by_email", N_("Convocation by e-mail allowed"), True, kinds=ASSEMBLIES),
+        _choice("convening_organ", N_("Convening body"), ConveningOrgan.PRESIDENT, CONVENING_ORGAN_LABELS),
         _fraction("request_share", N_("Members who may demand an assembly"), None, kinds=ASSEMBLIES),
         _yes_no("request_plus_one", _PLUS_ONE, False, kinds=ASSEMBLIES, goes_with="request_share"),
         _fraction("agenda_share", N_("Members who may add an item to the agenda"), None, kinds=ASSEMBLIES),
@@ -145,7 +145,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
             kinds=ASSEMBLIES,
             goes_with="second_gap_days",
         ),
-        _yes_no("second_without_quorum", N_("A second meeting decides whatever the number present"), False),
+        _yes_no("second_without_quorum", N_("No quorum is required at a second meeting"), False),
         _count("documents_days", N_("Days before the meeting when documents must be available"), 15, kinds=ASSEMBLIES),
         _count("candidacies_days", N_("Days before the meeting when candidacies close"), 0, kinds=ASSEMBLIES),
         _count(
@@ -164,7 +164,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("requires_up_to_date", N_("Dues must be paid to vote"), False),
         _choice(
             "reference_day",
-            N_("Day on which dues are looked at"),
+            N_("Date on which dues are checked"),
             VotingRightsCutoff.MEETING,
             REFERENCE_DAY_LABELS,
             kinds=ASSEMBLIES,
@@ -173,14 +173,16 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("organisations_vote", N_("Legal persons vote"), True, kinds=ASSEMBLIES),
         # The law sets no age: a minor member has a vote like any other (law of 1901, art. 2 bis), which the guardian
         # casts (Code civil, art. 388-1-1). 16 is the age from which art. 2 bis lets a minor act without consent.
-        _count("voting_age", N_("Age from which a member votes"), 16, kinds=ASSEMBLIES, most=99),
+        _count("voting_age", N_("Minimum voting age"), 16, kinds=ASSEMBLIES, most=99),
         _yes_no("guardian_votes", N_("Before that age, the legal guardian votes"), True, kinds=ASSEMBLIES),
-        _yes_no("requires_attendance", N_("Only who came within the year votes"), False, kinds=ASSEMBLIES),
+        _yes_no(
+            "requires_attendance", N_("Voters must have attended an activity within the year"), False, kinds=ASSEMBLIES
+        ),
         _yes_no("one_vote_each", N_("One vote each, whatever the category"), False, kinds=ASSEMBLIES),
         _yes_no("votes_by_college", N_("Votes are counted by college"), False, kinds=ASSEMBLIES),
         _choice(
             "empty_college",
-            N_("A college without any vote cast"),
+            N_("If nobody votes in a college"),
             EmptyCollegePolicy.LOST,
             EMPTY_COLLEGE_LABELS,
             kinds=ASSEMBLIES,
@@ -189,7 +191,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
     *_build_group(
         StatuteRuleGroup.QUORUM,
         _fraction("quorum", N_("Quorum"), None),
-        _yes_no("quorum_is_strict", N_("More than this fraction"), False, goes_with="quorum"),
+        _yes_no("quorum_is_strict", N_("The quorum must be exceeded, not just reached"), False, goes_with="quorum"),
         _yes_no("quorum_plus_one", _PLUS_ONE, False, goes_with="quorum"),
         _limit("quorum_floor", N_("Quorum never below"), None, goes_with="quorum", most=9999),
         _limit("quorum_cap", N_("Quorum never above"), None, goes_with="quorum", most=9999),
@@ -198,7 +200,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("quorum_counts_represented", N_("Represented members count for the quorum"), True),
         _yes_no(
             "quorum_counts_remote",
-            N_("Members at a distance count for the quorum"),
+            N_("Remote participants count for the quorum"),
             False,
             defaults=_small_meeting_defaults(True),
         ),
@@ -214,7 +216,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
     *_build_group(
         StatuteRuleGroup.PROXIES,
         _yes_no("proxies_allowed", N_("Proxies allowed"), True),
-        _limit("max_proxies", N_("Proxies per person at most"), None),
+        _limit("max_proxies", N_("Maximum proxies per person"), None),
         _yes_no("president_is_capped", N_("This limit holds for the president too"), True),
         _yes_no("proxies_members_only", N_("Only a member may hold a proxy"), False),
         _yes_no("proxies_carry_over", N_("Proxies at a second assembly"), True, kinds=ASSEMBLIES),
@@ -237,9 +239,16 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         StatuteRuleGroup.MAJORITY,
         _choice("majority_base", N_("Base of the majority"), MajorityBase.EXPRESSED, MAJORITY_BASE_LABELS),
         _fraction("majority", N_("Majority"), Fraction(1, 2)),
-        _yes_no("majority_is_strict", N_("More than this fraction of the votes"), True, goes_with="majority"),
+        _yes_no(
+            "majority_is_strict", N_("The majority must be exceeded, not just reached"), True, goes_with="majority"
+        ),
         _fraction("dissolution_majority", N_("Majority to dissolve"), None, kinds=ASSEMBLIES),
-        _yes_no("dissolution_majority_is_strict", N_("More than this fraction of the votes"), False, kinds=ASSEMBLIES),
+        _yes_no(
+            "dissolution_majority_is_strict",
+            N_("The majority must be exceeded, not just reached"),
+            False,
+            kinds=ASSEMBLIES,
+        ),
         _choice(
             "dissolution_majority_base",
             N_("Base of the majority"),
@@ -247,8 +256,15 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
             MAJORITY_BASE_LABELS,
             kinds=ASSEMBLIES,
         ),
-        _yes_no("statutes_reserved", N_("Only an extraordinary assembly changes them"), False, kinds=ASSEMBLIES),
-        _yes_no("dissolution_reserved", N_("Only an extraordinary assembly dissolves"), False, kinds=ASSEMBLIES),
+        _yes_no(
+            "statutes_reserved", N_("Only an extraordinary meeting may change the statutes"), False, kinds=ASSEMBLIES
+        ),
+        _yes_no(
+            "dissolution_reserved",
+            N_("Only an extraordinary meeting may dissolve the association"),
+            False,
+            kinds=ASSEMBLIES,
+        ),
         _yes_no("casting_vote", N_("The chair decides a tie"), False),
         _limit("secret_if_asked_by", N_("Members who may ask for a secret ballot"), None),
         _fraction(
@@ -266,17 +282,15 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("elections_are_secret", N_("Elections are held by secret ballot"), False),
         _yes_no("candidates_approved", N_("Each candidate is voted on by yes or no"), False),
         _yes_no("first_round_is_absolute", N_("The first round needs more than half of the votes cast"), False),
-        _choice("tie_break", N_("Between candidates with as many votes"), TieBreak.LOT, TIE_BREAK_LABELS),
+        _choice("tie_break", N_("Tie between candidates"), TieBreak.LOT, TIE_BREAK_LABELS),
         _yes_no("candidates_up_to_date", N_("Candidates must be up to date with their dues"), False),
         _count("standing_seniority_months", N_("Months of membership needed to stand"), 0),
         _count("standing_age", N_("Age of candidates"), 0, kinds=ASSEMBLIES, most=99),
-        _limit("max_successive_mandates", N_("Successive mandates at most"), None),
+        _limit("max_successive_mandates", N_("Maximum consecutive terms"), None),
         _yes_no("barred_candidates_refused", N_("A candidacy against these rules is refused"), False),
         _yes_no("has_board", N_("The association has a board"), True, kinds=_BOARD),
         _yes_no("co_option_allowed", N_("The board may co-opt"), False, kinds=_BOARD),
-        _limit(
-            "absences_limit", N_("Absences without excuse after which a seat is lost"), None, kinds=_BOARD_AND_BUREAU
-        ),
+        _limit("absences_limit", N_("Unexcused absences that end a term of office"), None, kinds=_BOARD_AND_BUREAU),
     ),
     *_build_group(
         StatuteRuleGroup.DISTANCE,
@@ -289,9 +303,9 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
     *_build_group(
         StatuteRuleGroup.GUARD,
         _yes_no("admissions_by_board", N_("Admissions are decided by the board"), False, kinds=ASSEMBLIES),
-        _limit("seats_per_organisation", N_("Seats per organisation at most"), None, kinds=_BOARD_AND_BUREAU),
-        _limit("seats_per_group", N_("Seats per group of companies at most"), None, kinds=_BOARD_AND_BUREAU),
-        _count("days_to_pay", N_("Days left to pay by a formal notice, before a striking off"), 30, kinds=_BOARD),
+        _limit("seats_per_organisation", N_("Maximum seats per organisation"), None, kinds=_BOARD_AND_BUREAU),
+        _limit("seats_per_group", N_("Maximum seats per group of companies"), None, kinds=_BOARD_AND_BUREAU),
+        _count("days_to_pay", N_("Days to pay after a formal notice"), 30, kinds=_BOARD),
         _fraction(
             "admissions_watch",
             N_("Warn when new members exceed this share of the roll"),

@@ -63,7 +63,7 @@ class IdentitySection(FormSection):
     permission = Permission.COMMON
 
     def __init__(self, context: UiContext) -> None:
-        super().__init__(context, _("Association"), _("What letters, cards and minutes say of you."))
+        super().__init__(context, _("Association"), _("This information appears on letters, cards and minutes."))
         self._detail: AssociationDetail | None = None
         self.territory = EnumField(Territory, TERRITORY_LABELS)
         self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
@@ -93,7 +93,7 @@ class IdentitySection(FormSection):
         form.add("member_kind", _("Your members are"), self.member_kind, 4, check=self._explain_member_kind)
         form.add("year_kind", _("Type of year"), self.kind, 5)
         form.add("year_start_month", _("The year starts in"), self.month, 3)
-        form.add("tagline", _("Line below the name"), QLineEdit(), 12)
+        form.add("tagline", _("Subtitle on letters"), QLineEdit(), 12)
         purpose = QPlainTextEdit()
         purpose.setFixedHeight(64)
         form.add("purpose", _("Purpose, as in the statutes"), purpose, 12)
@@ -121,7 +121,7 @@ class IdentitySection(FormSection):
             _("Départements that you cover"),
             tags,
             12,
-            help=_("Their numbers, for example 16 and 79: members from elsewhere are shown apart."),
+            help=_("Enter their numbers, for example 16 and 79."),
         )
 
     def _add_contact_fields(self, form: FormWidget) -> None:
@@ -141,7 +141,7 @@ class IdentitySection(FormSection):
             _("Name of the account holder"),
             QLineEdit(),
             12,
-            help=_("Copy it from your bank details if it is not exactly the name above: banks warn whoever pays."),
+            help=_("Copy the name on your bank details if it differs from the association’s name."),
         )
         form.add(
             "currency",
@@ -154,10 +154,10 @@ class IdentitySection(FormSection):
     def _add_reminder_fields(self, form: FormWidget) -> None:
         form.add_section(_("Reminders of dues"))
         days_error = N_("Type a number of days, for example 30.")
-        form.add("reminder_after_days", _("The first after"), CountEdit(days_error), 4, help=_("days of delay"))
+        form.add("reminder_after_days", _("First reminder after"), CountEdit(days_error), 4, help=_("days overdue"))
         form.add("reminder_every_days", _("Then every"), CountEdit(days_error), 4, help=_("days, 15 at least"))
         counts = [(count, ngettext("{count} reminder", "{count} reminders", count)) for count in (1, 2, 3)]
-        form.add("reminder_count", _("The formal notice after"), ComboField(counts), 4)
+        form.add("reminder_count", _("Formal notice after"), ComboField(counts), 4)
 
     def load(self) -> None:
         self.run_query(lambda app: app.association.detail(), self._show)

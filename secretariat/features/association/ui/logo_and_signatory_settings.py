@@ -122,7 +122,7 @@ class SignatoriesSection(SettingsSection):
     permission = Permission.COMMON
 
     def __init__(self, context: UiContext) -> None:
-        description = _("They are printed on letters, cards and minutes.")
+        description = _("The logo and signatures appear on letters, cards and minutes.")
         super().__init__(context, _("Logo and signatures"), description)
         self.has_default = False  # if set, a new signatory does not become the default
         self.logo = ImageField(context, _("Logo"), QSize(220, 110))
@@ -137,7 +137,7 @@ class SignatoriesSection(SettingsSection):
             context.drafts,
             "signatory",
             partial(SignatoryCard, self),
-            empty=_("Nobody signs yet: letters end without a name."),
+            empty=_("There is no signatory. Letters are not signed."),
             spacing=12,
         )
         self.add_button = button(_("Add a signatory"), icon="plus", on=self.list.add)
@@ -170,11 +170,11 @@ class SignatoryCard(RecordEditCard):
     def __init__(self, section: SignatoriesSection, record: SignatoryRow | None, position: int, draft: str) -> None:
         super().__init__(section, record, position, margins=(16, 12, 16, 12), spacing=10)
         self.form.add("name", _("Name"), QLineEdit(), 5, required=True)
-        self.form.add("title", _("Title, as it is printed"), QLineEdit(), 5, required=True)
+        self.form.add("title", _("Position (for example President)"), QLineEdit(), 5, required=True)
         holder = QWidget()
         remove = icon_button("trash", _("Remove this signatory"), on=self.remove)
         save = button(_("Save"), "primary" if record is None else "secondary", on=self.save, compact=True)
-        self.default = QCheckBox(_("Signs letters unless another is chosen"))
+        self.default = QCheckBox(_("Default signatory"))
         self.default.setChecked(record.is_default if record is not None else not section.has_default)
         if record is not None:
             self.form.set_values({"name": record.name, "title": record.title})

@@ -23,9 +23,9 @@ if TYPE_CHECKING:
 
 _ROLE_SUMMARIES = (
     N_("“Everything” may change everything, including the users and the features."),
-    N_("“Treasury” keeps the dues, payments, expenses and accounts."),
-    N_("“Secretariat” keeps the events, meetings, minutes and statutes."),
-    N_("Both keep the members, notes and letters. “Read only” changes nothing."),
+    N_("“Treasury” manages the dues, payments, expenses and accounts."),
+    N_("“Secretariat” manages the events, meetings, minutes and statutes."),
+    N_("Both manage the members, notes and letters. “Read only” changes nothing."),
 )
 
 
@@ -48,7 +48,9 @@ class UsersSection(SettingsSection):
         self.head.addWidget(self.add_button)
         self.body.add(column(*(label(_(text), "small", wrap=True) for text in _ROLE_SUMMARIES), spacing=2))
         if not self.app.store.is_server:
-            warning = _("Roles prevent mistakes, not fraud: whoever has the file can choose another name.")
+            warning = _(
+                "Roles help to avoid mistakes. They do not stop someone who has the file from choosing another name."
+            )
             self.body.add(label(warning, "strong", wrap=True))
         self.body.add(self.list, None)
 

@@ -203,7 +203,7 @@ class MailPage(Page):
         if text:
             self.empty.set_texts(_("Nobody and nothing matches “{text}”", text=text))
         else:
-            self.empty.set_texts(_("Nothing here") if is_filtered else _("Nothing has left yet."))
+            self.empty.set_texts(_("The list is empty") if is_filtered else _("Nothing has left yet."))
         everything = button(_("Show everything"), icon="x", on=self._show_all)
         write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
         self.empty.set_actions([everything if text or is_filtered else write])

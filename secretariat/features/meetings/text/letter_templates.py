@@ -108,7 +108,7 @@ MERGE_FIELDS = add_common_fields(
             if_so=N_("a part is extraordinary"),
             if_not=N_("no part is extraordinary"),
         ),
-        "reference_day": MergeField(label=N_("Day on which dues are looked at")),
+        "reference_day": MergeField(label=N_("Date on which dues are checked")),
         "vote_article": MergeField(
             label=N_("Article of the right to vote"),
             if_so=N_("the article of the right to vote is known"),

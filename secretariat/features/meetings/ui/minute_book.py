@@ -238,7 +238,7 @@ class MinuteBookView(MeetingSubview):
             "Only if you know why, for example because a backup was put back on purpose. This computer will no longer "
             "tell of it; the papers that left still will."
         )
-        if self._context.ask(self, _("Forget what this computer saw?"), message, verb=_("Forget it")):
+        if self._context.ask(self, _("Forget what this computer saw?"), message, verb=_("Discard the draft")):
             register = self._app.minute_book
             act(
                 self._context,

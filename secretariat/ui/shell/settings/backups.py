@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.application.backup_manager import BackupStatus
 
-_SAME_DISK = N_("This copy is on the same disk as your file: make one on a memory stick too.")
+_SAME_DISK = N_("This backup is on the same disk as your file. Make one on a USB stick too.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,7 +52,7 @@ def _format_backup_time(backup: Backup) -> str:
         return _("{when}, of another version", when=when)
     if backup.is_before_upgrade:
         return _("{when}, before an upgrade", when=when)
-    return _("{when}, made by hand", when=when) if backup.is_manual else when
+    return _("{when}, manual", when=when) if backup.is_manual else when
 
 
 def _format_member_count(backup: Backup) -> str:
@@ -106,15 +106,10 @@ class BackupsSection(SettingsSection):
         super().__init__(
             context,
             _("Backups"),
-            _(
-                "Once a day, the server is copied to this computer, then read again whole and compared. The last 7 "
-                "days, 4 weeks and 12 months are kept, and all that you make yourself."
-            )
+            _("The server is backed up to this computer every day. Automatic backups go back up to twelve months.")
             if is_server
             else _(
-                "What changed is copied while you pause and when the file is closed, then read again whole and "
-                "compared. The last 7 days, 4 weeks and 12 months are kept on this computer, and all that you make "
-                "yourself."
+                "Your data is backed up automatically on this computer. Automatic backups go back up to twelve months."
             ),
         )
         self.main_window = window
@@ -123,11 +118,9 @@ class BackupsSection(SettingsSection):
         self.copy_button = button(_("Copy elsewhere…"), "primary", icon="upload", on=self.copy_elsewhere)
         fill_layout(self.head, self.now_button, self.copy_button)
         self.copy_status = ResultStrip("info")
-        self.mirror_button = button(_("Second place…"), icon="folder", compact=True, on=self.choose_mirror)
-        self.mirror_button.setToolTip(
-            _("A folder on a memory stick, another disk or the network: every backup goes there too when it is there")
-        )
-        self.stop_button = button(_("No longer"), "ghost", compact=True, on=lambda: self._set_mirror(None))
+        self.mirror_button = button(_("Second location…"), icon="folder", compact=True, on=self.choose_mirror)
+        self.mirror_button.setToolTip(_("Automatically copy each backup to a USB stick, another disk or the network"))
+        self.stop_button = button(_("Stop copying there"), "ghost", compact=True, on=lambda: self._set_mirror(None))
         self.copy_status.add_action(self.stop_button)
         self.copy_status.add_action(self.mirror_button)
         self.body.add(self.copy_status)
@@ -178,9 +171,9 @@ class BackupsSection(SettingsSection):
         if mirror is not None:
             is_mirrored = state.copies.is_mirror_available and state.copies.mirrored_at is not None
             tone, title = (
-                ("info", _("Backups also go to a second place"))
+                ("info", _("Backups will also be copied to the second location"))
                 if is_mirrored
-                else ("warn", _("The second place receives no backup now"))
+                else ("warn", _("Backups are no longer copied to the second location"))
             )
             if state.copies.is_on_same_disk:
                 tone, title = "warn", _(_SAME_DISK)
@@ -188,13 +181,13 @@ class BackupsSection(SettingsSection):
         elif day:
             self.copy_status.set_result(
                 "info",
-                _("Last copy elsewhere: {day}", day=locale_formatting.format_long_date(date.fromisoformat(str(day)))),
+                _("Last external backup: {day}", day=locale_formatting.format_long_date(date.fromisoformat(str(day)))),
             )
         else:
             self.copy_status.set_result(
                 "warn",
                 _("No copy outside this computer has been made yet"),
-                _("A memory stick or another disk keeps your work if this computer breaks or is stolen."),
+                _("Make a backup on a USB stick, in case this computer breaks or is stolen."),
             )
 
     def choose_mirror(self) -> None:
@@ -265,7 +258,7 @@ class BackupsSection(SettingsSection):
         backup = self.selected_backup()
         if backup is not None:
             self.main_window.opening.open_read_only_copy(
-                backup.path, _("Backup of {when}, to be read only", when=format_backup_time(backup.created_at))
+                backup.path, _("Backup of {when}, read-only", when=format_backup_time(backup.created_at))
             )
 
     @needs(Permission.ADMINISTRATION)
@@ -276,11 +269,10 @@ class BackupsSection(SettingsSection):
             return
         then = ngettext("The backup holds {count} member", "The backup holds {count} members", backup.member_count)
         now = ngettext(
-            "the file of today holds {count} member", "the file of today holds {count} members", state.member_count
+            "the current file holds {count} member", "the current file holds {count} members", state.member_count
         )
         text = _(
-            "{then}; {now}. What was recorded since will no longer be shown; the file of today is kept beside the "
-            "restored one.",
+            "{then} and {now}. Entries made since this backup will disappear. A copy of the current file will be kept.",
             then=then,
             now=now,
         )
@@ -290,14 +282,14 @@ class BackupsSection(SettingsSection):
             if backup.last is not None and entry_id > backup.last[0]
         ]:
             more = ["…"] if len(since) == len(state.latest) > 1 else []
-            text += "\n\n" + "\n• ".join([_("The last things done since:"), *since, *more])
-            text += "\n\n" + _("Numbers of payments and members that were given since will be given again.")
+            text += "\n\n" + "\n• ".join([_("Latest actions since then:"), *since, *more])
+            text += "\n\n" + _("Note that payment and member numbers assigned since this backup will be reused.")
         if self.context.ask(
             self,
             _("Restore the backup of {when}?", when=format_backup_time(backup.created_at)),
             text,
             verb=_("Restore the backup"),
-            safe=_("Keep the file of today"),
+            safe=_("Keep the current file"),
             is_final=True,
         ):
             window = self.main_window

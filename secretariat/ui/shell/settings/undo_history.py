@@ -72,10 +72,7 @@ class HistorySection(SettingsSection):
         super().__init__(
             context,
             _("History"),
-            _(
-                "Everything that was done in this association, newest first. An action can be undone as long as what "
-                "it touched was not changed since."
-            ),
+            _("Select an action to undo it. This is possible as long as its data has not changed since."),
         )
         self.main_window = window
         self.model = RowTableModel(COLUMNS)
@@ -133,7 +130,7 @@ def _format_state(kind: str, is_undone: bool, is_undoable: bool) -> str:
     if kind == "undo":
         return _("an undo")
     if kind == "redo":
-        return _("done again")
+        return _("redone")
     return "" if is_undoable else _("cannot be undone")
 
 

@@ -23,7 +23,7 @@ class WorkstationSection(SettingsSection):
         super().__init__(
             context,
             _("This computer"),
-            _("These settings belong to this computer; they are not part of the association's file."),
+            _("These settings apply to this computer only."),
         )
         self.main_window = window
         settings = context.settings
@@ -42,9 +42,11 @@ class WorkstationSection(SettingsSection):
         self.open_last = QCheckBox(_("Open the last association when the program starts"))
         self.open_last.setChecked(settings.open_last)
         self.form.add_section(_("You"))
-        self.form.add("actor", _("Your name"), self.actor, 6, help=_("It is noted beside each action in the history."))
+        self.form.add(
+            "actor", _("Your name"), self.actor, 6, help=_("Your name appears in the history, beside your actions.")
+        )
         self.form.add("language", _("Language"), self.language, 6)
-        self.form.add_section(_("Look"))
+        self.form.add_section(_("Appearance"))
         self.form.add("scheme", _("Theme"), self.scheme, 6)
         self.form.add("text_size", _("Text size"), self.text_size, 6)
         self.form.add_section(_("At start"))

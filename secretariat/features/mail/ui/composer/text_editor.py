@@ -51,7 +51,7 @@ class TemplateConflictStrip(ResultStrip):
 
     def show_conflict(self, context: UiContext, changed: tuple[str, datetime] | None) -> None:
         """Show the warning; ``changed`` is the (author, time) of the colleague's change, if known."""
-        message = _("This model was changed since you began")
+        message = _("This template was changed in the meantime")
         if changed is not None and changed[0]:
             message = _(
                 "{name} changed it at {time}",

@@ -13,7 +13,7 @@ from secretariat.features.meetings.statutes.rules import fill_in_blank_sentences
 from secretariat.features.meetings.statutes.rules.fill_in_blank_sentences import build_extraordinary_variant
 from secretariat.features.meetings.statutes.rules.question_blanks import MORE_FOR_PATTERN, REQUEST_PATTERN
 
-_CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
+_CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Voting rights"), N_("Quorum"), N_("Proxies")
 _VOTES, _EXTRAORDINARY = N_("Votes and majorities"), N_("Extraordinary general meeting")
 _BOARD = N_("Board of directors")
 _QUORUM_PATTERN = (
