@@ -27,6 +27,7 @@ for po in (root / "resources" / "locale").glob("*.po"):
     lines = po.read_bytes().splitlines(keepends=True)
     (locale / po.name).write_bytes(b"".join(line for line in lines if not line.startswith(b"#")))
     compile_beside(locale / po.name)
+(locale / "reworded.json").write_bytes((root / "resources" / "locale" / "reworded.json").read_bytes())
 
 datas = [
     (str(locale), "secretariat/resources/locale"),

@@ -120,7 +120,28 @@ def _get_catalogue(code: str = "") -> _gettext.NullTranslations:
     catalogue = _catalogues.get(code)
     if catalogue is None:
         catalogue = _catalogues[code] = _load(code)
+        catalogue.add_fallback(_RewordedMessages(catalogue))
     return catalogue
+
+
+class _RewordedMessages(_gettext.NullTranslations):
+    """Translate the former wording of a message, which the history of an older file may hold."""
+
+    def __init__(self, catalogue: _gettext.NullTranslations) -> None:
+        super().__init__()
+        self._catalogue = catalogue
+
+    def gettext(self, message: str) -> str:
+        current = load_reworded_messages().get(message)
+        return self._catalogue.gettext(current) if current else message
+
+
+@lru_cache(maxsize=1)
+def load_reworded_messages() -> dict[str, str]:
+    """Load the current English wording of each stored message that was reworded, by its former wording."""
+    import json
+
+    return dict(json.loads((_folder() / "reworded.json").read_bytes()))
 
 
 def _load(code: str) -> _gettext.NullTranslations:

@@ -239,7 +239,7 @@ def _lose_pages(file: Path, first: int, end: int) -> None:
         (_lose_the_journal, r"damaged|abîmé"),
         pytest.param(
             Path.unlink,
-            r"no longer in its place|plus à sa place",
+            r"déplacé ou supprimé",
             marks=pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open"),
         ),
     ],

@@ -68,8 +68,8 @@ def test_what_a_new_connection_meets_is_said_in_a_sentence(
 @pytest.mark.parametrize(
     ("sqlite_message", "sentence"),
     [
-        ("unable to open database file", r"cannot be written here|ne peut pas être écrit ici"),
-        ("attempt to write a readonly database", r"cannot be written here|ne peut pas être écrit ici"),
+        ("unable to open database file", r"ne peut pas être modifié dans ce dossier"),
+        ("attempt to write a readonly database", r"ne peut pas être modifié dans ce dossier"),
         ("database or disk is full", r"disk is full|disque est plein"),
     ],
 )

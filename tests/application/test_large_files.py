@@ -84,7 +84,7 @@ def test_a_list_that_is_too_large_is_refused_unread(tmp_path: Path, monkeypatch:
     (tmp_path / "a.csv").write_bytes(b"x" * (SIZE + 1))
 
     def read() -> None:
-        with pytest.raises(UserError, match="trop gros"):
+        with pytest.raises(UserError, match="trop volumineux"):
             table_reader.read_import_file(tmp_path / "a.csv")
 
     assert most_held(read) < SIZE / 4

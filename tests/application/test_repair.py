@@ -386,14 +386,14 @@ def test_a_file_with_a_trigger_or_a_view_is_refused_untouched(
     before, target = file.read_bytes(), file.with_stem("restored")
     arguments = {"check": ["--db", file, "check"], "repair": ["repair", file], "restore": ["restore", file, target]}
     assert main([str(argument) for argument in arguments[command]]) != 0
-    assert "déclencheur ou vue" in capsys.readouterr().err
+    assert "pourrait fausser vos données" in capsys.readouterr().err
     assert (file.read_bytes() == before, target.exists()) == (True, False)
 
 
 def test_a_trigger_that_is_only_in_the_write_ahead_log_is_refused(file: Path) -> None:
     with closing(connect_to_file(file)) as connection:
         connection.executescript(TRIGGER)
-        with pytest.raises(WrongFileError, match="déclencheur ou vue"):
+        with pytest.raises(WrongFileError, match="pourrait fausser vos données"):
             Store.open(file, read_only=True).close()
 
 

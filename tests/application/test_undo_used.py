@@ -44,7 +44,7 @@ def test_no_creation_is_undone_while_something_refers_to_it(app: Application) ->
     before = dump_tables(app.store)
     for link in (link for link in LINKS if link[0] is not Invoice):
         created = created_and_used(app, *link)
-        with pytest.raises(UndoDependencyError, match="sert maintenant ailleurs" if app.store.is_server else "Used"):
+        with pytest.raises(UndoDependencyError, match="d’autres saisies en dépendent" if app.store.is_server else "Used"):
             app.undo(created)
         app.undo()
         app.undo(created)
@@ -87,6 +87,6 @@ def test_a_payment_taken_back_is_named_as_what_keeps_its_member(app: Application
     app.dues.record_payment(RecordPayment(party_id=member, paid_on=DAY, amount=Decimal(50), keep_credit=True))
     app.undo()
     with pytest.raises(
-        UndoDependencyError, match="sert maintenant ailleurs" if app.store.is_server else "garde son numéro"
+        UndoDependencyError, match="d’autres saisies en dépendent" if app.store.is_server else "reste dans le fichier"
     ):
         app.undo(added)

@@ -159,7 +159,7 @@ def test_an_impossible_date_is_refused(typed: str) -> None:
 
 @pytest.mark.parametrize("typed", ["31/12/9999", "01/01/0001", "1/1/1799", "2201-01-01", "5 nov 0026"])
 def test_a_year_nobody_can_mean_is_refused(typed: str) -> None:
-    with pytest.raises(InvalidDateError, match="de 1800 à 2200"):
+    with pytest.raises(InvalidDateError, match="entre 1800 et 2200"):
         parse_date(typed, DateTense.EITHER, TODAY)
 
 

@@ -47,7 +47,7 @@ def test_a_wrong_length_says_how_many_digits_there_are() -> None:
 @pytest.mark.parametrize("cut", ["7,32829E+13", "7.32829e+13", "7E+13"])
 def test_a_number_that_excel_has_cut_is_told_so(cut: str) -> None:
     """IMPORT-31"""
-    with pytest.raises(InvalidIdentifierError, match="tableur a coupé"):
+    with pytest.raises(InvalidIdentifierError, match="tableur a abrégé"):
         check_siret(cut)
 
 
@@ -112,8 +112,8 @@ def test_valid_ibans_are_kept_without_spaces(iban: str) -> None:
 @pytest.mark.parametrize(
     ("iban", "reason"),
     [
-        ("FR7699999000010001234567810", "clé de contrôle"),
-        ("FR5430006000011234567890100", "clé de contrôle"),
+        ("FR7699999000010001234567810", "chaque groupe de chiffres"),
+        ("FR5430006000011234567890100", "chaque groupe de chiffres"),
         ("FR76 3000 3001", "12 caractères"),
         ("XX7630003001001234567890135", "XX"),
         ("30003001001234567890135", "FR76"),

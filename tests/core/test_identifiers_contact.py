@@ -87,7 +87,7 @@ def test_an_accent_before_the_at_sign_is_refused_with_the_address_that_is_meant(
     ],
 )
 def test_what_is_not_an_address_is_refused(address: str) -> None:
-    with pytest.raises(InvalidIdentifierError, match="adresse électronique"):
+    with pytest.raises(InvalidIdentifierError, match="adresse e-mail"):
         check_email(address)
 
 

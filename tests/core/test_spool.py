@@ -19,6 +19,6 @@ class FullDisk(io.BytesIO):
 def test_a_full_disk_is_told_in_a_sentence_and_nothing_is_kept_half(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("secretariat.core.disk_backed_map.TemporaryFile", lambda **_how: FullDisk())
     spool: DiskBackedMap[str] = DiskBackedMap()
-    with pytest.raises(InfrastructureError, match="faites de la place"):
+    with pytest.raises(InfrastructureError, match="Libérez de la place"):
         spool[1] = "Aubert"
     assert 1 not in spool

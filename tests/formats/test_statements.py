@@ -232,9 +232,9 @@ def test_an_unreadable_line_is_told_with_its_place() -> None:
     [
         (b"", "est vide"),
         (b"%PDF-1.7", "est un PDF"),
-        (CFONB[:-130].encode(), "fin manque"),
-        (OFX[:-30].encode(), "fin manque"),
-        (camt()[:-9].encode(), "fin manque"),
+        (CFONB[:-130].encode(), "endommagé ou incomplet"),
+        (OFX[:-30].encode(), "endommagé ou incomplet"),
+        (camt()[:-9].encode(), "endommagé ou incomplet"),
         ("Date;Libellé;Débit;Crédit\n".encode(), "il est vide"),
         (b"Nom,Email,Naissance,Numero\nA,a@b.fr,01/02/1980,12\nB,b@b.fr,01/02/1990,14\n", "Aucune ligne"),
         (b"JournalCode;EcritureNum;EcritureDate;CompteNum;Debit;Credit\nVE;1;20260101;411;12,00;0,00\n", "FEC"),
@@ -255,7 +255,7 @@ def test_a_statement_comes_in_from_the_process_apart() -> None:
     asked = open_statement(b"Date;Texte;Somme\n02/03/2026;VIR;12,00\n")
     assert asked.question
     assert asked.question.choices[0][0] == "in"
-    with pytest.raises(UnreadableFileError, match="fin manque"):
+    with pytest.raises(UnreadableFileError, match="endommagé ou incomplet"):
         open_statement(camt()[:-9].encode())
 
 

@@ -175,7 +175,7 @@ def test_a_locked_ods_is_refused() -> None:
 
 def test_a_workbook_that_unpacks_to_too_much_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(workbook_reader, "UNPACKED_LIMIT", 1_000)
-    with pytest.raises(UnreadableFileError, match="trop gros"):
+    with pytest.raises(UnreadableFileError, match="trop volumineux"):
         read_table(xlsx(_members))
 
 
@@ -185,7 +185,7 @@ def test_a_cell_at_the_far_end_of_a_sheet_is_refused_before_it_eats_the_memory()
         worksheet.write(0, 0, "Nom")
         worksheet.write(1_048_575, 16_383, "loin")
 
-    with pytest.raises(UnreadableFileError, match="très loin"):
+    with pytest.raises(UnreadableFileError, match="trop grande"):
         read_table(xlsx(far))
 
 
@@ -267,7 +267,7 @@ def test_an_ods_that_repeats_a_cell_without_end_is_refused() -> None:
         "<table:table-cell><text:p>x</text:p></table:table-cell></table:table-row>"
     )
     for rows in (repeated, far):
-        with pytest.raises(UnreadableFileError, match="très loin"):
+        with pytest.raises(UnreadableFileError, match="trop grande"):
             read_table(_ods(rows))
 
 

@@ -57,7 +57,7 @@ def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
     assert "branchez" in format_backup_status(status)
     damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
     assert format_last_backup(damaged, today) == "dernière sauvegarde endommagée"
-    assert "abîmée" in format_backup_status(damaged)
+    assert "endommagée" in format_backup_status(damaged)
 
 
 @pytest.mark.postgresql

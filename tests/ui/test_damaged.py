@@ -69,7 +69,7 @@ def test_a_file_with_one_changed_letter_says_so_and_is_repaired_from_its_strip(
 
 def test_what_nobody_can_vouch_for_is_said_after_a_repair() -> None:
     repaired = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None)
-    assert "Aucune sauvegarde n’en confirme 3 004" in format_repair_summary(repaired).replace("\u202f", " ")
+    assert "3 004 n’ont pas pu être vérifiées" in format_repair_summary(repaired).replace("\u202f", " ")
     assert "Aucune" not in format_repair_summary(replace(repaired, unsure=0))
     assert "Paiements (55)" in format_repair_summary(replace(repaired, lost={"payment": 55, "allocation": 55}))
     uncounted = format_repair_summary(replace(repaired, lost={"payment": 55, "meeting": 0}))

@@ -87,7 +87,7 @@ def test_a_window_that_stays_open_is_told_to_the_installer(
     assert held.claim()
     monkeypatch.setattr(instances.ask_to_quit, "__defaults__", (50,))
     assert main(["--quit"]) == 1
-    assert "reste ouvert" in capsys.readouterr().err
+    assert "est encore ouvert" in capsys.readouterr().err
 
 
 def test_a_lock_left_by_a_process_that_died_holds_nobody_up(start: Start, home: Path, qtbot: QtBot) -> None:

@@ -366,7 +366,7 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWind
         another.rename(home / "demo.secretariat")
     opened._poll_changes()
     settle(opened)
-    assert "a pris la place" in notice.text.text()
+    assert "a été remplacé" in notice.text.text()
     assert not opened._watch.isActive()
     assert notice.action.text() == "Rouvrir le fichier"
     before = opened.context.app

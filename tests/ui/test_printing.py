@@ -236,7 +236,7 @@ def test_a_page_from_outside_is_never_read_in_the_window_and_a_heavy_one_is_told
     assert (preview.page, page_view.image is None, page_view.error_label.isVisible()) == (1, False, False)
     dialog.print_pages()
     settle(window)
-    assert notices[-1].text.startswith("La page 2 est abîmée")
+    assert notices[-1].text.startswith("L’impression s’est arrêtée, car la page 2 est endommagée")
     monkeypatch.setattr(page_rasterizer, "_TIMEOUT_SECONDS", 1)
     for page in (2, 3):
         preview.go_to(page)

@@ -12,6 +12,7 @@ from babel.messages.catalog import Message
 from babel.messages.pofile import read_po
 
 from secretariat.core.catalogues import extract_messages, update_catalogue
+from secretariat.core.i18n import _, load_reworded_messages
 
 ROOT = Path(__file__).resolve().parents[2]
 FRENCH = ROOT / "resources" / "locale" / "fr.po"
@@ -77,3 +78,17 @@ def test_no_message_stands_inside_an_f_string_where_the_catalogue_would_not_find
         if isinstance(call, ast.Call) and re.match(r"(?:N?_|[np]gettext)\(['\"]", ast.unparse(call))
     ]
     assert not hidden
+
+
+def test_former_wording_of_a_stored_message_is_still_translated() -> None:
+    assert _("Model “{title}” kept", title="Relance") == "Modèle «\u00a0Relance\u00a0» enregistré"
+
+
+def test_each_reworded_message_leads_to_a_current_one_with_the_same_placeholders() -> None:
+    current = {entry.id for entry in _entries() if not entry.context}
+    wrong = [
+        former
+        for former, message in load_reworded_messages().items()
+        if former in current or message not in current or _placeholders(former) != _placeholders(message)
+    ]
+    assert not wrong

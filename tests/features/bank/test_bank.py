@@ -245,7 +245,7 @@ def test_a_dry_run_tells_and_writes_nothing(bank: Application) -> None:
 
 def test_a_file_that_is_cut_or_stopped_brings_nothing(bank: Application, tmp_path: Path) -> None:
     before = dump_tables(bank.store)
-    with pytest.raises(UnreadableFileError, match="fin manque"):
+    with pytest.raises(UnreadableFileError, match="endommagé ou incomplet"):
         take(bank, camt()[:-40])
     progress = Progress()
     progress.cancel()

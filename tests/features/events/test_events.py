@@ -81,7 +81,7 @@ def test_an_hour_that_does_not_exist_is_refused_at_its_field(app: Application) -
 @pytest.mark.parametrize("year", [1, 1799, 2201, 9999])
 def test_a_year_nobody_can_mean_is_refused_at_its_field(year: int) -> None:
     day = date(year, 12, 31)
-    with pytest.raises(ValidationError, match="de 1800 à 2200") as refused:
+    with pytest.raises(ValidationError, match="entre 1800 et 2200") as refused:
         draft(on=day)
     assert list(refused.value.errors) == ["starts_on", "ends_on"]
     with pytest.raises(ValidationError) as refused:

@@ -194,7 +194,7 @@ def test_a_meeting_says_which_fields_are_wrong() -> None:
         SaveMeeting(kind=MeetingKind.BOARD, held_on=None, starts=None)
     assert set(refused.value.errors) == {"held_on"}
     day = date(9999, 12, 31)
-    with pytest.raises(ValidationError, match="de 1800 à 2200") as refused:
+    with pytest.raises(ValidationError, match="entre 1800 et 2200") as refused:
         SaveMeeting(
             kind=MeetingKind.BOARD,
             held_on=day,

@@ -155,7 +155,7 @@ def test_a_refused_day_is_said_beside_its_field_and_nothing_typed_is_lost(screen
     panel.submit()
     screen.settle()
     assert panel.form.fields["paid_on"].state == "error"
-    assert "tapez une date passée" in panel.form.fields["paid_on"].message
+    assert "Saisissez une date passée" in panel.form.fields["paid_on"].message
     assert panel.amount.value() == Decimal("600.00")
     assert app.dues.payments() == ()
 

@@ -113,7 +113,7 @@ def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleV
     hands.type("1.600")
     assert not first.message.isVisible()
     hands.press("Tab")
-    assert "de deux façons" in first.message.text()
+    assert "est ambigu" in first.message.text()
     assert first.amount.property("state") == "error"
 
 
