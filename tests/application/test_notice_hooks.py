@@ -82,10 +82,10 @@ def scene(app: Application, clock: FixedClock) -> Scene:
 
 
 NOTIFY_ATTENDEES = "3 personnes inscrites ne le savent pas encore : prévenez-les."
-CONVENED = "Les convocations déjà parties ne le disent pas : prévenez les personnes convoquées."
+CONVENED = "Les convocations déjà envoyées n’indiquent pas ce changement. Prévenez les personnes convoquées."
 LEFT = (
     "1 inscription à un événement à venir demeure.",
-    "1 pouvoir pour une réunion à venir ne compte plus : voir « Pouvoirs ».",
+    "1 pouvoir n’est plus valable pour une prochaine réunion. Vérifiez la page « Pouvoirs ».",
     "Un mandat continue (Conseil d’administration) : mettez-y fin s’il cesse aussi.",
 )
 ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {

@@ -25,7 +25,7 @@ voters | 6 | les membres à jour de leur cotisation
 quorum | 16 | quel que soit le nombre de présents
 remote | 16 | comptent comme présents
 holder | 16 | la personne de son choix
-holder.extraordinary_holder | 17 | personne : pas de pouvoirs
+holder.extraordinary_holder | 17 | personne (pouvoirs interdits)
 cap | 16 | 1 pouvoir
 majority | 16 | la majorité simple
 secret | 16 | d’un membre
@@ -151,7 +151,7 @@ voters | 11 | tous les membres
 seniority | 11 | 3 mois
 remote | 11 | comptent comme présents
 holder | RI 3 | un autre membre
-holder.extraordinary_holder | 12 | personne : pas de pouvoirs
+holder.extraordinary_holder | 12 | personne (pouvoirs interdits)
 majority | 11 | la majorité ; membres présents ou représentés
 secret | RI 3 | du cinquième des présents
 secret.secret_elections | 11 | au scrutin secret
@@ -180,9 +180,9 @@ notice | 10 | 15 jours
 notice.channel | 10 | par lettre ou par e-mail
 voters | 10 | les membres à jour de leur cotisation
 voters.legal_persons | 5 | vote par son représentant
-majority | 10 | la majorité du quart ; votants, avec moins de cette part contre
+majority | 10 | la majorité du quart ; votants, si les voix contre restent sous ce seuil
 secret.secret_elections | 12 | au scrutin secret
-change.dissolution | 18 | la majorité du quart ; votants, avec moins de cette part contre ; en assemblée extraordinaire
+change.dissolution | 18 | la majorité du quart ; votants, si les voix contre restent sous ce seuil ; en assemblée extraordinaire
 board | 12 | Le conseil compte ; 3 membres au moins ; 13 au plus ; pour 2 ans ; tous ensemble
 board.standing | 12 | 6 mois
 """,
@@ -235,12 +235,12 @@ convener.within | AGO, Périodicité | 6 mois
 notice | Convocations | 15 jours
 voters | Composition | tous les membres
 voters.legal_persons | Composition | vote par son représentant
-votes | Feuille de présence | les voix de sa catégorie
+votes | Feuille de présence | le nombre de voix de sa catégorie
 votes.extraordinary_votes | Voix | une voix
 quorum | AGO, Quorum | le quart au moins ; membres ; présents ou représentés
 second | AGO, Quorum | dans les 15 jours ; quel que soit le nombre de présents
 holder | AGO, Quorum | la personne de son choix
-holder.extraordinary_holder | AGE, Quorum | personne : pas de pouvoirs
+holder.extraordinary_holder | AGE, Quorum | personne (pouvoirs interdits)
 majority | AGO, Majorité | la majorité ; suffrages exprimés
 extraordinary_quorum | AGE, Quorum | le tiers au moins ; membres ; présents en personne
 change | AGE, Majorité | la majorité des deux tiers ; membres présents ; en assemblée extraordinaire

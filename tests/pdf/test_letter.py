@@ -83,7 +83,7 @@ EXPECTED_TEXTS = (
     "Rapport",
     "Reste dû",
     "Total",
-    "Votent",
+    "Votants",
     "Pour régler",
     "FR76 9999",
     "visioconférence",

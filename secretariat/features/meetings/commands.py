@@ -54,25 +54,31 @@ class SaveMeeting:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if self.held_on is None:
-            check.add_error("held_on", N_("Give the day of the meeting."))
+            check.add_error("held_on", N_("Enter the date of the meeting."))
         if self.held_on is not None and self.starts is not None and self.ends is not None:
             length = compute_end_datetime(self.held_on, self.starts, self.ends) - datetime.combine(
                 self.held_on, self.starts
             )
             if length > _MAX_DURATION:
                 hours = round(length / timedelta(hours=1))
-                check.add_error("ends", N_("The meeting would last {hours} hours: check the two hours."), hours=hours)
+                check.add_error(
+                    "ends", N_("The meeting would last {hours} hours. Check the start and end times."), hours=hours
+                )
         if self.held_on is not None and self.proxies_due_on is not None and self.proxies_due_on > self.held_on:
-            check.add_error("proxies_due_on", N_("Proxies are returned before the meeting: choose an earlier day."))
+            check.add_error(
+                "proxies_due_on", N_("Proxies must be received before the meeting. Choose an earlier date.")
+            )
         if self.held_on is not None and self.candidacies_due_on is not None and self.candidacies_due_on > self.held_on:
             check.add_error(
                 "candidacies_due_on",
-                N_("Candidacies close on the day of the meeting at the latest: choose an earlier day."),
+                N_("The deadline for candidacies cannot be after the meeting. Choose an earlier date."),
             )
         if self.held_on is not None and self.roll_on is not None and self.roll_on > self.held_on:
-            check.add_error("roll_on", N_("The roll is drawn up before the meeting: choose an earlier day."))
+            check.add_error(
+                "roll_on", N_("The electoral roll must be drawn up before the meeting. Choose an earlier date.")
+            )
         if self.rank not in (1, 2):
-            check.add_error("rank", N_("A meeting is called once or a second time."))
+            check.add_error("rank", N_("Specify whether this is the first or the second convocation."))
         check.check_years()
         check.finish()
 
@@ -135,9 +141,9 @@ class RecordPresence:
 
     def __post_init__(self) -> None:
         if self.party_id is None and not self.name.strip():
-            raise ValidationError({"name": UserError(N_("Give the name of the person who attended."))})
+            raise ValidationError({"name": UserError(N_("Enter the name of the person who attended."))})
         if self.presence is AttendanceStatus.REPRESENTED and not self.represented_by.strip():
-            raise ValidationError({"represented_by": UserError(N_("Say who represents this member."))})
+            raise ValidationError({"represented_by": UserError(N_("Specify who represents this member."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -79,7 +79,7 @@ def iter_live_meeting_todos(meetings: Iterable[MeetingRow], today: date) -> Iter
         is_open = meeting.state is MeetingState.OPEN
         if not is_open and (meeting.held_on != today or meeting.state not in _UPCOMING_STATES):
             continue
-        title = _("Go on with the sitting: {title}") if is_open else _("Hold the sitting: {title}")
+        title = _("Resume the meeting: {title}") if is_open else _("Start the meeting: {title}")
         route: Route = LiveMeetingRoute(meeting.id)
         if meeting.has_short_minutes:
             title, route = _("Write the notes: {title}"), MeetingRoute(meeting.id, MeetingStep.MINUTES)
@@ -104,7 +104,7 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
     if days_left > _CONVOCATION_AHEAD_DAYS or meeting.held_on < today or not meeting.shows_deadline:
         return None
     if days_left < 0 and meeting.sending.is_advised:
-        when, urgency = _("without waiting"), Urgency.URGENT
+        when, urgency = _("as soon as possible"), Urgency.URGENT
     elif days_left < 0:
         when, urgency = (
             _("too late since {day}", day=locale_formatting.format_short_day_month(meeting.sending.last_on)),
@@ -118,11 +118,11 @@ def build_convocation_todo(meeting: MeetingDetail, count: int, today: date) -> T
     notice = (
         ngettext("{count} clear day", "{count} clear days", meeting.sending.notice_days)
         if meeting.sending.is_clear
-        else ngettext("{count} day of notice", "{count} days of notice", meeting.sending.notice_days)
+        else ngettext("{count} day’s notice", "{count} days’ notice", meeting.sending.notice_days)
     )
     if meeting.sending.is_advised or meeting.sending.months:
         notice = format_notice_period(meeting.sending)
-        notice = _("{text} (advised)", text=notice) if meeting.sending.is_advised else notice
+        notice = _("{text} (recommended)", text=notice) if meeting.sending.is_advised else notice
     recipients_text = ngettext("{count} member to convene", "{count} members to convene", count)
     is_late = urgency is Urgency.URGENT
     return TodoItem(
@@ -157,7 +157,7 @@ def iter_preparation_todos(
             urgency=Urgency.URGENT,
             icon="clock",
             tone="bad",
-            title=ngettext("{count} decision is late", "{count} decisions are late", len(late_decisions)),
+            title=ngettext("{count} decision is overdue", "{count} decisions are overdue", len(late_decisions)),
             detail=join_details(first.text.split("\n")[0], first.responsible),
             when=_("since {day}", day=locale_formatting.format_short_day_month(first.due_on, today))
             if first.due_on
@@ -198,8 +198,8 @@ def _build_deadline_todo(plan: MeetingPlan, deadline: MeetingDeadline) -> TodoIt
 def iter_minutes_todos(meetings: Iterable[MeetingRow], today: date) -> Iterator[TodoItem]:
     """Yield a to-do item for each meeting of the last year whose minutes are not finished."""
     steps = {
-        MinutesState.NONE: (_("Write the minutes: {title}"), _("Nothing has been written yet"), _("Write")),
-        MinutesState.DRAFT: (_("Finish the minutes: {title}"), _("A draft waits"), _("Go on")),
+        MinutesState.NONE: (_("Write the minutes: {title}"), _("Not started yet"), _("Write")),
+        MinutesState.DRAFT: (_("Finish the minutes: {title}"), _("A draft is saved"), _("Continue")),
     }
     oldest = today - timedelta(days=365)
     for meeting in meetings:
@@ -235,7 +235,7 @@ def iter_statutes_todos(interview: StatutesInterview) -> Iterator[TodoItem]:
             urgency=Urgency.WEEK,
             icon="vote",
             tone="info",
-            title=_("Say what your statutes provide"),
+            title=_("Enter the rules of your statutes"),
             detail=format_unanswered_count(open_count) + " " + _("Until then, the default rules apply."),
             verb=_("Resume") if is_begun else _("Answer"),
             route=StatutesRoute(),
@@ -340,8 +340,8 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
         return KeyFigure(
             title=_("Next general meeting"),
             figure=locale_formatting.NOTHING,
-            sentence=_("None is planned"),
-            chart=ShareChart(total=1, description=_("None is planned")),
+            sentence=_("No general meeting planned"),
+            chart=ShareChart(total=1, description=_("No general meeting planned")),
             route=MeetingsRoute(),
         )
     roll = app.meetings.roll(assembly.id)
@@ -352,9 +352,9 @@ def load_assembly_figure(app: Application, today: date) -> KeyFigure:
     if needed is None:
         sentence = ngettext("{count} voter", "{count} voters", figures.voter_count)
     elif roll.frozen_at is not None and app.live_meeting.detail(assembly.id).movements:
-        sentence = _("Quorum: {counted} there, {needed} required", counted=counted, needed=needed)
+        sentence = _("Quorum: {counted} counted, {needed} required", counted=counted, needed=needed)
     else:
-        sentence = _("{announced} announced, {needed} required", announced=counted, needed=needed)
+        sentence = _("Quorum: {announced} expected, {needed} required", announced=counted, needed=needed)
     days_left = (assembly.held_on - today).days
     shares = (
         ChartShare(

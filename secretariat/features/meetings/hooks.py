@@ -276,7 +276,9 @@ def _load_live_meeting_page() -> Callable[[UiContext], Page]:
 
 PAGES.add(
     FEATURE,
-    PageSpec(key="sitting", tab=None, label=N_("Sitting"), routes=(LiveMeetingRoute,), load=_load_live_meeting_page),
+    PageSpec(
+        key="sitting", tab=None, label=N_("Live meeting"), routes=(LiveMeetingRoute,), load=_load_live_meeting_page
+    ),
 )
 
 

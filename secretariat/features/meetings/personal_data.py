@@ -112,7 +112,7 @@ PERSONAL_DATA_SPECS = (
     ),
     _meeting_spec(
         Proxy,
-        N_("Pouvoirs"),
+        N_("Proxies"),
         (
             *_MEETING,
             kept_column(Proxy.giver_id, N_("Given by")),
@@ -123,7 +123,7 @@ PERSONAL_DATA_SPECS = (
         ),
         whose=(Proxy.giver_id, Proxy.holder_id),
     ),
-    _meeting_spec(ProxyAssignment, N_("Pouvoirs handed on"), _MEETING, whose=(ProxyAssignment.holder_id,)),
+    _meeting_spec(ProxyAssignment, N_("Proxies passed on"), _MEETING, whose=(ProxyAssignment.holder_id,)),
     _meeting_spec(
         LiveMeeting,
         N_("Meetings"),
@@ -132,7 +132,7 @@ PERSONAL_DATA_SPECS = (
     _meeting_spec(OfficerHandover, N_("Meetings"), beside=(OfficerHandover.chair_id,)),
     _meeting_spec(
         NamedVote,
-        N_("Votes by name"),
+        N_("Roll-call votes"),
         (
             *_MEETING,
             kept_column(Resolution.title, N_("Resolution")),
@@ -143,7 +143,7 @@ PERSONAL_DATA_SPECS = (
     _meeting_spec(BallotMark, "", whose=(BallotMark.party_id,)),
     _meeting_spec(
         Recusal,
-        N_("Votes left to others"),
+        N_("Recusals"),
         (
             *_MEETING,
             kept_column(Resolution.title, N_("Resolution")),

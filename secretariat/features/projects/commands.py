@@ -111,7 +111,7 @@ class ScheduleProjectReview:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if self.meeting_id is None:
-            check.require("held_on", N_("Give the day of the meeting."))
+            check.require("held_on", N_("Enter the date of the meeting."))
             check.require("starts", N_("Give the hour at which the meeting starts."))
         for member in self.members:
             if isinstance(member, str) and len(member.split()) < 2:

@@ -107,7 +107,7 @@ class RelatedVotersDialog(ModalDialog):
             self._page,
             form,
             title=_("From where on a fact is marked"),
-            verb=_("Record"),
+            verb=_("Save"),
             over=self,
             subtitle=_("The same for every member and every assembly."),
             make=lambda values: SetRelatedMembersLimits(**values, over=limits),

@@ -88,7 +88,7 @@ class MasterDetailPage(Page):
             self.right.removeWidget(self.editor)
             self.editor.deleteLater()
         editor = self.editor = RecordEditor(
-            form, build_command, title=title, verb=verb or _("Record"), drafts=self.context.drafts
+            form, build_command, title=title, verb=verb or _("Save"), drafts=self.context.drafts
         )
         editor.subtitle.setWordWrap(len(subtitle) > 50)
 

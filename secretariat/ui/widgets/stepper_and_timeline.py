@@ -50,7 +50,7 @@ class ProgressStepper(QWidget):
         """Replace the steps shown, and move the keyboard focus to the current one."""
         self._steps = tuple(steps)
         self._focus_index = next((index for index, step in enumerate(steps) if step.state == "current"), 0)
-        state_labels = {"done": _("done"), "current": _("current step"), "later": _("to come")}
+        state_labels = {"done": _("done"), "current": _("current step"), "later": _("upcoming")}
         self.setAccessibleName(_("Steps"))
         self.setAccessibleDescription(
             "; ".join(", ".join(filter(None, (s.name, state_labels[s.state], s.detail))) for s in self._steps)

@@ -110,7 +110,7 @@ def test_convocations_of_before_do_not_leave_once_the_meeting_is_moved(
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.meetings.save_meeting(later)
-    assert _("The convocations that were printed or prepared as drafts do not say so: make them again.") in (
+    assert _("The convocations already printed or saved as drafts do not show this change. Create them again.") in (
         commits[-1].notices
     )
     clock.instant += timedelta(minutes=1)

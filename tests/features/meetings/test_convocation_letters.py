@@ -174,7 +174,7 @@ def test_those_who_vote_and_those_who_do_not_read_two_versions(app: Application)
         if not addressee.exclusion_reason
     }
     assert versions["Abeille Data"] == "Votants"
-    assert versions["Atelier Brume"] == "Sans voix"
+    assert versions["Atelier Brume"] == "Sans droit de vote"
 
 
 def test_the_desk_says_whether_the_statutes_are_kept(app: Application, clock: FixedClock) -> None:
@@ -182,7 +182,7 @@ def test_the_desk_says_whether_the_statutes_are_kept(app: Application, clock: Fi
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == ("Dans les délais", "ok")
     clock.instant = clock.instant.replace(day=3)
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
-        "Trop tard de 2\u00a0jours",
+        "Délai dépassé de 2 jours",
         "warn",
     )
 

@@ -101,7 +101,7 @@ def test_what_still_waits_keeps_the_sending_open(app: Application, tmp_path: Pat
     assert state(app, sample) == (MeetingState.DRAFT, len(rows) - len(emails))
     assert sending(app, sample) is not DeadlineStatus.DONE
     minutes = generate_minutes(app, sample.meeting_id)
-    assert "par courriel" in minutes
+    assert "par e-mail" in minutes
     assert "par courrier" not in minutes
     mark_convocations_sent(app, sample.meeting_id)
     assert state(app, sample) == (MeetingState.CONVENED, 0)

@@ -227,7 +227,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
         "seniority": ("7", "6 mois"),
         "votes": ("7", "une voix"),
         "quorum": ("12", "le quart au moins ; membres à jour ; présents ou représentés"),
-        "second": ("12", "8 jours après au moins ; quel que soit le nombre de présents"),
+        "second": ("12", "au moins 8 jours plus tard ; quel que soit le nombre de présents"),
         "holder": ("13", "un autre membre"),
         "cap": ("13", "3 pouvoirs"),
         "majority": ("13", "la majorité ; suffrages exprimés"),
@@ -276,7 +276,7 @@ def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(ke
 
 
 HANDS = "Les délibérations sont prises à main levée, excepté l’élection des membres du conseil."
-YES, NO = "est admis", "n’est pas admis"
+YES, NO = "est autorisé", "n’est pas autorisé"
 
 
 @pytest.mark.parametrize(
@@ -295,7 +295,7 @@ YES, NO = "est admis", "n’est pas admis"
         ("advance", "Le vote en ligne est admis, le vote par correspondance est exclu.", {"online": YES, "postal": NO}),
         ("advance", "On peut voter en ligne. Le vote par correspondance est interdit.", {"online": YES, "postal": NO}),
         ("holder", "Le vote par procuration est admis, le vote par correspondance est interdit.", {}),
-        ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne : pas de pouvoirs"}),
+        ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne (pouvoirs interdits)"}),
         ("secret", HANDS, {"who": "de l’assemblée elle-même", "how": "au scrutin secret"}),
         ("secret", f"{HANDS} Un membre peut demander le secret.", {"who": "d’un membre", "how": "au scrutin secret"}),
         ("secret", f"{HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
@@ -340,7 +340,10 @@ def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
     statutes = rules_of("notice | 8 | 15 jours ; sans autre précision", AGO)
     limit = compute_convocation_deadline(DAY, statutes, Territory.METROPOLE, SINCE)
     sentence = " ".join(format_sending_deadline(limit, DAY).split())
-    assert sentence == "Quinze jours (plus un jour par prudence) avant le 17 juin : dernier envoi le mardi 1er juin."
+    assert (
+        sentence
+        == "Le délai est de Quinze jours (plus un jour par prudence) avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
+    )
     assert explain_sending_deadline(limit, DAY)[1].startswith("Par prudence")
 
 
@@ -353,7 +356,10 @@ def test_any_text_gives_marks_inside_its_passages(pages: list[str]) -> None:
 def test_the_majority_of_decisions_is_not_read_where_people_are_elected() -> None:
     text = "Article 8\nChaque candidat est approuvé à la majorité simple.\nLe président est élu à la majorité."
     assert find_statutes_passage(QUESTIONS_BY_KEY["majority"], split_statutes_sentences([text])) is None
-    for rule in ("Il faut plus de pour que de contre.", "Décisions et élections se font à la majorité simple."):
+    for rule in (
+        "Il faut plus de voix pour que de voix contre.",
+        "Décisions et élections se font à la majorité simple.",
+    ):
         passage = find_statutes_passage(
             QUESTIONS_BY_KEY["majority"], split_statutes_sentences([text, f"Article 16\n{rule}"])
         )

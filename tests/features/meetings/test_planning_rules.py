@@ -101,7 +101,8 @@ def test_a_late_convocation_says_what_the_notice_would_be_and_what_the_article_a
     assert sending.status is DeadlineStatus.LATE
     assert format_deadline_status(sending) == "2\u00a0jours de retard"
     assert (
-        plain(format_late_warning(sending)) == "Trop tard : le préavis serait de 13 jours, l’article 9 en demande 15."
+        plain(format_late_warning(sending))
+        == "Il est trop tard pour convoquer. Le délai serait de 13 jours, alors que l’article 9 en demande 15."
     )
 
 
@@ -139,7 +140,7 @@ def test_the_computation_says_when_a_day_moved_back_to_a_worked_one() -> None:
     sending = plan(statutes=usual_statutes(notice_days=30))[PlanningStep.SENDING]
     assert sending.on == date(2027, 5, 14)
     explanation = plain(format_deadline_rule(sending, HELD_ON))
-    assert explanation == "30 jours francs avant le 17 juin 2027, ramené du 17 mai, jour non ouvré"
+    assert explanation == "30 jours francs avant le 17 juin 2027, date avancée car le 17 mai n’est pas un jour ouvré"
 
 
 def test_the_accounts_given_to_an_auditor_never_raise_an_alarm() -> None:

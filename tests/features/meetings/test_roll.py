@@ -28,7 +28,7 @@ def test_the_forecast_explains_each_member(app: Application) -> None:
         "Abeille Data": "votes",
         "Atelier Brume": "ne vote pas\u00a0: cotisation 2027 impayée",
         "Doyenne": "votes",
-        "L’Amie du numérique": "ne vote pas\u00a0: catégorie «\u00a0Amis\u00a0» sans voix délibérative",
+        "L’Amie du numérique": "ne vote pas\u00a0: catégorie « Amis » sans droit de vote",
         "Société Perdue": "votes",
         "Tramontane": "votes",
     }

@@ -101,7 +101,7 @@ def test_184_members_of_whom_6_may_not_vote_need_45() -> None:
     figures = compute_quorum_figures(build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True), statutes)
     assert (figures.base, figures.threshold) == (178, 45)
     sentence = format_quorum_summary(figures)
-    assert sentence.startswith("178 voix\u00a0: 184 adhérents moins 6 sans droit de vote.")
+    assert sentence.startswith("178 voix pour 184 adhérents, dont 6 sans droit de vote.")
     assert "soit 45" in sentence
     assert "art. 12" in sentence
     assert any("178 × 1 / 4" in step for step in explain_quorum(figures))
@@ -163,9 +163,9 @@ def limit(today: date, days: int = 15, mode: NoticeMode = NoticeMode.CLEAR):  # 
 
 def test_the_last_sending_day_is_explained_in_words() -> None:
     deadline = limit(date(2027, 6, 1))
-    assert format_sending_title(deadline) == "Envoyer aujourd’hui au plus tard"
+    assert format_sending_title(deadline) == "À envoyer aujourd’hui au plus tard"
     assert format_sending_deadline(deadline, DAY) == (
-        "Quinze jours francs avant le 17 juin\u00a0: dernier envoi le mardi 1er juin."
+        "Le délai est de Quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
     )
 
 
@@ -180,7 +180,7 @@ def test_being_late_is_a_plain_warning_with_the_days_left() -> None:
     assert deadline.is_late
     assert deadline.notice_given == 13
     assert "13 jours" in format_sending_deadline(deadline, DAY)
-    assert format_sending_title(deadline) == "Trop tard pour le délai des statuts"
+    assert format_sending_title(deadline) == "Délai de convocation dépassé"
 
 
 def test_what_a_convocation_lacks_is_enumerated() -> None:
@@ -214,7 +214,7 @@ def test_a_member_votes_after_the_months_of_the_statutes_to_the_day() -> None:
     entries = build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True, seniority_months=6)
     assert [entry.may_vote for entry in entries] == [True, False, True]
     assert format_no_vote(entries[1].reasons) == (
-        "ne vote pas\u00a0: adhérent depuis moins des 6 mois que demandent les statuts"
+        "ne vote pas\u00a0: moins de 6 mois d’ancienneté (minimum des statuts)"
     )
     assert compute_quorum_figures(entries, usual_statutes(quorum=Fraction(1, 2))).base == 2
 

@@ -56,7 +56,7 @@ from tests.helpers.services.voting_sample import VotingSample, add_resolution
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.tables import assert_undoable
 
-# How papers give a rule. That the statutes ask for no quorum is no rule, and neither is the law's majority.
+# How papers give a rule. That the statutes set no quorum is no rule, and neither is the law's majority.
 RULES = re.compile(
     r"art\.|article|au plus par|à jour de|jours? francs?|quinze jours|deux tiers|la moitié|suffrages exprimés|"
     r"prépondérante|seconde assemblée|Quorum\.|Majorité\.|n’est pas compté|selon les statuts|des statuts",
@@ -155,11 +155,11 @@ def test_real_statutes_are_recorded_and_read_back(app: Application, name: str) -
 def test_a_notice_that_nobody_recorded_is_advice(app: Application, no_rules: MeetingSample) -> None:
     near = build_assembly(held_on=app.today + timedelta(days=3), proxies_due_on=None, proxies_due_at=None)
     soon = app.meetings.detail(app.meetings.save_meeting(near))
-    assert format_sending_title(soon.sending) == "Envoyer sans attendre"
+    assert format_sending_title(soon.sending) == "À envoyer dès que possible"
     assert "délai raisonnable" in format_sending_deadline(soon.sending, soon.held_on)
     assert not any(deadline.breaks_rule for deadline in app.planning.plan(soon.id).deadlines)
     text = app.meetings.convocation_letters(soon.id)
-    assert (text.format_status(()), "conseillé" in text.subtitle) == (("Délai court", "warn"), True)
+    assert (text.format_status(()), "conseillé" in text.subtitle) == (("Délai conseillé dépassé", "warn"), True)
 
 
 def test_minutes_call_the_statutes_silent_only_once_somebody_said_so(
@@ -307,7 +307,8 @@ def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
     app: Application, no_rules: MeetingSample
 ) -> None:
     record_answers(
-        app, "quorum | 1 | les trois quarts au moins\nsecond | 2 | 8 jours après au moins ; avec le tiers des membres"
+        app,
+        "au moins quorum | 1 | les trois quarts au moins\nsecond | 2 | 8 jours plus tard ; avec le tiers des membres",
     )
     record_answers(app, "holder.carried | 3 | vaut aussi")
     first, members = no_rules.meeting_id, no_rules.members

@@ -63,7 +63,7 @@ def test_the_roll_asks_for_the_decision_and_a_later_one_counts_from_its_day(app:
     sample = prepare(app)
     abeille = sample.members["Abeille"]
     set_rule(app, "admissions_by_board", True)
-    assert lines(app, sample.meeting_id)["Abeille Data"].endswith("admission non décidée par le conseil")
+    assert lines(app, sample.meeting_id)["Abeille Data"].endswith("admission pas encore validée par le conseil")
     version = app.members.member(abeille).version
     assert_undoable(
         app,

@@ -39,7 +39,7 @@ class SampleCorrespondence(Correspondence):
         return {"person": addressee.person}
 
     def format_variant_name(self, addressee: Addressee) -> str:
-        return "Sans voix" if addressee.party_id % 5 == 0 else "Votants"
+        return "Sans droit de vote" if addressee.party_id % 5 == 0 else "Votants"
 
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
         return "Dans les délais", "ok"
@@ -117,7 +117,7 @@ def load_sample_correspondence(app: Application, _route: object, _added: object)
         subject="Convocation à l’assemblée générale ordinaire, jeudi 7 janvier 2027",
         body="À bientôt.",
         title="Convoquer à l’assemblée générale ordinaire 2027",
-        subtitle="jeudi 7 janvier 2027 à 18 h 30 · dernier jour d’envoi : mardi 22 décembre",
+        subtitle="jeudi 7 janvier 2027 à 18 h 30 · à envoyer au plus tard le mardi 22 décembre",
         addressees=recipients,
         enclosures=(
             Enclosure(key="own", label="Convocation et pouvoir"),

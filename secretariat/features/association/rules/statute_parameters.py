@@ -157,7 +157,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
             most=12,
         ),
         _count("proxies_days", N_("Days before the meeting when proxies must be returned"), 0),
-        (ParameterType.TEXT, "own_clause", N_("Clause printed as it is"), "", {"kinds": ASSEMBLIES}),
+        (ParameterType.TEXT, "own_clause", N_("Text to add to the convocation"), "", {"kinds": ASSEMBLIES}),
     ),
     *_build_group(
         StatuteRuleGroup.VOTERS,

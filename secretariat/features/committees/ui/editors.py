@@ -74,7 +74,7 @@ class MandateEditor(RecordEditor):
             form.add("replaces_id", _("Takes over the seat of"), self.replaces),
         )
         super().__init__(
-            form, self._build_command, title=_("New mandate"), verb=_("Record"), drafts=drafts, parent=parent
+            form, self._build_command, title=_("New mandate"), verb=_("Save"), drafts=drafts, parent=parent
         )
         self.body.currentIndexChanged.connect(lambda _index: self._on_committee_changed())
 
@@ -204,7 +204,7 @@ class CommitteeEditor(RecordEditor):
             ComboField([(option, _(JOINING_LABELS[option])) for option in (False, True)]),
             help=_("By admission: the group or the board decides on each person who joins."),
         )
-        super().__init__(form, self._build_command, title=_("New body"), verb=_("Record"), drafts=drafts, parent=parent)
+        super().__init__(form, self._build_command, title=_("New body"), verb=_("Save"), drafts=drafts, parent=parent)
         form.changed.connect(lambda _key: self._on_kind_changed())
         self.delete_button = icon_button(
             "trash", _("Delete the body"), kind="danger", on=lambda: self.delete_requested.emit(self._committee)

@@ -29,20 +29,22 @@ class MinutesAlreadyStartedError(UserError):
 
 def add_commands(commands: Any) -> None:
     """Register the ``meetings`` subcommands and the commands that print meeting documents."""
-    meetings = add_command_group(commands, "meetings", _("meetings"))
-    add_command(meetings, "list", list_meetings, _("meetings to come, then past ones"), has_json=True)
-    show_parser = add_command(meetings, "show", show_meeting, _("one meeting, its agenda and its roll"), has_json=True)
+    meetings = add_command_group(commands, "meetings", _("manage meetings"))
+    add_command(meetings, "list", list_meetings, _("list upcoming meetings, then past ones"), has_json=True)
+    show_parser = add_command(
+        meetings, "show", show_meeting, _("show a meeting, its agenda and its electoral roll"), has_json=True
+    )
     show_parser.add_argument("reference", metavar="REF")
 
-    convened = add_command(meetings, "convened", record_convocation, _("record a convocation made outside the program"))
+    convened = add_command(meetings, "convened", record_convocation, _("record a convocation sent outside the program"))
     convened.add_argument("reference", metavar="REF")
     convened.add_argument("--on", required=True, metavar=_("DATE"))
     convened.add_argument("--way", required=True, choices=list(CONVOCATION_WAYS))
 
-    planning_help = _("what must be done by when before the meetings to come")
+    planning_help = _("list the deadlines of upcoming meetings")
     planning = add_command(meetings, "planning", show_planning, planning_help, has_json=True)
     planning.add_argument("reference", metavar="REF", nargs="?", default="")
-    calendar = add_command(meetings, "ics", write_calendar, _("write a meeting and its deadlines for a calendar"))
+    calendar = add_command(meetings, "ics", write_calendar, _("export a meeting and its deadlines to a calendar file"))
     calendar.add_argument("reference", metavar="REF")
     calendar.add_argument("target", metavar="TARGET.ics")
 
@@ -52,7 +54,9 @@ def add_commands(commands: Any) -> None:
         commands, "attendance-sheet", print_attendance_sheet, _("print the attendance sheet of a meeting")
     )
     minutes = add_command(commands, "minutes", print_minutes, _("print the minutes of a meeting"))
-    minutes.add_argument("--draft", action="store_true", help=_("write them first from what was recorded"))
+    minutes.add_argument(
+        "--draft", action="store_true", help=_("first draft the minutes from the recorded information")
+    )
     for parser in (convocations, attendance_parser, minutes):
         parser.add_argument("reference", metavar="REF")
         parser.add_argument("target", metavar="TARGET.pdf|docx" if parser is minutes else "TARGET.pdf")
@@ -201,11 +205,11 @@ def _write_draft(context: CommandContext, meeting_id: int) -> None:
     minutes = context.app.meetings.minutes(meeting_id)
     if minutes.body.strip():
         raise MinutesAlreadyStartedError(
-            N_("The minutes of this meeting were begun already: print them without --draft.")
+            N_("The minutes of this meeting have already been started. Print them without --draft.")
         )
     context.app.minutes.begin_minutes(meeting_id)
     for message, values in context.app.minutes.missing_content(meeting_id):
-        echo_error(_("The minutes lack {what}.", what=_(message, **values)))
+        echo_error(_("The minutes are incomplete. Missing: {what}.", what=_(message, **values)))
 
 
 def show_planning(context: CommandContext, arguments: Any) -> None:
@@ -248,7 +252,7 @@ def show_planning(context: CommandContext, arguments: Any) -> None:
             if warning := format_late_warning(deadline):
                 echo(f"              {warning}")
     if not plans:
-        echo(_("No meeting is to come."))
+        echo(_("There are no upcoming meetings."))
 
 
 def write_calendar(context: CommandContext, arguments: Any) -> None:

@@ -94,10 +94,10 @@ def format_advance_voting_paragraphs(statutes: Statutes) -> tuple[str, ...]:
     articles = ", ".join(dict.fromkeys(statutes.articles[name] for name in methods if name in statutes.articles))
     values = {"ways": format_list(list(methods.values())), "article": f"{NO_BREAK}({articles})" if articles else ""}
     if statutes.advance_for_elections_only:
-        allowed = _("The statutes let you vote {ways} in elections{article}.", **values)
+        allowed = _("The statutes allow you to vote {ways} in elections{article}.", **values)
     else:
-        allowed = _("The statutes let you vote {ways}{article}.", **values)
-    once = _("Ask the association how, unless it has told you. Who votes this way does not vote again in the sitting.")
+        allowed = _("The statutes allow you to vote {ways}{article}.", **values)
+    once = _("If you have not received the instructions, ask the association. You cannot vote again at the meeting.")
     return (f"{allowed} {once}",)
 
 
@@ -155,10 +155,12 @@ class ConvocationBuilder:
         is_assembly = meeting.kind in ASSEMBLIES
         rank = _("On first convocation") if meeting.rank == 1 else _("On second convocation")
         if draft.failed_on is not None and not self._is_erratum:
-            rank = _("On second convocation, for want of a quorum on {date}", date=format_date(draft.failed_on))
+            rank = _(
+                "On second convocation, as the quorum was not reached on {date}", date=format_date(draft.failed_on)
+            )
         subtitle = rank if is_assembly else meeting.title
         if self._is_erratum:
-            subtitle = _("Corrected convocation, which replaces the one before · {subtitle}", subtitle=subtitle)
+            subtitle = _("Corrected convocation, which replaces the previous one · {subtitle}", subtitle=subtitle)
         content = Convocation(
             letterhead=build_letterhead(draft.association, draft.logo),
             title=_("Convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
@@ -263,7 +265,7 @@ class ConvocationBuilder:
         draft, meeting = self.draft, self.draft.meeting
         return AttendanceSheetContent(
             letterhead=build_letterhead(draft.association, draft.logo),
-            title=_("Receipts of the convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
+            title=_("Hand delivery of the convocation {to_meeting}", to_meeting=_(TO_MEETING[meeting.kind])),
             facts=(capitalise_first(format_meeting_time(meeting.held_on, meeting.starts)), meeting.reference),
             rows=tuple(AttendanceSheetRow(number=row.number, name=row.name, detail=row.representative) for row in rows),
             headings=(
@@ -285,7 +287,7 @@ class ConvocationBuilder:
                 lines.append(_("At {hour}", hour=format_time(meeting.starts)))
             ways.append(ParticipationOption(mode=ReplyChoice.ROOM, title=_("In the room"), lines=tuple(lines)))
         if meeting.video_link:
-            lines = [_("By the link below")]
+            lines = [_("Using the link below")]
             if meeting.video_opens:
                 lines.append(_("Opens at {hour}", hour=format_time(meeting.video_opens)))
             ways.append(ParticipationOption(mode=ReplyChoice.REMOTE, title=_("Remotely"), lines=tuple(lines)))
@@ -311,7 +313,7 @@ class ConvocationBuilder:
             return_before=due,
             candidacy_title=_("Standing for election"),
             candidacy_text=format_candidacy_paragraphs(self.draft),
-            advance_title=_("Voting before the sitting"),
+            advance_title=_("Voting before the meeting"),
             advance_text=format_advance_voting_paragraphs(meeting.statutes),
             allows_proxies=allows_proxies,
             asks_organisation=self.draft.association.member_kind.has_organisations,
@@ -389,7 +391,7 @@ def build_common_values(
         "extraordinary_majority": format_majorities(draft.extraordinary, dissolving) if draft.extraordinary else "",
         "proxies_article": proxies_article,
         "vote_article": statutes.articles.get("requires_up_to_date", ""),
-        "second_meeting": _("second assembly") if meeting.kind in ASSEMBLIES else _("second meeting"),
+        "second_meeting": _("a second assembly") if meeting.kind in ASSEMBLIES else _("a second meeting"),
         "second_gap": format_second_meeting_delay(statutes),
         "second_article": statutes.articles.get("second_gap_days", ""),
         "second_without_quorum": statutes.second_without_quorum,

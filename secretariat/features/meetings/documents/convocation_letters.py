@@ -124,8 +124,8 @@ class ConvocationLetters(Correspondence):
         if days <= 0:
             return _("In time"), "ok"
         if self.draft.meeting.sending.is_advised:
-            return _("Short notice"), "warn"
-        return ngettext("Too late by {count} day", "Too late by {count} days", days), "warn"
+            return _("Recommended date passed"), "warn"
+        return ngettext("Deadline missed by {count} day", "Deadline missed by {count} days", days), "warn"
 
     def format_shared_contents(self, keys: Collection[str]) -> str:
         return _("with each member’s convocation") if _CONVOCATION_KEY in keys else ""
@@ -134,7 +134,7 @@ class ConvocationLetters(Correspondence):
         """Label the addressee as a voter or non-voter for an assembly; return "" for other meetings."""
         if self.draft.meeting.kind not in ASSEMBLIES:
             return ""
-        return _("Voters") if self._rows[addressee.party_id].may_vote else _("Without a vote")
+        return _("Voters") if self._rows[addressee.party_id].may_vote else _("Not entitled to vote")
 
     def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
         return self._get_builder(by_email=False).build_values(self._rows[addressee.party_id])
@@ -292,9 +292,9 @@ def build_convocation_letters(
             filter(None, (_("Convocation {to_meeting}", to_meeting=to_meeting), _("corrected") if is_erratum else ""))
         ),
         subtitle=_(
-            N_("{when} · sending advised by {last}")
+            N_("{when} · recommended sending date: {last} at the latest")
             if meeting.sending.is_advised
-            else N_("{when} · last day of sending: {last}"),
+            else N_("{when} · send by {last}"),
             when=format_meeting_time(meeting.held_on, meeting.starts),
             last=format_long_date(meeting.sending.last_on),
         )
@@ -316,7 +316,8 @@ def build_convocation_letters(
             Enclosure(key=_CALENDAR_KEY, label=_("Date for the calendar"), is_personal=False),
         ),
         obstacle=_(
-            "The convocation lacks {what}. Complete it, then try again.", what=format_convocation_gaps(meeting.gaps)
+            "The convocation is missing {what}. Add this information, then try again.",
+            what=format_convocation_gaps(meeting.gaps),
         )
         if meeting.gaps
         else "",
@@ -350,7 +351,7 @@ def _build_addressee(row: RecipientRow, is_erratum: bool) -> Addressee:
     elif exclusion_reason is None and not is_erratum and row.sent_on is not None:
         exclusion_reason = N_("convened on {date}"), {"date": format_short_date(row.sent_on)}
     elif exclusion_reason is None and not is_erratum and row.issued_on is not None:
-        exclusion_reason = N_("convocation of {date} still to leave"), {"date": format_short_date(row.issued_on)}
+        exclusion_reason = N_("convocation of {date} not sent yet"), {"date": format_short_date(row.issued_on)}
     return Addressee(
         party_id=row.id,
         name=row.name,

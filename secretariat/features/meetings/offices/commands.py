@@ -47,7 +47,7 @@ class SaveOfficeElection:
         elif self.is_unanimous and (self.against_count or self.abstention_count):
             check.add_error("is_unanimous", N_("A vote with votes against or abstentions is not unanimous."))
         elif self.for_count is None and (self.against_count or self.abstention_count):
-            check.add_error("for_count", N_("Enter the votes for too."))
+            check.add_error("for_count", N_("Also enter the number of votes in favour."))
         elif self.for_count is not None and self.for_count < max(self.against_count or 0, 1):
             check.add_error("for_count", N_("These figures elect nobody. Check the votes for and against."))
         check.finish()

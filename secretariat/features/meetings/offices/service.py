@@ -99,7 +99,7 @@ class OfficeElectionsService(BaseService):
         if meeting.state in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED):
             raise UserError(N_("A vote is added here only to a meeting that was held to its end."))
         if meeting.held_on > self._today(unit) and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED):
-            raise UserError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
+            raise UserError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)
 
 
 def _find_waiting_item(unit: WriteUnit, meeting: Meeting) -> int | None:

@@ -31,4 +31,4 @@ class CallSecondMeeting:
 
     def __post_init__(self) -> None:
         if self.held_on is None:
-            raise ValidationError({"held_on": UserError(N_("Give the day of the meeting."))})
+            raise ValidationError({"held_on": UserError(N_("Enter the date of the meeting."))})

@@ -29,11 +29,11 @@ AUDITORS_ARTICLE = "C. com., art. R. 612-2"
 class PlanningStep(TextChoices):
     """Enumerate the deadlines before a meeting, in the order used when they share a date."""
 
-    AUDITORS = "auditors", N_("Accounts to the auditor, where there is one")
-    SENDING = "sending", N_("Last day of sending")
+    AUDITORS = "auditors", N_("Send the accounts to the auditor (if any)")
+    SENDING = "sending", N_("Sending deadline")
     DOCUMENTS = "documents", N_("Documents available")
     CANDIDACIES = "candidacies", N_("Candidacies close")
-    PROXIES = "proxies", N_("Proxies returned")
+    PROXIES = "proxies", N_("Proxies due")
     MEETING = "meeting", N_("Meeting")
 
 

@@ -17,7 +17,7 @@ _STATUS_LABELS = {
     DeadlineStatus.DONE: N_("completed"),
     DeadlineStatus.LATE: N_("late"),
     DeadlineStatus.TODAY: N_("today"),
-    DeadlineStatus.COMING: N_("to come"),
+    DeadlineStatus.COMING: N_("upcoming"),
     DeadlineStatus.CLOSED: N_("closed"),
 }
 
@@ -46,17 +46,23 @@ def format_late_warning(deadline: MeetingDeadline) -> str:
     if not deadline.breaks_rule:
         return ""
     if deadline.step is PlanningStep.CANDIDACIES:
-        return _("The statutes close candidacies on {date}.", date=format_date(deadline.ruled_on))
+        return _("Under the statutes, the deadline for candidacies is {date}.", date=format_date(deadline.ruled_on))
     actual_notice = ngettext("{count} day", "{count} days", deadline.notice_given)
     required = ngettext("{count} month", "{count} months", deadline.months) if deadline.months else deadline.days
     requirement = (
-        _("{article} asks for {days}", article=format_article(deadline.article), days=required)
+        _("{article} requires {days}", article=format_article(deadline.article), days=required)
         if deadline.article
-        else _("the statutes ask for {days}", days=required)
+        else _("the statutes require {days}", days=required)
     )
     if deadline.status is DeadlineStatus.DONE:
-        return _("Sent too late: the notice was of {given}, {asks}.", given=actual_notice, asks=requirement)
-    return _("Too late: the notice would be of {given}, {asks}.", given=actual_notice, asks=requirement)
+        return _(
+            "The convocation was sent too late. The notice was {given}, but {asks}.",
+            given=actual_notice,
+            asks=requirement,
+        )
+    return _(
+        "It is too late to convene. The notice would be {given}, but {asks}.", given=actual_notice, asks=requirement
+    )
 
 
 def format_deadline_rule(deadline: MeetingDeadline, held_on: date) -> str:
@@ -64,7 +70,7 @@ def format_deadline_rule(deadline: MeetingDeadline, held_on: date) -> str:
     if deadline.step is PlanningStep.MEETING:
         return ""
     if deadline.is_chosen:
-        return _("Day chosen for this meeting")
+        return _("Date chosen for this meeting")
     days = (
         ngettext("{count} clear day", "{count} clear days", deadline.days)
         if deadline.is_clear
@@ -73,9 +79,13 @@ def format_deadline_rule(deadline: MeetingDeadline, held_on: date) -> str:
     days = append_safety_day(days, deadline.is_cautious)
     text = _("{days} before {date}", days=days, date=format_date(held_on))
     if deadline.on != deadline.raw_on:
-        text = _("{text}, moved back from {date}, not worked", text=text, date=format_short_day_month(deadline.raw_on))
+        text = _(
+            "{text}, brought forward because {date} is not a working day",
+            text=text,
+            date=format_short_day_month(deadline.raw_on),
+        )
     if deadline.is_advisory and not deadline.article:
-        return _("{text} (advised)", text=text)
+        return _("{text} (recommended)", text=text)
     return f"{text} ({deadline.article})" if deadline.article else text
 
 
@@ -97,16 +107,19 @@ def format_second_meeting_dates(second: SecondMeetingWindow) -> str:
     """
     article_suffix = f" ({second.article})" if second.article else ""
     if second.latest_on is not None:
-        return _("To be called by {date}{article}.", date=format_long_date(second.latest_on), article=article_suffix)
+        return _("To be convened by {date}{article}.", date=format_long_date(second.latest_on), article=article_suffix)
     if not second.gap_days:
-        return _("No time is set before a second meeting: it is convened with the same notice as the first.")
+        return _(
+            "Your statutes set no waiting period before a second meeting. The notice period is the same as for "
+            "the first."
+        )
     days = (
         ngettext("{count} clear day", "{count} clear days", second.gap_days)
         if second.is_clear
         else ngettext("{count} day", "{count} days", second.gap_days)
     )
     text = _(
-        "{days} after {date}: from {earliest} on",
+        "{days} after {date}, that is from {earliest}",
         days=capitalise_first(append_safety_day(days, second.is_cautious)),
         date=format_date(second.first_on),
         earliest=format_long_date(second.earliest_on),
@@ -119,5 +132,5 @@ def format_carried_proxies(second: SecondMeetingWindow) -> str:
     if not second.proxy_count:
         return ""
     if not second.keeps_proxies:
-        return _("Your statutes do not let proxies hold for a second meeting. Members must give new ones.")
+        return _("Under your statutes, proxies are not valid for a second meeting. Members must give new ones.")
     return ngettext("The proxy received stays valid.", "The {count} proxies received stay valid.", second.proxy_count)

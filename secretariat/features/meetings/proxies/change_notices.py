@@ -34,15 +34,15 @@ def build_meetings_notices(unit: WriteUnit) -> Iterator[str]:
         unit.get(Meeting, meeting_id).convened_on is not None or _has_sent_convocations(unit, meeting_id)
         for meeting_id in changed_ids
     ):
-        yield _("The convocations that left do not say so: tell those who were convened.")
+        yield _("The convocations already sent do not show this change. Tell the people who received them.")
     if unit.find_changed_rows(Message, "state") and changed_ids:
-        yield _("Convocations that had not left yet are held back: they would say what is no longer so.")
+        yield _("The remaining convocations will not be sent, because they are out of date.")
     prepared_queries = (
         select_current_convocations(meeting_id, Message.id).where(Message.state.in_(MANUAL_SEND_STATES)).limit(1)
         for meeting_id in changed_ids
     )
     if any(map(unit.session.scalar, prepared_queries)):
-        yield _("The convocations that were printed or prepared as drafts do not say so: make them again.")
+        yield _("The convocations already printed or saved as drafts do not show this change. Create them again.")
     departures = find_departures(unit, State.SUSPENDED)
     if departures is None:
         return
@@ -61,8 +61,8 @@ def build_meetings_notices(unit: WriteUnit) -> Iterator[str]:
     )
     if count := unit.session.scalar(query):
         yield ngettext(
-            "{count} proxy for a coming meeting no longer counts: see “Proxies”.",
-            "{count} proxies for coming meetings no longer count: see “Proxies”.",
+            "{count} proxy for an upcoming meeting is no longer valid. Check the “Proxies” page.",
+            "{count} proxies for upcoming meetings are no longer valid. Check the “Proxies” page.",
             count,
         )
 

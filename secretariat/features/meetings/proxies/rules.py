@@ -15,21 +15,21 @@ class ProxyStatus(TextChoices):
     """Enumerate the states of a proxy at a given time. Only ``COUNTS`` carries a vote."""
 
     COUNTS = "counts", N_("counts")
-    EXPECTED = "expected", N_("will count when its holder is there")
+    EXPECTED = "expected", N_("valid once the holder arrives")
     IN_POT = "in_pot", N_("blank, to be given to somebody present")
     TO_REASSIGN = "to_reassign", N_("to be given to another holder")  # over the limit, or its holder left
     # still over the limit at the opening
-    UNUSED = "unused", N_("not used: its holder has as many as allowed")
-    SUSPENDED = "suspended", N_("waits for its holder to come back")  # its holder is out for a while
-    LAPSED = "lapsed", N_("lapsed: its holder left")
-    FALLEN = "fallen", N_("fell: its giver came")
+    UNUSED = "unused", N_("not used: the holder already has the maximum number of proxies")
+    SUSPENDED = "suspended", N_("waiting for the holder to return")  # its holder is out for a while
+    LAPSED = "lapsed", N_("lapsed: the holder left")
+    FALLEN = "fallen", N_("cancelled: the member came in person")
     FORBIDDEN = "forbidden", N_("the statutes allow no proxies")
-    GIVER_REFUSED = "giver_refused", N_("its giver has no vote on the roll")
+    GIVER_REFUSED = "giver_refused", N_("given by a member who is not entitled to vote")
     REPLACED = "replaced", N_("replaced by a later one")
-    CONTRADICTED = "contradicted", N_("void: two of the same day")
-    BLANK_VOID = "blank_void", N_("void: it names nobody")
-    HOLDER_REFUSED = "holder_refused", N_("its holder is not on the roll")
-    LATE = "late", N_("came after the deadline")
+    CONTRADICTED = "contradicted", N_("void: two proxies have the same date")
+    BLANK_VOID = "blank_void", N_("void: no holder is named")
+    HOLDER_REFUSED = "holder_refused", N_("the holder is not on the electoral roll")
+    LATE = "late", N_("received after the deadline")
     WITHDRAWN = "withdrawn", N_("withdrawn")
 
 

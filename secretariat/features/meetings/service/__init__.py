@@ -185,7 +185,8 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
             meeting = queries.find_meeting_by_reference(unit.session, reference.strip().upper())
             if meeting is None:
                 raise NotFoundError(
-                    N_("No meeting has the reference “{reference}”: look at the list of meetings."), reference=reference
+                    N_("No meeting has the reference “{reference}”. Check it in the list of meetings."),
+                    reference=reference,
                 )
             return meeting.id
 
@@ -194,7 +195,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
         for row in self.meetings():
             if row.state is MeetingState.DRAFT and not row.is_past and "-AG" in row.reference:
                 return row.reference
-        raise NoAssemblyError(N_("No assembly is left to convene: create one first."))
+        raise NoAssemblyError(N_("There is no assembly to convene. Create one first."))
 
     def save_meeting(self, command: SaveMeeting) -> int:
         """Add or change a meeting and return its id.
@@ -229,7 +230,10 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
             unit.label(N_("{title} removed"), title=meeting.title)
             if meeting.state is not MeetingState.DRAFT or queries.has_dependent_records(unit.session, meeting_id):
                 raise MeetingInUseError(
-                    N_("“{title}” has convocations, a roll or minutes: they are kept. Cancel the meeting instead."),
+                    N_(
+                        "“{title}” cannot be deleted, because it has convocations, an electoral roll or minutes. "
+                        "Cancel the meeting instead."
+                    ),
                     title=meeting.title,
                 )
             delete_votes(unit, meeting_id, None)
@@ -238,7 +242,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
                 *queries.load_document_records(unit.session, meeting_id),
             ):
                 unit.delete(row)
-            used = N_("“{title}” has proxies or decisions: remove them first, or cancel the meeting.")
+            used = N_("“{title}” has proxies or decisions. Delete them first, or cancel the meeting.")
             unit.delete(meeting, while_used=MeetingInUseError(used, title=meeting.title))
 
     def convene(self, meeting_id: int, version: int | None = None, on: date | None = None) -> None:
@@ -247,7 +251,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} convened"), title=meeting.title)
             if meeting.state is not MeetingState.DRAFT:
-                raise MeetingStateError(N_("“{title}” is convened already."), title=meeting.title)
+                raise MeetingStateError(N_("“{title}” has already been convened."), title=meeting.title)
             check_minutes_not_signed(meeting)
             mark_convened(unit, meeting, on or self._today(unit), issued_at=unit.now)
 
@@ -258,7 +262,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
             if awaits_closing(meeting.state, meeting.minutes_state):
                 raise MeetingStateError(
-                    N_("The sitting of “{title}” is open: resume it, and close it."), title=meeting.title
+                    N_("“{title}” is still in progress. Click “Resume the meeting” to close it."), title=meeting.title
                 )
             mark_meeting_ended(unit, meeting, state, self._today(unit))
 
@@ -298,10 +302,10 @@ def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, t
     Raises ``MeetingStateError`` or ``MeetingEndedError``.
     """
     if state not in ENDED_MEETING_STATES:
-        raise MeetingStateError(N_("A meeting ends as held, without a quorum, or cancelled."))
+        raise MeetingStateError(N_("Specify whether the meeting was held, did not reach its quorum, or was cancelled."))
     check_meeting_not_ended(meeting)
     if state is not MeetingState.CANCELLED and meeting.held_on > today:
-        raise MeetingStateError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
+        raise MeetingStateError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)
     if meeting.statutes is None and state is not MeetingState.CANCELLED:
         meeting.statutes = queries.load_meeting_statutes(unit.session, meeting).to_json()
     meeting.state = state

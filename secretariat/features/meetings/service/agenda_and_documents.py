@@ -165,7 +165,7 @@ def check_agenda_not_fixed(meeting: Meeting) -> None:
     """Raise ``AgendaFixedError`` for a second meeting, which must keep the agenda of the first."""
     if meeting.first_meeting_id is not None:
         raise AgendaFixedError(
-            N_("“{title}” is held on the agenda of the first meeting, which does not change."), title=meeting.title
+            N_("“{title}” uses the agenda of the first meeting, which cannot be changed."), title=meeting.title
         )
 
 
@@ -177,5 +177,5 @@ def _check_subject_allowed(session: Session, meeting: Meeting, item: MeetingAgen
         item.subject
     ):
         raise ReservedSubjectError(
-            N_("Your statutes keep this vote for an extraordinary assembly: call one, or choose another subject.")
+            N_("Your statutes reserve this vote for an extraordinary assembly. Convene one, or choose another subject.")
         )

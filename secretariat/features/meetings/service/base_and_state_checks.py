@@ -26,7 +26,7 @@ def check_minutes_not_signed(meeting: Meeting) -> None:
     check_minutes_not_sealed(meeting)
     if meeting.minutes_state in LOCKED_MINUTES:
         raise MinutesLockedError(
-            N_("The minutes of “{title}” are signed: correct them by an erratum."),
+            N_("The minutes of “{title}” are signed. To correct them, add an erratum."),
             title=meeting.title,
         )
 
@@ -35,9 +35,7 @@ def check_minutes_not_sealed(meeting: Meeting) -> None:
     """Raise ``MeetingSealedError`` if the minutes of a meeting are in the minute book."""
     if meeting.minutes_state is MinutesState.SEALED:
         raise MeetingSealedError(
-            N_(
-                "The minutes of “{title}” are sealed: nothing of that meeting changes any more. Add an erratum instead."
-            ),
+            N_("The minutes of “{title}” are sealed, so the meeting can no longer be changed. Add an erratum instead."),
             title=meeting.title,
         )
 
@@ -67,6 +65,6 @@ def check_meeting_not_ended(meeting: Meeting) -> None:
     """Raise ``MeetingEndedError`` if a meeting was held or cancelled."""
     if meeting.state in ENDED_MEETING_STATES:
         raise MeetingEndedError(
-            N_("“{title}” is over: its preparation no longer changes. Write what happened in the minutes."),
+            N_("“{title}” is over and can no longer be changed. Record the changes in the minutes."),
             title=meeting.title,
         )

@@ -69,8 +69,8 @@ class ConvocationChangedError(StaleRecordError):
     def __init__(self) -> None:
         super().__init__(
             N_(
-                "The meeting or its agenda changed while the convocations were being made:"
-                " nothing was recorded. Make them again."
+                "The convocations were not saved, because the meeting changed while they were being prepared. Create "
+                "them again."
             )
         )
 
@@ -207,7 +207,8 @@ def check_convocation_mailing(unit: WriteUnit, mailing: Mailing, stamp: str) -> 
     detail = queries.load_meeting_detail(unit.session, meeting, mailing.created_at.date())
     if detail.gaps:
         raise ConvocationIncompleteError(
-            N_("The convocation lacks {what}. Complete it, then try again."), what=LazyGapsText(detail.gaps)
+            N_("The convocation is missing {what}. Add this information, then try again."),
+            what=LazyGapsText(detail.gaps),
         )
     if queries.compute_convocation_digest(detail) != stamp:
         raise ConvocationChangedError

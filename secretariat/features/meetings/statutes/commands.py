@@ -40,7 +40,7 @@ class AnswerQuestion:
             values = line.to_rule_values(self.lines[line.key]) if line.key in self.lines else {}
             bounds = [values.get(name) for name in line.names if name.endswith(("floor", "cap", "seats"))]
             if len(bounds) == 2 and bounds[0] and bounds[1] and bounds[0] > bounds[1]:
-                check.add_error("lines", N_("The minimum is above the maximum: change one of them."))
+                check.add_error("lines", N_("The minimum is greater than the maximum. Change one of them."))
         check.finish()
 
     def iter_rule_commands(self) -> Iterator[SetStatute]:

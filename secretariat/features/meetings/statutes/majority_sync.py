@@ -40,10 +40,11 @@ def build_rules_notices(unit: WriteUnit) -> Iterator[str]:
             if get_resolution_rule(resolution) == former:
                 set_majority_rule(resolution, build_majority_rule(statutes))
             elif former != build_majority_rule(statutes) != get_resolution_rule(resolution):
-                yield _("Resolution {number} keeps its own majority: check it.", number=resolution.number)
+                yield _("The majority of resolution {number} was not changed. Check it.", number=resolution.number)
             wants_secret = statutes.statutes_vote_secret and item.subject is AgendaSubject.STATUTES
             if wants_secret and resolution.method is not VoteProcedure.SECRET:
                 yield _(
-                    "The statutes ask for a secret ballot on resolution {number}: change it.", number=resolution.number
+                    "The statutes require a secret ballot for resolution {number}. Change its voting method.",
+                    number=resolution.number,
                 )
     session.flush()

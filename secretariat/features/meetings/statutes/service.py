@@ -120,7 +120,8 @@ class StatutesService(BaseService):
                 other_date = other.effective_on
                 if (other.meeting_kind, other.name) in slots and first <= other_date <= last and other_date != from_on:
                     raise EffectiveDateConflictError(
-                        N_("Other statutes hold since {day}: choose another day."), day=format_date(other_date)
+                        N_("Other statutes have been in force since {day}. Choose another date."),
+                        day=format_date(other_date),
                     )
             for row in moved:
                 row.effective_on = to_on

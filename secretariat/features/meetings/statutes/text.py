@@ -83,17 +83,19 @@ def _describe_convener(scenario: StatutesScenario) -> StatuteEffect:
     if request_rules is not None and request_rules.request_share is not None:
         members = compute_quorum_figures(scenario.roll, rules).member_count
         count = compute_quorum_threshold(members, request_rules.request_share, request_rules.request_plus_one)
-        detail = ngettext("{count} member may demand one", "{count} members may demand one", count)
+        detail = ngettext("{count} member may demand an assembly", "{count} members may demand an assembly", count)
     convener = CONVENER.blanks["organ"].format_value((rules.convening_organ,))
-    return _build_effect("convener", _("Who convenes"), convener, detail, rules, "convening_organ")
+    return _build_effect("convener", _("Convened by"), convener, detail, rules, "convening_organ")
 
 
 def _describe_notice(scenario: StatutesScenario) -> StatuteEffect:
     limit = compute_convocation_deadline(scenario.held_on, scenario.ordinary, scenario.territory, scenario.held_on)
     detail = _("{notice} before", notice=format_notice_period(limit))
-    detail = _("{text} (advised)", text=detail) if limit.is_advised else append_safety_day(detail, limit.is_cautious)
+    detail = (
+        _("{text} (recommended)", text=detail) if limit.is_advised else append_safety_day(detail, limit.is_cautious)
+    )
     return _build_effect(
-        "notice", _("Last day of sending"), _format_date(limit.last_on), detail, scenario.ordinary, "notice_days"
+        "notice", _("Sending deadline"), _format_date(limit.last_on), detail, scenario.ordinary, "notice_days"
     )
 
 
@@ -102,8 +104,8 @@ def _describe_voters(scenario: StatutesScenario) -> StatuteEffect:
     detail = ""
     if figures.without_vote_count:
         detail = ngettext(
-            "of {all}: {count} has no vote",
-            "of {all}: {count} have no vote",
+            "of {all} ({count} cannot vote)",
+            "of {all} ({count} cannot vote)",
             figures.without_vote_count,
             all=figures.member_count,
         )
@@ -117,7 +119,7 @@ def _describe_voters(scenario: StatutesScenario) -> StatuteEffect:
         "requires_attendance",
         "voting_age",
     )
-    return _build_effect("voters", _("Voting"), value, detail, scenario.ordinary, *names)
+    return _build_effect("voters", _("Eligible voters"), value, detail, scenario.ordinary, *names)
 
 
 def _describe_quorum(key: str, title: str, roll: Sequence[RollEntry], rules: Statutes) -> StatuteEffect:
@@ -157,19 +159,19 @@ def _describe_proxies(rules: Statutes) -> StatuteEffect:
     value = _("without limit") if count is None else _("{count} at most", count=count)
     allows_blank = rules.blank_proxies is not BlankProxyPolicy.VOID
     blank_rule = BLANK_PROXY.blanks["what"].format_value((rules.blank_proxies,))
-    detail = _("without a name: {what}", what=blank_rule) if allows_blank else ""
+    detail = _("blank proxy: {what}", what=blank_rule) if allows_blank else ""
     return _build_effect("proxies", _("Proxies"), value, detail, rules, "max_proxies")
 
 
 def _describe_majority(key: str, title: str, rules: Statutes) -> StatuteEffect:
-    detail = _("the president decides a tie") if rules.casting_vote else ""
+    detail = _("the president breaks a tie") if rules.casting_vote else ""
     return _build_effect(key, title, _("with {majority}", majority=format_majority(rules)), detail, rules, "majority")
 
 
 def _describe_board_quorum(scenario: StatutesScenario) -> StatuteEffect:
     rules, title = scenario.board, _("Quorum of the board")
     if rules.quorum is None or not scenario.board_count:
-        value = _("no quorum") if rules.quorum is None else _("nobody sits yet")
+        value = _("no quorum") if rules.quorum is None else _("no members entered yet")
         return _build_effect("board", title, value, "", rules, "quorum")
     count = compute_quorum_threshold(scenario.board_count, rules.quorum, rules.quorum_is_strict)
     value = ngettext("{count} member", "{count} members", count)
@@ -190,11 +192,11 @@ def _describe_secret_ballot(rules: Statutes) -> StatuteEffect:
 def _describe_advance_voting(rules: Statutes) -> StatuteEffect:
     methods = [_("online")] * rules.electronic_vote_allowed + [_("by correspondence")] * rules.postal_vote_allowed
     names, value = ("electronic_vote_allowed", "postal_vote_allowed"), format_list(methods) or _("not provided for")
-    return _build_effect("advance", _("Voting before the sitting"), value, "", rules, *names)
+    return _build_effect("advance", _("Voting before the meeting"), value, "", rules, *names)
 
 
 def _describe_vacancy(rules: Statutes) -> StatuteEffect:
-    value = _("filled by the board") if rules.co_option_allowed else _("waits for the assembly")
+    value = _("filled by the board") if rules.co_option_allowed else _("stays vacant until the assembly")
     return _build_effect("vacancy", _("Vacant seat"), value, "", rules, "co_option_allowed")
 
 
@@ -207,7 +209,7 @@ def iter_answer_pieces(question: StatuteQuestion, answer: StatuteAnswer) -> Iter
     separator = ""
     if not question.is_covered_by(answer):
         separator = " "
-        silence_text = _("{title}: our statutes do not speak of it.", title=_(question.title))
+        silence_text = _("{title}: our statutes do not mention it.", title=_(question.title))
         yield f"{silence_text} {_(question.silence)}", False
     for line in question.lines:
         if line.key in answer.lines:
@@ -218,7 +220,7 @@ def iter_answer_pieces(question: StatuteQuestion, answer: StatuteAnswer) -> Iter
 
 
 def format_unanswered_count(count: int) -> str:
-    return ngettext("{count} question waits for its answer.", "{count} questions wait for their answer.", count)
+    return ngettext("{count} question remains.", "{count} questions remain.", count)
 
 
 def format_answer(question: StatuteQuestion, answer: StatuteAnswer) -> str:

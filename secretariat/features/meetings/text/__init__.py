@@ -153,14 +153,14 @@ def format_sending_title(limit: ConvocationDeadline) -> str:
     """Format the convocation deadline as a headline, e.g. « Envoyer aujourd’hui au plus tard »."""
     if limit.is_advised:
         day = format_long_date(limit.last_on)
-        return _("Send without waiting") if limit.is_late else _("Advised: send by {date}", date=day)
+        return _("Send as soon as possible") if limit.is_late else _("Recommended: send by {date}", date=day)
     if limit.is_late:
-        return _("Too late for the notice of the statutes")
+        return _("The notice period can no longer be met")
     if limit.days_left == 0:
         return _("Send today at the latest")
     if limit.days_left == 1:
         return _("Send tomorrow at the latest")
-    return _("Send on {date} at the latest", date=format_long_date(limit.last_on))
+    return _("Send by {date}", date=format_long_date(limit.last_on))
 
 
 def format_notice_period(limit: ConvocationDeadline) -> str:
@@ -189,9 +189,11 @@ def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
     """
     required_notice = format_notice_period(limit)
     if limit.is_advised:
-        return _("No notice is recorded: the law asks for a reasonable one, such as {days}.", days=required_notice)
+        return _(
+            "No notice period is recorded. The law requires reasonable notice, such as {days}.", days=required_notice
+        )
     text = _(
-        "{days} before {meeting_day}: last sending on {last_day}.",
+        "The notice period is {days} before {meeting_day}. The sending deadline is {last_day}.",
         days=capitalise_first(append_safety_day(required_notice, limit.is_cautious)),
         meeting_day=_format_without_year(held_on),
         last_day=_format_without_year(limit.last_on, with_weekday=True),
@@ -201,14 +203,14 @@ def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
     actual_notice = ngettext("{count} day", "{count} days", limit.notice_given)
     warning = (
         _(
-            "Sent today, the notice is {given}: {article} asks for {asked}.",
+            "If you send the convocation today, the notice will be {given}, but {article} requires {asked}.",
             given=actual_notice,
             article=format_article(limit.article),
             asked=required_notice,
         )
         if limit.article
         else _(
-            "Sent today, the notice is {given}: the statutes ask for {asked}.",
+            "If you send the convocation today, the notice will be {given}, but the statutes require {asked}.",
             given=actual_notice,
             asked=required_notice,
         )
@@ -223,30 +225,35 @@ def explain_sending_deadline(limit: ConvocationDeadline, held_on: date) -> tuple
         steps.append(format_sending_deadline(limit, held_on))
     if limit.months:
         months = capitalise_first(format_notice_period(limit))
-        steps.append(_("{months} before it: {count} days.", months=months, count=limit.notice_days))
+        steps.append(_("The notice period is {months}, that is {count} days.", months=months, count=limit.notice_days))
     if limit.is_cautious:
         days = format_day_count(limit.notice_days)
-        steps.append(_("To be safe, {days} without the day of sending and that of the meeting.", days=days))
+        steps.append(
+            _("To be safe, the program counts {days} excluding the sending day and the meeting day.", days=days)
+        )
     elif limit.is_clear:
         steps.append(
             ngettext(
-                "One clear day lies between the sending and the meeting: neither of the two days counts.",
-                "{count} clear days lie between the sending and the meeting: neither of the two days counts.",
+                "One clear day is required. The sending day and the meeting day do not count.",
+                "{count} clear days are required. The sending day and the meeting day do not count.",
                 limit.notice_days,
             )
         )
     else:
         steps.append(
             ngettext(
-                "One calendar day: the day of sending does not count, that of the meeting does.",
-                "{count} calendar days: the day of sending does not count, that of the meeting does.",
+                "One calendar day is required. The meeting day counts, but not the sending day.",
+                "{count} calendar days are required. The meeting day counts, but not the sending day.",
                 limit.notice_days,
             )
         )
-    steps.append(_("Counted backwards: {date}.", date=format_long_date(limit.raw_on)))
+    steps.append(_("The sending deadline is therefore {date}.", date=format_long_date(limit.raw_on)))
     if limit.last_on != limit.raw_on:
         steps.append(
-            _("This day is not worked: the last sending moves back to {date}.", date=format_long_date(limit.last_on))
+            _(
+                "This is not a working day, so the deadline is brought forward to {date}.",
+                date=format_long_date(limit.last_on),
+            )
         )
     return tuple(steps)
 
@@ -283,13 +290,13 @@ def format_quorum_summary(figures: QuorumFigures) -> str:
     votes = format_vote_count(figures.vote_count)
     if figures.without_vote_count:
         base = _(
-            "{votes}: {members} less {count} without a vote.",
+            "{votes} for {members}, including {count} not entitled to vote.",
             votes=capitalise_first(votes),
             members=members,
             count=figures.without_vote_count,
         )
     else:
-        base = _("{votes}: {members}.", votes=capitalise_first(votes), members=members)
+        base = _("{votes} for {members}.", votes=capitalise_first(votes), members=members)
     if figures.threshold is None:
         return base + " " + _("The recorded rules set no quorum.")
     if figures.base != figures.vote_count:
@@ -309,7 +316,7 @@ _MAJORITY_BASES: Mapping[MajorityBase, str] = {
     MajorityBase.PRESENT_AND_REPRESENTED: N_("the members present and represented"),
     MajorityBase.PRESENT: N_("the members present"),
     MajorityBase.ROLL: N_("all members with a vote"),
-    MajorityBase.CONSENT: N_("all who take part, with less than this share against"),
+    MajorityBase.CONSENT: N_("all who take part, if the votes against stay below this share"),
 }
 
 
@@ -356,13 +363,13 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
     steps = [
         ngettext("{count} member on the roll.", "{count} members on the roll.", figures.member_count),
         ngettext("{count} of them without a vote.", "{count} of them without a vote.", figures.without_vote_count),
-        _("Base of the quorum: {base}.", base=figures.base),
+        _("Number used to calculate the quorum: {base}.", base=figures.base),
     ]
     if figures.threshold is None or figures.fraction is None:
         return (*steps, _("The recorded rules set no quorum."))
     product = f"{figures.base} × {figures.fraction.numerator} / {figures.fraction.denominator}"
     share = compute_quorum_threshold(figures.base, figures.fraction, figures.is_strict)
-    rounded = _("the next whole number above") if figures.is_strict else _("rounded up")
+    rounded = _("raised to the next whole number") if figures.is_strict else _("rounded up")
     steps.append(
         _(
             "{share}: {product}, {rounded}: {threshold}.",
@@ -373,17 +380,21 @@ def explain_quorum(figures: QuorumFigures) -> tuple[str, ...]:
         )
     )
     if share < figures.threshold:
-        steps.append(_("Raised to the minimum of the statutes: {threshold}.", threshold=figures.threshold))
+        steps.append(
+            _("The quorum is raised to the minimum set by the statutes: {threshold}.", threshold=figures.threshold)
+        )
     elif share > figures.threshold:
-        steps.append(_("Lowered to the maximum of the statutes: {threshold}.", threshold=figures.threshold))
+        steps.append(
+            _("The quorum is limited to the maximum set by the statutes: {threshold}.", threshold=figures.threshold)
+        )
     if figures.counts_represented:
-        steps.append(_("Members present and represented count."))
+        steps.append(_("Members present or represented count towards the quorum."))
     else:
-        steps.append(_("Only members present count."))
+        steps.append(_("Only members present count towards the quorum."))
     if figures.non_voter_ids:
         steps.append(_("Members who are late with their dues count for the quorum, but do not vote."))
     elif figures.base > figures.voter_count and not figures.counts_votes:
-        steps.append(_("Who has no vote stays in the base, and is not counted as present."))
+        steps.append(_("Members who cannot vote are included in the total, but are not counted as present."))
     return tuple(steps)
 
 

@@ -17,17 +17,17 @@ MERGE_FIELDS = add_common_fields(
     {
         "votes": MergeField(label=N_("Number of votes"), is_personal=True),
         "why_no_vote": MergeField(
-            label=N_("Reason of a missing vote"),
+            label=N_("Reason for not being entitled to vote"),
             is_personal=True,
             if_so=N_("the reason is known"),
             if_not=N_("the reason is not known"),
         ),
-        "to_meeting": MergeField(label=N_("To the general meeting")),
-        "meeting": MergeField(label=N_("Kind of the meeting")),
+        "to_meeting": MergeField(label=N_("Meeting (“to the general meeting…”)")),
+        "meeting": MergeField(label=N_("Meeting type")),
         "title": MergeField(label=N_("Title of the meeting")),
         "reference": MergeField(label=N_("Reference of the meeting")),
         "day": MergeField(label=N_("Day of the meeting")),
-        "hour": MergeField(label=N_("Hour of the meeting")),
+        "hour": MergeField(label=N_("Meeting time")),
         "place": MergeField(label=N_("Place"), if_so=N_("a place is given"), if_not=N_("no place is given")),
         "video_link": MergeField(
             label=N_("Video link"),
@@ -36,26 +36,28 @@ MERGE_FIELDS = add_common_fields(
             if_not=N_("the meeting has no video link"),
         ),
         "video_opens": MergeField(
-            label=N_("Opening of the video link"),
-            if_so=N_("the hour of the video link is known"),
-            if_not=N_("the hour of the video link is not known"),
+            label=N_("Video call opening time"),
+            if_so=N_("the video call opening time is known"),
+            if_not=N_("the video call opening time is not known"),
         ),
         "documents": MergeField(
             label=N_("Documents"),
-            if_so=N_("documents go with the letter"),
-            if_not=N_("no document goes with the letter"),
+            if_so=N_("documents are attached"),
+            if_not=N_("no document is attached"),
         ),
         "coming_documents": MergeField(
             label=N_("Documents to come"),
             if_so=N_("documents are to come"),
             if_not=N_("no document is to come"),
         ),
-        "joins_files": MergeField(if_so=N_("their files are joined"), if_not=N_("their files are not joined")),
+        "joins_files": MergeField(
+            if_so=N_("the document files are attached"), if_not=N_("the document files are not attached")
+        ),
         "quorum": MergeField(label=N_("Quorum")),
         "quorum_bounds": MergeField(label=N_("Minimum and maximum of the quorum")),
-        "quorum_base": MergeField(label=N_("Who counts for the quorum")),
+        "quorum_base": MergeField(label=N_("Members counted for the quorum")),
         "quorum_count": MergeField(label=N_("Number required for the quorum")),
-        "base_count": MergeField(label=N_("Number the quorum is counted on")),
+        "base_count": MergeField(label=N_("Number used to calculate the quorum")),
         "quorum_article": MergeField(
             label=N_("Article of the quorum"),
             if_so=N_("the article of the quorum is known"),
@@ -63,23 +65,23 @@ MERGE_FIELDS = add_common_fields(
         ),
         "second_meeting": MergeField(label=N_("Second meeting")),
         "has_second": MergeField(
-            if_so=N_("the statutes speak of a second meeting"),
-            if_not=N_("the statutes do not speak of a second meeting"),
+            if_so=N_("the statutes provide for a second meeting"),
+            if_not=N_("the statutes do not provide for a second meeting"),
         ),
         "second_gap": MergeField(
             label=N_("Time before a second meeting"),
-            if_so=N_("a time before it is set"),
-            if_not=N_("no time before it is set"),
+            if_so=N_("there is a waiting period before the second meeting"),
+            if_not=N_("there is no waiting period before the second meeting"),
         ),
         "second_within": MergeField(
             label=N_("Days within which a second meeting is called"),
-            if_so=N_("it is called within some days"),
-            if_not=N_("it may be called at any time"),
+            if_so=N_("the second meeting must be convened within a set time"),
+            if_not=N_("the second meeting may be convened at any time"),
         ),
         "second_quorum": MergeField(
             label=N_("Quorum of a second meeting"),
-            if_so=N_("its quorum is reduced"),
-            if_not=N_("its quorum is not reduced"),
+            if_so=N_("the quorum of the second meeting is reduced"),
+            if_not=N_("the quorum of the second meeting is not reduced"),
         ),
         "agenda_right": MergeField(
             label=N_("Right to add an item"),
@@ -87,7 +89,7 @@ MERGE_FIELDS = add_common_fields(
             if_not=N_("members may not add an item"),
         ),
         "own_clause": MergeField(
-            label=N_("Clause printed as it is"),
+            label=N_("Text to add to the convocation"),
             if_so=N_("a clause is to be printed"),
             if_not=N_("no clause is to be printed"),
         ),
@@ -105,8 +107,8 @@ MERGE_FIELDS = add_common_fields(
         ),
         "extraordinary_majority": MergeField(
             label=N_("Majority of the extraordinary part"),
-            if_so=N_("a part is extraordinary"),
-            if_not=N_("no part is extraordinary"),
+            if_so=N_("the assembly has an extraordinary part"),
+            if_not=N_("the assembly has no extraordinary part"),
         ),
         "reference_day": MergeField(label=N_("Date on which dues are checked")),
         "vote_article": MergeField(
@@ -115,7 +117,7 @@ MERGE_FIELDS = add_common_fields(
             if_not=N_("the article of the right to vote is not known"),
         ),
         "proxies_due": MergeField(
-            label=N_("Last day for proxies"),
+            label=N_("Deadline for proxies"),
             if_so=N_("a last day for proxies is set"),
             if_not=N_("no last day for proxies is set"),
         ),
@@ -129,7 +131,7 @@ MERGE_FIELDS = add_common_fields(
             if_so=N_("the article of the proxies is known"),
             if_not=N_("the article of the proxies is not known"),
         ),
-        "blank_rule": MergeField(label=N_("What becomes of a proxy without a holder")),
+        "blank_rule": MergeField(label=N_("Rule for blank proxies")),
         "may_vote": MergeField(is_personal=True, if_so=N_("the member votes"), if_not=N_("the member does not vote")),
         "counts_without_vote": MergeField(
             is_personal=True,
@@ -139,12 +141,11 @@ MERGE_FIELDS = add_common_fields(
         "has_video": MergeField(if_so=N_("the meeting has a video link"), if_not=N_("the meeting has no video link")),
         "is_first": MergeField(if_so=N_("it is the first convocation"), if_not=N_("it is the second convocation")),
         "keeps_proxies": MergeField(
-            if_so=N_("a proxy holds for a second meeting"), if_not=N_("a proxy does not hold for a second meeting")
+            if_so=N_("a proxy remains valid for a second meeting"),
+            if_not=N_("a proxy is not valid for a second meeting"),
         ),
         "members_only": MergeField(if_so=N_("only a member may hold a proxy"), if_not=N_("anybody may hold a proxy")),
-        "has_quorum": MergeField(
-            if_so=N_("the statutes ask for a quorum"), if_not=N_("the statutes ask for no quorum")
-        ),
+        "has_quorum": MergeField(if_so=N_("the statutes set a quorum"), if_not=N_("the statutes set no quorum")),
         "counts_represented": MergeField(
             if_so=N_("represented members count for the quorum"),
             if_not=N_("represented members do not count for the quorum"),
@@ -185,7 +186,7 @@ PROXY = TemplateType(
         Placeholder(
             mark="[retour]",
             label=N_("Return of the proxy form"),
-            origin=N_("what follows stands at the foot of the page"),
+            origin=N_("the following text is printed at the bottom of the page"),
         ),
     ),
     parts=("giver", "scope", "return"),

@@ -205,7 +205,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         rows = [line.row for line in chosen]
         holder = self.holder.text().strip()
         if not rows:
-            self._context.notify(_("Choose at least one line first."), kind="refused")
+            self._context.notify(_("Select at least one row first."), kind="refused")
             return
         if presence is AttendanceStatus.REPRESENTED and not holder:
             self._context.notify(_("Type the name of the holder of the proxy first."), kind="refused")

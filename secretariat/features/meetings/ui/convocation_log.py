@@ -63,7 +63,7 @@ def _get_state_style(row: ConvocationLogRow) -> tuple[str, str, str]:
     if row.sent_on is None:
         return _(row.state.label), "bad" if row.state in NEEDS_REVIEW_STATES else "neutral", "act"
     day = format_short_date(row.sent_on)
-    text = _("Corrected one sent on {date}", date=day) if row.is_erratum else _("Sent on {date}", date=day)
+    text = _("Correction sent on {date}", date=day) if row.is_erratum else _("Sent on {date}", date=day)
     return text, "ok", "done"
 
 
@@ -145,14 +145,16 @@ class ConvocationLogView(MeetingSubview):
         self.table = RowTableView(self.model, row_height=46, name=_("Register of convocations"), several=True)
         empty_panel = Panel("surface")
         empty_panel.add(
-            None, EmptyState("send", _("No convocation yet"), _("They are entered here when they are issued.")), None
+            None,
+            EmptyState("send", _("No convocation yet"), _("Convocations will appear here once you create them.")),
+            None,
         )
         self._stack = make_stack(self.table, empty_panel)
         card = wrap_in_card(self._stack)
-        self.reason = make_placeholder_edit(_("Reason of the return"), max_width=280)
+        self.reason = make_placeholder_edit(_("Reason for return"), max_width=280)
         restrict(Permission.SECRETARIAT, self.reason)
         self.mark = button(_("Record as returned"), icon="back", on=self._mark_returned)
-        self.correct = button(_("Send a corrected one…"), icon="send", on=self.send_corrected)
+        self.correct = button(_("Send a correction…"), icon="send", on=self.send_corrected)
         print_button = icon_button(
             "printer",
             _("Print the list"),
@@ -220,7 +222,7 @@ class ConvocationLogView(MeetingSubview):
         count = len(self._find_rows_to_mark_sent())
         self._sending.setVisible(bool(waiting))
         self.waiting.setText(labels_and_status_pills.format_to_send_count(waiting))
-        self.sent.setText(ngettext("Note {count} as sent", "Note {count} as sent", count))
+        self.sent.setText(ngettext("Mark {count} as sent", "Mark {count} as sent", count))
         self.sent.setEnabled(bool(count))
 
     @needs(Permission.SECRETARIAT)
@@ -252,9 +254,9 @@ class ConvocationLogView(MeetingSubview):
         menu = self.table.create_context_menu(lines)
         waiting = [convocation for convocation in lines if convocation.awaits_manual_sending]
         if waiting:
-            menu.addAction(_("Note as sent"), lambda: self._mark_sent(waiting), needs=Permission.SECRETARIAT)
+            menu.addAction(_("Mark as sent"), lambda: self._mark_sent(waiting), needs=Permission.SECRETARIAT)
         menu.addAction(_("Record as returned"), self._mark_returned)
-        menu.addAction(_("Send a corrected one…"), self.send_corrected)
+        menu.addAction(_("Send a correction…"), self.send_corrected)
         menu.popup(position)
 
     @needs(Permission.SECRETARIAT)
@@ -268,7 +270,7 @@ class ConvocationLogView(MeetingSubview):
         ]
         ids = tuple(row.party_id for row in rows if row.state is not MessageState.WITHDRAWN)
         if not ids:
-            self._context.notify(_("Choose at least one line first."), kind="refused")
+            self._context.notify(_("Select at least one row first."), kind="refused")
             return
         self._context.go_to(SendConvocationRoute(detail.id, is_erratum=True, party_ids=ids))
 
@@ -276,7 +278,7 @@ class ConvocationLogView(MeetingSubview):
     def _mark_returned(self) -> None:
         chosen = [convocation.id for convocation in self.table.selected_rows()]
         if not chosen:
-            self._context.notify(_("Choose at least one line first."), kind="refused")
+            self._context.notify(_("Select at least one row first."), kind="refused")
             return
         reason, outbox = self.reason.text().strip(), self._app.outbox
 

@@ -88,7 +88,7 @@ class DecisionEditor(RecordEditor):
         form.add("horizon", pgettext("decision", "Horizon"), EnumField(DecisionHorizon, HORIZON_LABELS), 6)
         form.add("body_id", _("Followed up by"), self.body)
         super().__init__(
-            form, self._build_command, title=_("New decision"), verb=_("Record"), drafts=drafts, parent=parent
+            form, self._build_command, title=_("New decision"), verb=_("Save"), drafts=drafts, parent=parent
         )
         self.meeting.activated.connect(self._request_resolutions)
         self.resolution.activated.connect(self._on_resolution_selected)
@@ -196,7 +196,7 @@ class OutcomeEditor(RecordEditor):
         self.outcome = QPlainTextEdit()
         form.add("on", _("Day"), DateEdit(DateTense.PAST, today=lambda: self._today), 6, required=True)
         self.outcome_field = form.add("outcome", _("What came of it"), self.outcome)
-        super().__init__(form, self._build_command, title=_("Done"), verb=_("Record"), drafts=drafts, parent=parent)
+        super().__init__(form, self._build_command, title=_("Done"), verb=_("Save"), drafts=drafts, parent=parent)
 
     def open_outcome(self, decision: DecisionRow, *, is_done: bool, today: date) -> None:
         """Prepare the form to mark a decision as done or, if ``is_done`` is false, as dropped."""
@@ -475,7 +475,9 @@ class DecisionsView(MeetingSubview):
         late = len(rows_by_filter[LATE])
         self.header.set_texts(
             _("Decisions"),
-            ngettext("{count} decision is late", "{count} decisions are late", late) if late else _("None is late"),
+            ngettext("{count} decision is overdue", "{count} decisions are overdue", late)
+            if late
+            else _("None is late"),
         )
         self._update_buttons(self.table.current_row())
 

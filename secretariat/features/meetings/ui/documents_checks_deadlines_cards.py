@@ -86,9 +86,9 @@ class DocumentsCard(CardPanel):
         self._grid.setHorizontalSpacing(32)
         self._documents: tuple[DocumentRow, ...] = ()
         self._is_narrow = False
-        self.empty = label(_("None. Add a document, or drop a file here."), "small", wrap=True)
+        self.empty = label(_("Click “Add” or drop a file here."), "small", wrap=True)
         self.announce = button(
-            _("Announce a document to come"),
+            _("Plan a document to attach later"),
             "link",
             compact=True,
             on=self.announce_requested.emit,
@@ -147,7 +147,7 @@ class DocumentsCard(CardPanel):
         if document.digest:
             menu.addAction(_("Open"), lambda: self.open_requested.emit(document))
         if guess_subject(document.title) is AgendaSubject.ACTIVITY:
-            menu.addAction(_("Open the year’s report"), self.report_requested.emit)
+            menu.addAction(_("Open the annual report"), self.report_requested.emit)
         menu.addAction(
             _("Replace the file…") if document.digest else _("Attach a file…"),
             lambda: self.attach_requested.emit(document),
@@ -166,7 +166,7 @@ class StatuteChecksCard(CardPanel):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(16, 10, 16, 12), spacing=8, parent=parent)
         self.heading = SectionTitle(
-            _("Rules of the statutes"), link=_("Show the computation"), on_link=self.toggle_computation, role="sub"
+            _("Rules of the statutes"), link=_("Show the calculation"), on_link=self.toggle_computation, role="sub"
         )
         self._holder = QWidget()
         self._lines = column()
@@ -180,7 +180,7 @@ class StatuteChecksCard(CardPanel):
         """Show or hide the steps that compute the convocation deadline."""
         self.steps.setVisible(self.steps.isHidden())
         if self.heading.link is not None:
-            self.heading.link.setText(_("Show the computation") if self.steps.isHidden() else _("Hide the computation"))
+            self.heading.link.setText(_("Show the calculation") if self.steps.isHidden() else _("Hide the calculation"))
 
     def show_detail(
         self, meeting: MeetingDetail, plan: MeetingPlan | None = None, *, has_children: bool = False
@@ -214,7 +214,9 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
     sending = detail.sending
     if detail.sending_progress is not None:
         explanation = (
-            _("The meeting is convened once all of them have left.") if detail.state is MeetingState.DRAFT else ""
+            _("The meeting will be convened once all convocations are sent.")
+            if detail.state is MeetingState.DRAFT
+            else ""
         )
         checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
     is_coming = detail.held_on >= detail.today
@@ -224,7 +226,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         checks.append((picture, tone, format_sending_title(sending), format_sending_deadline(sending, detail.held_on)))
     elif detail.shows_deadline and detail.convened_on is not None:
         is_late = (detail.last_sent_on or detail.convened_on) > sending.last_on and not sending.is_advised
-        title = _("Convened after the last day") if is_late else _("Convened in time")
+        title = _("Convened after the deadline") if is_late else _("Convened in time")
         checks.append(
             (
                 "alert" if is_late else "checkcircle",
@@ -247,7 +249,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         item.subject is AgendaSubject.STATUTES and lacks_amended_statutes(item.details, detail.attached_titles)
         for item in detail.agenda
     ):
-        advice = _("Attach the new statutes, or write the changed articles under this item.")
+        advice = _("Attach the new statutes, or enter the amended articles in the agenda item.")
         agenda_warnings.append(("alert", "warn", _("The amended statutes are not attached"), advice))
     checks += agenda_warnings
     if detail.agenda and not agenda_warnings:
@@ -258,14 +260,19 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
         checks.append(("checkcircle", "ok", _("Convened by {who}", who=detail.convened_by), article))
     if detail.video_link and not detail.statutes.remote_allowed:
         reason = (
-            _("Members on video will be counted. A member could dispute it.")
+            _("Members attending by video will be counted, but a member could dispute this.")
             if detail.statutes.allows_remote
-            else _("Your statutes do not admit members on video.")
+            else _("Your statutes do not allow attendance by video.")
         )
-        checks.append(("alert", "warn", _("Video is not provided for by the recorded rules"), reason))
+        checks.append(("alert", "warn", _("The recorded rules do not provide for video attendance"), reason))
     if detail.latest_on is not None and detail.held_on > detail.latest_on:
         checks.append(
-            ("alert", "warn", _("The statutes want it held by {date}", date=format_date(detail.latest_on)), "")
+            (
+                "alert",
+                "warn",
+                _("Under the statutes, the assembly must be held by {date}", date=format_date(detail.latest_on)),
+                "",
+            )
         )
     if detail.gaps and is_coming:
         checks.append(
@@ -285,7 +292,7 @@ def _build_agenda_warnings(plan: MeetingPlan) -> list[tuple[str, str, str, str]]
         checks.append(("alert", "warn", _("Seats and candidates to enter"), format_truncated_names(plan.to_elect)))
     if plan.to_write:
         count = len(plan.to_write)
-        title = ngettext("{count} resolution without its text", "{count} resolutions without their text", count)
+        title = ngettext("{count} resolution to write", "{count} resolutions to write", count)
         checks.append(("alert", "warn", title, format_truncated_names(plan.to_write)))
     return checks
 
@@ -296,19 +303,19 @@ def _evaluate_added_items(detail: MeetingDetail) -> list[tuple[str, str, str, st
     checks = []
     unannounced = [item.title for item in detail.agenda if item.is_late and item.announced_on is None]
     if unannounced:
-        text = _("It cannot be voted: {items}.", items=", ".join(unannounced))
+        text = _("No vote can be held on: {items}.", items=", ".join(unannounced))
         if detail.state is MeetingState.CONVENED and detail.today <= detail.sending.adding_until:
-            remedy = _("A corrected convocation sent to everybody until {date} puts it on the agenda.", date=last)
+            remedy = _("To allow this vote, send everyone a corrected convocation by {date}.", date=last)
             text = f"{text} {remedy}"
-        checks.append(("alert", "warn", _("Added after the convocations"), text))
+        checks.append(("alert", "warn", _("Item added after the convocations were sent"), text))
     for day in sorted({item.announced_on for item in detail.agenda if item.announced_on is not None}):
         titles = ", ".join(item.title for item in detail.agenda if item.announced_on == day)
         if day > detail.sending.adding_until:
-            title = _("Corrected convocation of {date}, too late", date=format_date(day))
-            text = _("It had to leave by {last}. It cannot be voted: {items}.", last=last, items=titles)
+            title = _("Corrected convocation of {date} sent too late", date=format_date(day))
+            text = _("The sending deadline was {last}. No vote can be held on: {items}.", last=last, items=titles)
             checks.append(("alert", "warn", title, text))
         else:
-            title = _("Announced by the corrected convocation of {date}", date=format_date(day))
+            title = _("Item added by the corrected convocation of {date}", date=format_date(day))
             checks.append(("checkcircle", "ok", title, titles))
     return checks
 
@@ -332,8 +339,8 @@ class MeetingDeadlinesCard(CardPanel):
         super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
         self.add(
             SectionTitle(
-                _("Backwards planning"),
-                link=_("To my calendar"),
+                _("Deadlines"),
+                link=_("Add to my calendar"),
                 on_link=self.calendar_requested.emit,
                 icon="calendar",
                 role="sub",

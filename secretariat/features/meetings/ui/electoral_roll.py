@@ -120,7 +120,10 @@ class ElectoralRollView(MeetingSubview):
         self._is_narrow = False
         self.freeze = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
         self.newcomers = button(
-            _("New members"), icon="plus", on=self._add_newcomers, tip=_("Add who joined since the roll was frozen")
+            _("New members"),
+            icon="plus",
+            on=self._add_newcomers,
+            tip=_("Add the members who joined after the roll was frozen"),
         )
         self.export_button = button(_("Export"), icon="download", on=self.export)
         super().__init__(_("Electoral roll"), self.export_button, self.newcomers, self.freeze, parent=parent)
@@ -130,7 +133,7 @@ class ElectoralRollView(MeetingSubview):
         self.chips = ChipBar()
         self.chips.add_state("all", pgettext("roll", "All"), checked=True)
         self.chips.add_state("voting", _("May vote"))
-        self.chips.add_state("silent", _("Without a vote"))
+        self.chips.add_state("silent", _("Not entitled to vote"))
         self.model = RowTableModel(_build_columns(context.member_kind.has_organisations))
         self.table = RowTableView(self.model, row_height=36, name=_("Electoral roll"))
         self.figures = label("", "small", wrap=True)
@@ -155,7 +158,7 @@ class ElectoralRollView(MeetingSubview):
         if roll.frozen_at is not None:
             frozen_at = self._context.to_local_time(roll.frozen_at)
             self.pill.set_state(_("Frozen"), "ok", "done")
-            subtitle = _("{title} · drawn up for {day}", title=detail.title, day=day)
+            subtitle = _("{title} · as of {day}", title=detail.title, day=day)
             subtitle += " · " + _(
                 "frozen on {date} at {hour}",
                 date=format_long_date(frozen_at.date()),
@@ -163,7 +166,7 @@ class ElectoralRollView(MeetingSubview):
             )
         else:
             self.pill.set_state(_("Forecast"), "info", "wait")
-            subtitle = _("{title} · as it would be on {day}", title=detail.title, day=day)
+            subtitle = _("{title} · forecast for {day}", title=detail.title, day=day)
         self.header.set_texts(_("Electoral roll"), subtitle)
         self.freeze.setVisible(roll.frozen_at is None and detail.kind in ASSEMBLIES)
         is_coming = detail.kind in ASSEMBLIES and detail.state not in ENDED_MEETING_STATES

@@ -82,9 +82,9 @@ def build_list_pill(row: MeetingRow, today: date) -> PillSpec | None:
     if row.has_short_minutes:
         return None if row.minutes_state in LOCKED_MINUTES else PillSpec(text=_("To do"), tone="warn")
     short = {
-        MinutesState.NONE: _("To write"),
-        MinutesState.DRAFT: _("To finish"),
-        MinutesState.APPROVED: _("To seal"),
+        MinutesState.NONE: _("Write minutes"),
+        MinutesState.DRAFT: _("Finish minutes"),
+        MinutesState.APPROVED: _("Seal minutes"),
     }.get(row.minutes_state)
     return PillSpec(text=short, tone="warn") if short else None
 
@@ -105,7 +105,7 @@ def build_meeting_state_pill(meeting: MeetingDetail) -> PillSpec:
     if meeting.unconvened:
         return PillSpec(text=format_to_convene_count(len(meeting.unconvened)), tone="warn", sign="act")
     text, tone, sign = {
-        MeetingState.DRAFT: (_("To write"), "warn", "act"),
+        MeetingState.DRAFT: (_("Write minutes"), "warn", "act"),
         MeetingState.CONVENED: (_("Convened"), "ok", "done"),
         MeetingState.OPEN: (_("In session"), "info", "part"),
         MeetingState.QUORUM_FAILED: (_("Quorum not reached"), "bad", "act"),
@@ -256,7 +256,7 @@ def _format_convocation_status(meeting: MeetingDetail, is_convened: bool) -> str
     if meeting.sending.is_late:
         return _("late")
     if meeting.sending.days_left == 0:
-        return _("before tonight")
+        return _("today at the latest")
     return _("until {date}", date=format_short_day_month(meeting.sending.last_on))
 
 

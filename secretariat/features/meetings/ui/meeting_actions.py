@@ -291,27 +291,25 @@ class MeetingActions(QObject):
             menu.addAction(other_label, partial(self._choose_minutes_kind, detail))
         menu.addAction(_("Decisions of the meeting"), lambda: self.step_requested.emit(MeetingStep.DECISIONS))
         menu.addAction(
-            _("Follow up a decision…"),
+            _("Add a decision to follow up…"),
             lambda: self.step_requested.emit(MeetingStep.FOLLOW),
             needs=Permission.SECRETARIAT,
         )
         menu.addSeparator()
         if detail.to_send_count:
-            menu.addAction(
-                _("Note the sending of the convocations…"), lambda: self.step_requested.emit(MeetingStep.REGISTER)
-            )
+            menu.addAction(_("Mark the convocations as sent…"), lambda: self.step_requested.emit(MeetingStep.REGISTER))
         elif detail.state is MeetingState.DRAFT and detail.convened_on is None:
-            menu.addAction(_("Record as convened…"), self.record_convened)
+            menu.addAction(_("Mark as already convened…"), self.record_convened)
         elif detail.convened_on and not detail.issued_count and detail.minutes_state not in LOCKED_MINUTES:
-            menu.addAction(_("Correct the day of the convocation…"), self.record_convened)
+            menu.addAction(_("Correct the convocation date…"), self.record_convened)
         elif detail.state is MeetingState.CONVENED and detail.issued_count:
             menu.addAction(_("Send everybody a corrected convocation…"), self.compose_corrected_convocation)
         if not is_over and not awaits_closing(detail.state, detail.minutes_state):
             held = menu.addAction(
-                _("Record as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
+                _("Mark as held"), lambda: self.end_meeting(MeetingState.CLOSED), needs=Permission.SECRETARIAT
             )
             failed = menu.addAction(
-                _("Record that the quorum failed"),
+                _("Record that the quorum was not reached"),
                 lambda: self.end_meeting(MeetingState.QUORUM_FAILED),
                 needs=Permission.SECRETARIAT,
             )
@@ -322,9 +320,9 @@ class MeetingActions(QObject):
                 _("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED), needs=Permission.SECRETARIAT
             )
         if detail.state is MeetingState.DRAFT:
-            menu.addAction(_("Remove the meeting"), self.remove_meeting)
+            menu.addAction(_("Delete the meeting"), self.remove_meeting)
         menu.addSeparator()
-        menu.addAction(_("Planning to my calendar…"), self.export_calendar)
+        menu.addAction(_("Add the deadlines to my calendar…"), self.export_calendar)
         second = self._view.plan.second if self._view.plan is not None else None
         if second is not None and second.meeting_id is None:
             menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
@@ -414,14 +412,16 @@ class MeetingActions(QObject):
         detail = self._detail
         if detail is None:
             return
-        name = _("Planning") + f" {detail.reference}.ics"
-        target = self._context.ask_save(self._page, _("Planning to my calendar"), name, ((_("Calendar"), "*.ics"),))
+        name = _("Deadlines") + f" {detail.reference}.ics"
+        target = self._context.ask_save(
+            self._page, _("Add the deadlines to my calendar"), name, ((_("Calendar"), "*.ics"),)
+        )
         if target is not None:
             write_file(
                 self._context,
                 target,
                 lambda _progress: self._app.planning.export_calendar(target, [detail.id]),
-                title=_("Planning"),
+                title=_("Deadlines"),
                 format_message=lambda _count: _("“{name}” saved", name=target.name),
                 owner=self._page,
             )

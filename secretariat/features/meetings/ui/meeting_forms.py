@@ -69,13 +69,13 @@ class MeetingForm(FormWidget):
         candidacy.setMaximumHeight(72)
         self.kind = ComboField(list_meeting_kinds(()))
         self.body = ComboField([(None, "")])
-        self.typical_agenda_checkbox = QCheckBox(_("Begin with the usual agenda, and with what earlier meetings left"))
-        self.add("kind", pgettext("meeting", "Kind"), self.kind, 6)
+        self.typical_agenda_checkbox = QCheckBox(_("Prefill the agenda (usual and carried-over items)"))
+        self.add("kind", pgettext("meeting", "Type"), self.kind, 6)
         self.add("body_id", _("Body"), self.body, 6)
-        self.add("title", _("Title"), QLineEdit(), help=_("Empty: the usual title"))
+        self.add("title", _("Title"), QLineEdit(), help=_("Optional"))
         held_on = DateEdit(DateTense.MEETING, today=self._today)
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
-        self.add("starts", _("Start hour"), TimeEdit(), 3)
+        self.add("starts", _("Start time"), TimeEdit(), 3)
         self.add("ends", _("End hour"), TimeEdit(), 3)
         rank = self.add("rank", _("Convocation"), ComboField([(1, _("First")), (2, _("Second"))]), 2)
         if not is_short:
@@ -85,21 +85,21 @@ class MeetingForm(FormWidget):
         self.add("postcode", _("Postcode"), QLineEdit(), 3)
         self.add("city", _("Town"), QLineEdit(), 9)
         self.add("video_link", _("Video link"), QLineEdit(), 9)
-        self.add("video_opens", _("Opens at hour"), TimeEdit(), 3)
+        self.add("video_opens", _("Opens at"), TimeEdit(), 3)
         if not is_short:
             self.add_section(_("Convocation"))
-        self.add("convened_by", _("Who convenes"), QLineEdit(), 12, help=_("As printed: “the president”"))
+        self.add("convened_by", _("Convened by"), QLineEdit(), 12, help=_("For example “the president”"))
         self.assembly_fields = (
             rank,
-            self.add("proxies_due_on", _("Proxies returned by"), DateEdit(DateTense.COMING, today=self._today), 4),
+            self.add("proxies_due_on", _("Deadline for proxies"), DateEdit(DateTense.COMING, today=self._today), 4),
             self.add("proxies_due_at", _("Hour"), TimeEdit(), 3),
             self.add("roll_on", _("Roll drawn up on"), DateEdit(DateTense.COMING, today=self._today), 5),
             self.add(
                 "candidacies_due_on",
-                _("Candidacies close on"),
+                _("Deadline for candidacies"),
                 DateEdit(DateTense.COMING, today=self._today),
                 5,
-                help=_("Empty: as the statutes say"),
+                help=_("Optional"),
             ),
             self.add("candidacy_text", _("Call for candidates"), candidacy),
         )
@@ -155,7 +155,7 @@ class MeetingForm(FormWidget):
         is_assembly = kind in ASSEMBLIES
         kinds = (CommitteeKind.ASSEMBLY,) if is_assembly else _COMMITTEE_KINDS[kind]
         options = [(body.id, body.name) for body in self._committees if body.kind in kinds]
-        self.body.set_options(options or [(None, _("Made on recording"))])
+        self.body.set_options(options or [(None, _("Will be created automatically"))])
         self.body.setCurrentIndex(max(0, self.body.currentIndex()))
         self._propose_last_venue()
         self.typical_agenda_checkbox.setVisible(self.typical_agenda_checkbox.property("offered") is not False)
@@ -209,7 +209,7 @@ class MeetingEditor(RecordEditor):
         self._detail = detail
         self._form.typical_agenda_checkbox.setProperty("offered", False)
         values = {key: getattr(detail, key) for key in self._form.fields}
-        self._open(values, committees, detail.today, {}, _("Edit the meeting"), f"meeting:{detail.id}", _("Record"))
+        self._open(values, committees, detail.today, {}, _("Edit the meeting"), f"meeting:{detail.id}", _("Save"))
 
     def _open(
         self,
@@ -264,11 +264,11 @@ class AgendaItemEditor(RecordEditor):
             EnumField(Ballot, BALLOT_LABELS),
         )
         self.standard_text_button = button(
-            _("Take the standard text"), "link", compact=True, on=self._insert_standard_text
+            _("Insert the standard text"), "link", compact=True, on=self._insert_standard_text
         )
         self._standard_text_row = wrap_layout(row(self.standard_text_button, None))
         form.add("title", _("Title"), title, required=True)
-        form.add("subject", _("What it is about"), self._subject, help=_("Deadlines and rules follow it."))
+        form.add("subject", _("Item type"), self._subject, help=_("Deadlines and rules follow it."))
         form.add("presenter", _("Presented by"), QLineEdit())
         form.add(
             "ballot",
@@ -279,7 +279,7 @@ class AgendaItemEditor(RecordEditor):
         form.add_widget(self._standard_text_row)
         form.add("details", _("Text of the resolution or details"), self._text)
         super().__init__(
-            form, self._build_command, title=_("Agenda item"), verb=_("Record"), drafts=drafts, parent=parent
+            form, self._build_command, title=_("Agenda item"), verb=_("Save"), drafts=drafts, parent=parent
         )
         title.textEdited.connect(self._guess_subject)
         self._text.textChanged.connect(self._update_standard_text_button)
@@ -299,7 +299,7 @@ class AgendaItemEditor(RecordEditor):
         if item is not None:
             values = {key: getattr(item, key) for key in self.form.fields}
         name = f"item:{item.id}" if item else f"item:new:{detail.id}"
-        self.begin(values, title=_("Edit the item") if item else _("New item"), draft_name=name)
+        self.begin(values, title=_("Edit the agenda item") if item else _("New item"), draft_name=name)
         self._update_standard_text_button()
 
     def _guess_subject(self, title: str) -> None:
@@ -357,9 +357,9 @@ class DocumentTitleEditor(RecordEditor):
             _("Title of the document"),
             QLineEdit(),
             required=True,
-            help=_("Recorded as expected; attach its file when it is there."),
+            help=_("You can attach the file later."),
         )
-        super().__init__(form, self._build_command, title=_("Document"), verb=_("Record"), drafts=drafts, parent=parent)
+        super().__init__(form, self._build_command, title=_("Document"), verb=_("Save"), drafts=drafts, parent=parent)
 
     def open_document(self, meeting_id: int, document: DocumentRow | None) -> None:
         """Fill the form with a document's title, or start a new document if ``document`` is None."""
@@ -407,14 +407,14 @@ class SecondMeetingDialog(ModalDialog):
             required=True,
             check=lambda day: check_upcoming_date(day, detail.today),
         )
-        self.form.add("starts", _("Start hour"), TimeEdit(), 6)
+        self.form.add("starts", _("Start time"), TimeEdit(), 6)
         self.form.set_values({"held_on": call.proposed_on or call.earliest_on, "starts": detail.starts})
         self.enable_draft(context.drafts, f"second:{detail.id}", self.form)
         self.summary = label(f"{format_second_meeting_dates(call)} {format_carried_proxies(call)}".strip(), wrap=True)
         self.body.addWidget(self.summary)
         self.body.addWidget(
             label(
-                _("The agenda, the documents, the resolutions and the candidates are those of the first."),
+                _("The agenda, documents, resolutions and candidates are copied from the first meeting."),
                 "small",
                 wrap=True,
             )

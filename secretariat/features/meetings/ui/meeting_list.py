@@ -310,7 +310,7 @@ class MeetingList(QFrame):
             )
         ]
         lines: list[MeetingListItem] = []
-        for title, is_past in ((_("Coming"), False), (_("Past"), True)):
+        for title, is_past in ((_("Upcoming"), False), (_("Past"), True)):
             part = [meeting for meeting in matches if meeting.is_past is is_past]
             lines += [title, *part] if part else []
         self._is_resetting = True
@@ -332,7 +332,9 @@ class MeetingList(QFrame):
             )
             self.empty.set_actions([clear])
         else:
-            self.empty.set_texts(_("No meeting"), _("Create the first one: an assembly, a board meeting…"))
+            self.empty.set_texts(
+                _("No meeting"), _("Create your first meeting, such as a general meeting or a board meeting.")
+            )
             self.empty.set_actions(
                 [button(_("New meeting"), on=self.create_requested.emit, needs=Permission.SECRETARIAT)]
             )

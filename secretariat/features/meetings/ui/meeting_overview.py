@@ -91,7 +91,7 @@ class MeetingQuorumCard(CardPanel):
         self.steps.hide()
         self.roll = button(_("Electoral roll"), "link", compact=True, on=self.roll_requested.emit)
         self.tool_link = button("", "link", compact=True, on=self.tool_requested.emit)
-        self.compute = button(_("Show the computation"), "link", compact=True, on=self.toggle_computation)
+        self.compute = button(_("Show the calculation"), "link", compact=True, on=self.toggle_computation)
         self.add(
             self.heading,
             row(None, self.gauge, None),
@@ -106,7 +106,7 @@ class MeetingQuorumCard(CardPanel):
         """Show or hide the steps that compute the quorum."""
         self.steps.setVisible(self.steps.isHidden())
         self.show_tool_link(self.tool_link.text())
-        self.compute.setText(_("Show the computation") if self.steps.isHidden() else _("Hide the computation"))
+        self.compute.setText(_("Show the calculation") if self.steps.isHidden() else _("Hide the calculation"))
 
     def show_tool_link(self, title: str) -> None:
         """Offer, under the computation, the tool of an optional feature for the roll; an empty title hides it."""
@@ -116,7 +116,7 @@ class MeetingQuorumCard(CardPanel):
     def show_quorum(self, roll: RollDetail, count: QuorumCount) -> None:
         """Show the quorum of a roll against the attendance counted."""
         quorum = roll.quorum if roll.quorum.base == count.base else roll.opening_quorum
-        parts = [BarPart(value=count.room, token="info_fill", text=_("in the room"))]
+        parts = [BarPart(value=count.room, token="info_fill", text=_("in person"))]
         if count.counts_remote:
             parts.append(BarPart(value=count.remote, token="accent", text=_("remotely")))
         if count.counts_represented:
@@ -133,7 +133,7 @@ class MeetingQuorumCard(CardPanel):
         self.heading.text.setText(_("Quorum") if attending_count or quorum.threshold is None else _("Quorum to reach"))
         self.article.setText(_("{article} of the statutes", article=quorum.article) if quorum.article else "")
         figure, caption = (
-            (str(attending_count), _("there, {needed} required", needed=needed))
+            (str(attending_count), _("present, {needed} required", needed=needed))
             if attending_count
             else (str(needed), _("required of {base}", base=quorum.base))
         )
@@ -253,7 +253,7 @@ class AgendaList(TextList):
         self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setAccessibleName(_("Agenda"))
-        self.setToolTip(_("Enter opens an item, Alt+↑ and Alt+↓ move it, Del removes it"))
+        self.setToolTip(_("Double-click an item to edit it. Drag it to move it."))
         self.rows: list[AgendaRow] = []
         self.doubleClicked.connect(lambda index: self.opened.emit(self.rows[index.row()]))
         self._is_fixed = self._is_mixed = False
@@ -320,10 +320,12 @@ class AgendaList(TextList):
         menu = PlainMenu(self)
         menu.addAction(_("Edit"), lambda: self.opened.emit(row), needs=Permission.SECRETARIAT)
         if row.subject is AgendaSubject.ACTIVITY:
-            menu.addAction(_("Open the year’s report"), self.report_requested.emit)
+            menu.addAction(_("Open the annual report"), self.report_requested.emit)
         if row.ballot is not Ballot.NONE:
             menu.addAction(
-                _("Resolution and its rule…"), lambda: self.resolution_requested.emit(row), needs=Permission.SECRETARIAT
+                _("Resolution and voting rule…"),
+                lambda: self.resolution_requested.emit(row),
+                needs=Permission.SECRETARIAT,
             ).setEnabled(not self._is_fixed)
             menu.addAction(
                 _("Election and candidates…"), lambda: self.election_requested.emit(row), needs=Permission.SECRETARIAT
@@ -369,7 +371,7 @@ class AgendaCard(CardPanel):
             role="sub",
         )
         self.heading.setContentsMargins(16, 0, 16, 0)
-        self.fixed = Pill(_("Fixed when sent"), "neutral", "none", small=True)
+        self.fixed = Pill(_("Locked once sent"), "neutral", "none", small=True)
         self.heading.insert(self.fixed)
         self.items = AgendaList()
         self.empty = label("", "small", wrap=True)
@@ -385,7 +387,11 @@ class AgendaCard(CardPanel):
         self._suggestions = tuple(suggestions)
         count = len(self._suggestions)
         self.suggestions_button.setText(
-            ngettext("{count} item left by earlier meetings", "{count} items left by earlier meetings", count)
+            ngettext(
+                "{count} item carried over from earlier meetings",
+                "{count} items carried over from earlier meetings",
+                count,
+            )
         )
         self.suggestions_button.setToolTip(
             "\n".join(f"{suggestion.title} ({suggestion.why})" for suggestion in self._suggestions)
@@ -396,7 +402,7 @@ class AgendaCard(CardPanel):
         """Build the menu that adds one or all of the suggested items to the agenda."""
         menu = PlainMenu(self)
         if len(self._suggestions) > 1:
-            menu.addAction(_("Put them all on the agenda")).triggered.connect(
+            menu.addAction(_("Add all to the agenda")).triggered.connect(
                 lambda: self.suggestions_accepted.emit(tuple(suggestion.key for suggestion in self._suggestions))
             )
             menu.addSeparator()
@@ -421,10 +427,10 @@ class AgendaCard(CardPanel):
         self.items.setVisible(bool(detail.agenda))
         self.empty.setVisible(not detail.agenda)
         self.empty.setText(
-            _("No item yet.") if detail.is_informal else _("No item yet: what is not on the agenda cannot be voted.")
+            _("No item yet.") if detail.is_informal else _("The agenda is empty. Only listed items can be voted on.")
         )
         self.fixed.set_state(
-            _("Fixed when sent") if detail.state is MeetingState.DRAFT else _("Fixed"), "neutral", "none"
+            _("Locked once sent") if detail.state is MeetingState.DRAFT else _("Locked"), "neutral", "none"
         )
         self.fixed.setVisible(not detail.is_informal)
         if self.heading.link is not None:
@@ -479,7 +485,7 @@ class MeetingView(QFrame):
         )
         self.later_statutes = ResultStrip("warn")
         self.later_statutes.add_action(
-            button(_("Apply them"), on=self.earlier_statutes_requested.emit, needs=Permission.SECRETARIAT)
+            button(_("Apply the statutes"), on=self.earlier_statutes_requested.emit, needs=Permission.SECRETARIAT)
         )
         self.show_later_statutes(None)
         left.add(self.later_statutes, self.statutes_offer, self.guardian_warning)
@@ -534,7 +540,11 @@ class MeetingView(QFrame):
             self.later_statutes.set_result(
                 "warn",
                 _("Your statutes are not applied to this meeting"),
-                _("They were recorded as beginning on {day}. Did they already hold?", day=format_date(first_on)),
+                _(
+                    "Your statutes are recorded as starting on {day}. Were they already in force on the date of "
+                    "this meeting?",
+                    day=format_date(first_on),
+                ),
             )
         self.later_statutes.setVisible(first_on is not None)
 
@@ -552,7 +562,11 @@ class MeetingView(QFrame):
         names = list(minors_without_guardian.values())
         self._minor_id = next(iter(minors_without_guardian), 0)
         title = ngettext("{count} minor has no legal guardian", "{count} minors have no legal guardian", len(names))
-        advice = _("Name the guardian before convening: {names}.", names=format_truncated_names(names)) if names else ""
+        advice = (
+            _("Enter the legal guardian before convening: {names}.", names=format_truncated_names(names))
+            if names
+            else ""
+        )
         self.guardian_warning.set_result("warn", title if names else "", advice)
         self.guardian_warning.setVisible(bool(names))
 
@@ -560,7 +574,7 @@ class MeetingView(QFrame):
         """Set the primary button to the meeting's next step."""
         if detail.state is MeetingState.CANCELLED:
             self._main_step = MeetingStep.CONVENE
-            self.main.setText(_("Tell those who were convened"))
+            self.main.setText(_("Notify the recipients"))
             was_announced = detail.convened_on is not None or detail.issued_count > 0
             self.main.setVisible(was_announced and detail.held_on >= detail.today)
             return
@@ -572,7 +586,7 @@ class MeetingView(QFrame):
             return
         if detail.state is MeetingState.OPEN:
             self._main_step = MeetingStep.SITTING
-            self.main.setText(_("Resume the sitting"))
+            self.main.setText(_("Resume the meeting"))
             self.main.show()
             return
         is_held = detail.held_on < detail.today or detail.state in (MeetingState.CLOSED, MeetingState.QUORUM_FAILED)
@@ -584,9 +598,9 @@ class MeetingView(QFrame):
         elif detail.held_on == detail.today:
             self._main_step, text = MeetingStep.SITTING, _("Open the sitting")
         elif detail.sending_id:
-            self._main_step, text = MeetingStep.CONVENE, _("Follow the sending")
+            self._main_step, text = MeetingStep.CONVENE, _("Track sending")
         elif detail.sending_progress is not None:
-            text = _("Note the sending") if detail.sending_progress.to_note else _("See the sending")
+            text = _("Mark as sent") if detail.sending_progress.to_note else _("View the mailing")
             self._main_step = MeetingStep.REGISTER
         elif detail.state is MeetingState.DRAFT:
             self._main_step, text = MeetingStep.CONVENE, _("Convene")

@@ -48,7 +48,7 @@ class MeetingPrintActions:
         menu.addAction(_("Certified extract…"), partial(self.open_extract_dialog, detail))
         menu.addAction(_("List of decisions…"), partial(self.print_decisions, detail))
         menu.addAction(_("Voting papers…"), partial(self.print_voting_papers, detail))
-        menu.addAction(_("Ballots of an election…"), partial(self.print_election_ballots, detail))
+        menu.addAction(_("Election ballots…"), partial(self.print_election_ballots, detail))
 
     def print_decisions(self, detail: MeetingDetail) -> None:
         """Open a print preview of the meeting's list of decisions."""
@@ -94,7 +94,7 @@ class MeetingPrintActions:
     def _open_extract(self, detail: MeetingDetail, loaded: Any) -> None:
         resolutions, signatories, elections = loaded
         if not resolutions and not elections:
-            self._context.notify(_("This meeting has no resolution: there is nothing to extract."), kind="refused")
+            self._context.notify(_("This meeting has no resolutions, so no extract can be created."), kind="refused")
             return
         dialog = ExtractDialog(self._owner, detail, resolutions, signatories, elections)
         dialog.chosen.connect(partial(self._print_extract, detail))
@@ -115,7 +115,10 @@ class MeetingPrintActions:
     def _choose_election(self, detail: MeetingDetail, elections: Sequence[ElectionRow]) -> None:
         if not elections:
             self._context.notify(
-                _("No election is prepared: on the agenda, open “…” on its line, then “Election and candidates”."),
+                _(
+                    "No election has been set up. In the agenda, click “…” next to the item, then “Election and "
+                    "candidates”."
+                ),
                 kind="refused",
             )
         elif len(elections) == 1:
@@ -180,8 +183,8 @@ class ExtractDialog(ModalDialog):
         self.none = button(pgettext("resolutions", "None"), "link", compact=True)
         self.all.clicked.connect(lambda: self._set_all_checked(is_ticked=True))
         self.none.clicked.connect(lambda: self._set_all_checked(is_ticked=False))
-        self.all.setAccessibleName(_("Choose all resolutions"))
-        self.none.setAccessibleName(_("Choose no resolution"))
+        self.all.setAccessibleName(_("Select all resolutions"))
+        self.none.setAccessibleName(_("Deselect all resolutions"))
         self.count = label("", "small")
         self.name, self.quality = QLineEdit(), QLineEdit()
         completer = make_completer(list(self._signatory_titles), self)
@@ -190,7 +193,7 @@ class ExtractDialog(ModalDialog):
         self.name.editingFinished.connect(lambda: self._fill_signatory_title(self.name.text()))
         form = FormWidget()
         form.add("name", _("Certified by"), self.name, 6, required=True)
-        form.add("quality", _("Quality"), self.quality, 6, help=_("As printed under the name"))
+        form.add("quality", _("Position held"), self.quality, 6, help=_("As printed under the name"))
         self.form = form
         fill_layout(
             self.body,
@@ -234,7 +237,7 @@ class ExtractDialog(ModalDialog):
 
     def _update_count(self) -> None:
         count = sum(box.isChecked() for box in self.boxes.values())
-        self.count.setText(ngettext("{count} chosen", "{count} chosen", count))
+        self.count.setText(ngettext("{count} resolution selected", "{count} resolutions selected", count))
         self.submit_button.setEnabled(count > 0)
 
 
@@ -253,7 +256,7 @@ def open_prefecture_pack_dialog(context: UiContext, owner: QWidget, detail: Meet
         context,
         lambda _p: register.build_filing_pack(detail.id),
         owner=owner,
-        title=_("Folder for the prefecture and the bank"),
+        title=_("Documents for the prefecture and the bank"),
         on_done=lambda pack: PrefecturePackDialog(context, owner, detail, pack).open(),
     )
 
@@ -265,7 +268,7 @@ class PrefecturePackDialog(ModalDialog):
     """
 
     def __init__(self, context: UiContext, parent: QWidget, detail: MeetingDetail, pack: FilingPack) -> None:
-        super().__init__(parent, _("Folder for the prefecture and the bank"), detail.title, size=QSize(600, 480))
+        super().__init__(parent, _("Documents for the prefecture and the bank"), detail.title, size=QSize(600, 480))
         self._context, self._owner, self._pack = context, parent, pack
         listed = Panel("surface", margins=(0,), spacing=6)
         listed.add(

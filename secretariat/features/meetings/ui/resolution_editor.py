@@ -35,14 +35,14 @@ def add_question_fields(form: FormWidget) -> None:
     form.add("way", _("Way of voting"), method_field)
     form.add(
         "proposals",
-        _("The texts, one on each line"),
+        _("Proposals (one per line)"),
         QPlainTextEdit(),
-        help=_("They bear the letters A, B, C… in this order."),
+        help=_("The proposals will be labelled A, B, C… in this order."),
     )
     form.add("has_final_vote", _("Final vote"), QCheckBox(_("Vote also on the one retained, for or against")))
-    form.add("mentions", _("The five mentions, from the best"), QLineEdit())
-    missing = [(False, _("counts as the worst")), (True, _("makes the ballot null"))]
-    form.add("missing_is_null", _("A mention that is missing on a ballot"), ComboField(missing))
+    form.add("mentions", _("The five grades, from best to worst"), QLineEdit())
+    missing = [(False, _("counts as the worst grade")), (True, _("spoils the ballot"))]
+    form.add("missing_is_null", _("Missing grade on a ballot"), ComboField(missing))
 
     def update_visibility(_index: int = 0) -> None:
         chosen = method_field.value()
@@ -85,7 +85,7 @@ class VotingMethodEditor(RecordEditor):
         form = FormWidget()
         add_question_fields(form)
         super().__init__(
-            form, parse_question_values, title=_("Way of voting"), verb=_("Record"), drafts=drafts, parent=parent
+            form, parse_question_values, title=_("Way of voting"), verb=_("Save"), drafts=drafts, parent=parent
         )
 
     def open_question(self, resolution: ResolutionRow, question: VoteQuestion) -> None:
@@ -126,9 +126,7 @@ class ResolutionEditor(RecordEditor):
         form.add("explanation", _("Why it is put to the vote though not on the convocation"), QLineEdit())
         other_methods = button(_("Other ways of voting…"), "link", compact=True)
         form.add_widget(wrap_layout(row(other_methods, None)))
-        super().__init__(
-            form, self._build_command, title=_("Resolution"), verb=_("Record"), drafts=drafts, parent=parent
-        )
+        super().__init__(form, self._build_command, title=_("Resolution"), verb=_("Save"), drafts=drafts, parent=parent)
         self.other_methods = other_methods
         other_methods.clicked.connect(self._offer_other_methods)
         fraction = form.fields["fraction"].control

@@ -254,9 +254,9 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
     def toggle() -> None:
         explanation.setVisible(explanation.isHidden())
         assert heading.link is not None
-        heading.link.setText(_("Show the computation") if explanation.isHidden() else _("Hide the computation"))
+        heading.link.setText(_("Show the calculation") if explanation.isHidden() else _("Hide the calculation"))
 
-    card, heading = _build_card(_("Days to keep"), _("Show the computation"), toggle)
+    card, heading = _build_card(_("Days to keep"), _("Show the calculation"), toggle)
     days, current = project.days, project.current_opinion if project.stage is not ProjectStage.READY else None
     is_voted = current is not None and current.is_voted
     is_over = is_voted or project.stop is not None

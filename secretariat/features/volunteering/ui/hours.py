@@ -164,7 +164,7 @@ class RateEditor(RecordEditor):
         )
         form.add_widget(self.rates_label)
         super().__init__(
-            form, lambda values: SetHourRate(**values), title=_("Hourly rate"), verb=_("Record"), drafts=context.drafts
+            form, lambda values: SetHourRate(**values), title=_("Hourly rate"), verb=_("Save"), drafts=context.drafts
         )
 
     def open_rates(self, year_hours: AnnualVolunteerHours) -> None:
@@ -404,7 +404,7 @@ class HoursEditor(RecordEditor):
         form.add("event_id", _("Event"), self.event_field)
         form.add("task", _("Task"), QLineEdit(), help=_("Preparing the assembly, hosting a stand…"))
         super().__init__(
-            form, self._build_command, title=_("Record hours"), verb=_("Record"), drafts=drafts, parent=parent
+            form, self._build_command, title=_("Record hours"), verb=_("Save"), drafts=drafts, parent=parent
         )
         self.event_field.activated.connect(self._on_event_selected)
 

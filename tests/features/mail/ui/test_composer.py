@@ -99,10 +99,10 @@ def test_nobody_ticked_reaches_nobody(composer: MailComposerPage, hands: Simulat
 
 def test_a_version_is_read_with_its_first_reader(composer: MailComposerPage, hands: SimulatedUser) -> None:
     assert composer.validation is not None
-    composer.message.versions.chosen.emit("Sans voix")
+    composer.message.versions.chosen.emit("Sans droit de vote")
     hands.wait(200)
     reader = composer.list.table.current_row()
-    assert composer.validation.versions[reader.id] == "Sans voix"
+    assert composer.validation.versions[reader.id] == "Sans droit de vote"
 
 
 def test_who_would_read_a_gap_is_left_out_and_named(composer: MailComposerPage, hands: SimulatedUser) -> None:

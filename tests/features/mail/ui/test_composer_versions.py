@@ -20,7 +20,7 @@ def test_the_versions_are_read_whole_at_any_width(opened: MainWindow, hands: Sim
     for width in (911, 1100, 1280, 1366):
         opened.resize(width, 600)
         for names in (
-            ("Votants", "Sans voix"),
+            ("Votants", "Sans droit de vote"),
             ("Première relance", "Deuxième relance", "Dernière relance"),
             ("Première relance, sans paiement", "Deuxième relance, paiement partiel"),
         ):

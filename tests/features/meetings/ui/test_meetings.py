@@ -92,7 +92,7 @@ def test_the_rail_says_the_last_day_of_sending_itself(app: Application, sample: 
 def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Application, sample: MeetingSample) -> None:
     detail = replace(app.meetings.detail(sample.meeting_id), state=MeetingState.OPEN)
     steps = {step.key: step for step in build_meeting_steps(detail)}
-    assert (steps["convene"].state, steps["convene"].detail) == ("later", "non notée")
+    assert (steps["convene"].state, steps["convene"].detail) == ("later", "non enregistrée")
     assert steps["proxies"].state == "later"
     assert steps["attend"].state == "current"
     page.view.rules.show_detail(detail)
@@ -102,8 +102,11 @@ def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Applic
 
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
-    assert "Quinze jours francs avant le 17 juin\u00a0: dernier envoi le mardi 1er juin." in rules_text
-    assert "Envoyer aujourd’hui au plus tard" in rules_text
+    assert (
+        "Le délai est de Quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
+        in rules_text
+    )
+    assert "À envoyer aujourd’hui au plus tard" in rules_text
     assert "4 voix\u00a0: 6 adhérents moins 2 sans droit de vote" in page.view.quorum.sentence.text()
     page.view.rules.toggle_computation()
     assert not page.view.rules.steps.isHidden()
@@ -243,7 +246,7 @@ def test_the_roll_says_why_a_member_does_not_vote_and_freezes(
     assert shown == ["Atelier Brume", "L’Amie du numérique"] or set(shown) == {"Atelier Brume", "L’Amie du numérique"}
     page.roll.freeze.click()
     settle()
-    assert page.roll.pill.text == "Arrêtée"
+    assert page.roll.pill.text == "Validée"
     assert page.roll.freeze.isHidden()
     assert page.view.detail is not None
     assert app.meetings.roll(page.view.detail.id).frozen_at is not None
@@ -375,14 +378,14 @@ def test_the_meeting_is_convened_once_the_sending_is_noted(
     assert page.view.pill.text == "À envoyer à 5 adhérents"
     rules = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "0 adhérent sur 4 convoqué par e-mail, 1 adhérent à convoquer par courrier" in rules
-    assert "La réunion sera convoquée quand tout sera parti." in rules
+    assert "La réunion sera convoquée quand toutes les convocations seront envoyées." in rules
     page.view.main.click()
     settle()
     assert page.right.currentWidget() is page.register
     register = page.register
     register.search.setText("papier")
     register.search.searched.emit("papier")
-    assert register.sent.text() == "Noter 1 envoi"
+    assert register.sent.text() == "Confirmer 1 envoi"
     register.sent.click()
     settle()
     assert (app.meetings.detail(sample.meeting_id).to_send_count, page.view.pill.text) == (

@@ -58,7 +58,7 @@ def board(app: Application, on: date, state: MeetingState | None = None) -> int:
 
 def test_the_page_shows_each_day_with_its_count(page: MeetingsPage, app: Application, settle: Settle) -> None:
     shown = planning_text(page)
-    assert "Dernier jour d’envoi" in shown
+    assert "Date limite d’envoi" in shown
     assert "15 jours francs avant le 17 juin 2027" in shown
     assert "Retour des pouvoirs" in shown
     assert_accessible(page)
@@ -72,7 +72,10 @@ def test_being_late_is_said_with_the_notice_and_the_article(
     app.clock.instant += timedelta(days=2)
     page.load()
     settle()
-    assert "Trop tard : le préavis serait de 13 jours, les statuts en demandent 15." in planning_text(page)
+    assert (
+        "Il est trop tard pour convoquer. Le délai serait de 13 jours, alors que les statuts en demandent 15."
+        in planning_text(page)
+    )
 
 
 def test_what_the_last_meeting_left_is_put_on_the_agenda_from_the_page(

@@ -121,7 +121,7 @@ def test_what_was_chosen_is_kept_when_the_interview_is_left_and_what_was_propose
 
 
 def test_useless_questions_are_skipped_until_an_answer_needs_them(new: MainWindow) -> None:
-    text = "holder | 1 | personne : pas de pouvoirs\nextraordinary_quorum | 2 | le tiers au moins"
+    text = "holder | 1 | personne (pouvoirs interdits)\nextraordinary_quorum | 2 | le tiers au moins"
     order = answer_interview(new, text)
     assert not {"cap", "blank"} & set(order)
     assert order[-1] == "second", order

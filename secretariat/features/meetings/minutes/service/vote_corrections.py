@@ -345,4 +345,4 @@ def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote, to
         if not live_meeting.opened_at <= command.at <= live_meeting.closed_at:
             raise build_outside_meeting_error(meeting, live_meeting.opened_at, live_meeting.closed_at)
     elif meeting.held_on > today or (command.stated is None and command.at > unit.now):
-        raise InvalidVoteTimeError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
+        raise InvalidVoteTimeError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)

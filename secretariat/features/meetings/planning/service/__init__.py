@@ -303,7 +303,7 @@ class MeetingPlanningService(BaseService):
                 if suggestion.key in command.keys
             ]
             if not chosen:
-                raise NoSuggestionError(N_("These items are on the agenda already: look at it again."))
+                raise NoSuggestionError(N_("These items are already on the agenda."))
             unit.label(
                 N_("Agenda item “{title}” added") if len(chosen) == 1 else N_("{count} agenda items added"),
                 title=chosen[0].title,
@@ -328,17 +328,20 @@ class MeetingPlanningService(BaseService):
             unit.label(N_("{title}: second meeting called"), title=first.title)
             if first.state is not MeetingState.QUORUM_FAILED:
                 raise NoSecondMeetingError(
-                    N_("“{title}” did not fail for want of a quorum: it is not called a second time."),
+                    N_(
+                        "A second convocation is only possible if the quorum was not reached. This is not the "
+                        "case for “{title}”."
+                    ),
                     title=first.title,
                 )
             window = queries.load_second_meeting_window(unit.session, first, self._today(unit))
             if window.meeting_id is not None:
-                raise NoSecondMeetingError(N_("“{title}” was called a second time already."), title=first.title)
+                raise NoSecondMeetingError(N_("“{title}” has already been convened a second time."), title=first.title)
             if command.held_on < window.earliest_on:
                 raise SecondMeetingTooEarlyError(
-                    N_("The second meeting is held from {date} on ({article}): choose that day or a later one.")
+                    N_("The second meeting cannot be held before {date} ({article}). Choose another date.")
                     if window.article
-                    else N_("The second meeting is held from {date} on: choose that day or a later one."),
+                    else N_("The second meeting cannot be held before {date}. Choose another date."),
                     date=format_long_date(window.earliest_on),
                     article=format_article(window.article),
                 )

@@ -10,7 +10,7 @@ from secretariat.features.meetings.statutes.rules import UNSPECIFIED, FillInSent
 from secretariat.features.meetings.statutes.rules.question_blanks import build_choice_blank
 
 _EXTRA, _BOARD = MeetingKind.EXTRAORDINARY, MeetingKind.BOARD
-_NEEDED = {True: (N_("is needed"), ""), False: (N_("is not needed"), "")}
+_NEEDED = {True: (N_("is required"), ""), False: (N_("is not required"), "")}
 _UP_TO_DATE = "a jour(?: de (?:leurs?|sa|ses) (?:cotisations?|adhesion))?"
 _ALL_MEMBERS = "(?:des|de ses) (?:membres|adherents)(?! (?:fondateurs|du conseil|du bureau))(?!.*(?:a jour|des voix))"
 _ALLOWED = r"(?:admis|autorise|permis|accepte|possible)\w*"
@@ -19,7 +19,7 @@ _FORBIDDEN = rf"(?:(?:interdit|exclu|prohibe|proscrit)e?s?\b|pas {_ALLOWED})"
 
 def build_extraordinary_variant(line: FillInSentence, text: str) -> FillInSentence:
     """Copy a question's sentence, with a new text, so that it applies to extraordinary assemblies."""
-    menu_label = N_("Otherwise at an extraordinary assembly")
+    menu_label = N_("Different rule for an extraordinary assembly")
     return replace(line, key=f"extraordinary_{line.key}", text=text, kind=_EXTRA, add_label=menu_label, otherwise={})
 
 
@@ -41,8 +41,8 @@ def _build_voting_method_blank(name: str, method_pattern: str) -> SentenceBlank:
     return build_choice_blank(
         name,
         {
-            False: (N_("is not admitted"), _build_prohibition_pattern(method_pattern)),
-            True: (N_("is admitted"), f"(?:{method_pattern})(?:(?= (?:est|sont) {_ALLOWED})|(?![^;]*{_FORBIDDEN}))"),
+            False: (N_("is not allowed"), _build_prohibition_pattern(method_pattern)),
+            True: (N_("is allowed"), f"(?:{method_pattern})(?:(?= (?:est|sont) {_ALLOWED})|(?![^;]*{_FORBIDDEN}))"),
         },
     )
 
@@ -71,7 +71,7 @@ REQUEST = FillInSentence(
 )
 EXTRAORDINARY_REQUEST = replace(
     build_extraordinary_variant(REQUEST, N_("An extraordinary assembly may be demanded by {share} of the members.")),
-    add_label=N_("Members may demand an extraordinary one"),
+    add_label=N_("Members may demand an extraordinary assembly"),
 )
 AGENDA = FillInSentence(
     key="agenda",
@@ -85,10 +85,12 @@ EXTRAORDINARY_AGENDA = replace(
 )
 UNANNOUNCED = FillInSentence(
     key="unannounced",
-    text=N_("An item that was not announced {voted}."),
+    text=N_("An item that is not on the agenda {voted}."),
     add_label=N_("Items that were not announced"),
     blanks={
-        "voted": build_choice_blank("agenda_binds", {True: (N_("is not voted"), ""), False: (N_("may be voted"), "")})
+        "voted": build_choice_blank(
+            "agenda_binds", {True: (N_("cannot be voted on"), ""), False: (N_("may be voted on"), "")}
+        )
     },
 )
 WITHIN = FillInSentence(
@@ -99,13 +101,13 @@ WITHIN = FillInSentence(
 )
 NOTICE = FillInSentence(
     key="notice",
-    text=N_("Convocations leave at least {delay} before, {mode}."),
+    text=N_("Convocations are sent at least {delay} in advance, {mode}."),
     blanks={
         "delay": question_blanks.build_delay_blank("notice_days notice_months", 15),
         "mode": build_choice_blank(
             "notice_mode",
             {
-                UNSPECIFIED: (N_("with no more said"), ""),
+                UNSPECIFIED: (N_("with no further detail"), ""),
                 "clear": (N_("in clear days"), "francs?"),
                 "calendar": (N_("in calendar days"), "calendaires?"),
             },
@@ -114,7 +116,7 @@ NOTICE = FillInSentence(
 )
 CHANNEL = FillInSentence(
     key="channel",
-    text=N_("They leave {how}."),
+    text=N_("Convocations are sent {how}."),
     add_label=N_("By letter or by e-mail"),
     blanks={
         "how": build_choice_blank(
@@ -124,14 +126,14 @@ CHANNEL = FillInSentence(
 )
 CLAUSE = FillInSentence(
     key="clause",
-    text=N_("The convocation recalls: {clause}"),
-    add_label=N_("Clause printed as it is"),
+    text=N_("The convocation includes this text: {clause}"),
+    add_label=N_("Text to add to the convocation"),
     blanks={"clause": question_blanks.CLAUSE},
 )
 VOTERS = FillInSentence(
     key="voters",
-    text=N_("Those who vote are {who} {day}."),
-    otherwise={(False,): N_("Those who vote are {who}.")},
+    text=N_("The voters are {who} {day}."),
+    otherwise={(False,): N_("The voters are {who}.")},
     blanks={
         "who": build_choice_blank(
             "requires_up_to_date",
@@ -153,8 +155,8 @@ VOTERS = FillInSentence(
 )
 LEGAL_PERSONS = FillInSentence(
     key="legal_persons",
-    text=N_("A legal person {votes}."),
-    add_label=N_("Legal persons"),
+    text=N_("A legal entity {votes}."),
+    add_label=N_("Legal entities"),
     blanks={
         "votes": build_choice_blank(
             "organisations_vote",
@@ -178,13 +180,13 @@ MINORS = FillInSentence(
 )
 ATTENDANCE = FillInSentence(
     key="attendance",
-    text=N_("To have come to an assembly within the year {is_needed}."),
-    add_label=N_("To have come last year"),
+    text=N_("To vote, attendance at an assembly in the past year {is_needed}."),
+    add_label=N_("Attendance at a previous assembly"),
     blanks={"is_needed": build_choice_blank("requires_attendance", _NEEDED)},
 )
 SENIORITY = FillInSentence(
     key="seniority",
-    text=N_("To vote, one has been a member for at least {months}."),
+    text=N_("To vote, a person must have been a member for at least {months}."),
     blanks={"months": question_blanks.build_months_blank("voting_seniority_months")},
 )
 VOTES = FillInSentence(
@@ -195,15 +197,15 @@ VOTES = FillInSentence(
             "one_vote_each",
             {
                 True: (N_("one vote"), "une (?:seule )?voix"),
-                False: (N_("the votes of the category"), ""),
+                False: (N_("the number of votes of their category"), ""),
             },
         ),
     },
 )
 QUORUM = FillInSentence(
     key="quorum",
-    text=N_("The assembly deliberates only if {share} of the {base} are {who}."),
-    otherwise={question_blanks.NO_QUORUM: N_("The assembly deliberates {share}.")},
+    text=N_("The assembly may conduct business only if {share} of the {base} are {who}."),
+    otherwise={question_blanks.NO_QUORUM: N_("The assembly may conduct business {share}.")},
     blanks={
         "share": question_blanks.build_quorum_blank("1/4"),
         "base": build_choice_blank(
@@ -230,12 +232,12 @@ EXTRAORDINARY_QUORUM = replace(
     key="extraordinary_quorum",
     kind=_EXTRA,
     blanks={**QUORUM.blanks, "share": question_blanks.build_quorum_blank("1/2")},
-    text=N_("The extraordinary assembly deliberates only if {share} of the {base} are {who}."),
-    otherwise={question_blanks.NO_QUORUM: N_("The extraordinary assembly deliberates {share}.")},
+    text=N_("The extraordinary assembly may conduct business only if {share} of the {base} are {who}."),
+    otherwise={question_blanks.NO_QUORUM: N_("The extraordinary assembly may conduct business {share}.")},
 )
 BOUNDS = FillInSentence(
     key="bounds",
-    text=N_("Minimum: {floor}; maximum: {cap}."),
+    text=N_("Minimum quorum: {floor}. Maximum quorum: {cap}."),
     add_label=N_("Minimum or maximum"),
     blanks={
         "floor": question_blanks.build_bound_blank("quorum_floor", 10),
@@ -244,40 +246,40 @@ BOUNDS = FillInSentence(
 )
 HALVED = FillInSentence(
     key="halved",
-    text=N_("The minimum {holds}."),
-    add_label=N_("A minimum that stops at half"),
+    text=N_("The minimum quorum {holds}."),
+    add_label=N_("Minimum limited to half of the members"),
     blanks={
         "holds": build_choice_blank(
             "quorum_floor_halved",
             {
                 True: (N_("never exceeds half of the members"), ""),
-                False: (N_("always holds"), ""),
+                False: (N_("always applies"), ""),
             },
         ),
     },
 )
 STATUTES_QUORUM = FillInSentence(
     key="statutes_quorum",
-    text=N_("To change the statutes, it takes {share} of the members."),
+    text=N_("To change the statutes, the quorum is {share} of the members."),
     kind=_EXTRA,
     add_label=N_("Quorum to change the statutes"),
     blanks={"share": question_blanks.build_share_blank("statutes_quorum statutes_quorum_plus_one", "1/2")},
 )
 DISSOLUTION_QUORUM = FillInSentence(
     key="dissolution_quorum",
-    text=N_("To dissolve, it takes {share} of the members."),
+    text=N_("To dissolve the association, the quorum is {share} of the members."),
     kind=_EXTRA,
     add_label=N_("Quorum to dissolve"),
     blanks={"share": question_blanks.build_share_blank("dissolution_quorum dissolution_quorum_plus_one", "2/3")},
 )
 SECOND = FillInSentence(
     key="second",
-    text=N_("Failing that, a second assembly meets {gap}, {quorum}."),
+    text=N_("If the quorum is not reached, a second assembly meets {gap}, {quorum}."),
     blanks={"gap": question_blanks.SECOND_MEETING_DELAY, "quorum": question_blanks.SECOND_MEETING_QUORUM},
 )
 SECOND_BOUNDS = FillInSentence(
     key="second_bounds",
-    text=N_("At the second assembly, minimum: {floor}; maximum: {cap}."),
+    text=N_("Minimum quorum of the second assembly: {floor}. Maximum: {cap}."),
     add_label=BOUNDS.add_label,
     blanks={
         "floor": question_blanks.build_bound_blank("second_quorum_floor", 10),
@@ -286,20 +288,20 @@ SECOND_BOUNDS = FillInSentence(
 )
 EXTRAORDINARY_SECOND_BOUNDS = replace(
     build_extraordinary_variant(
-        SECOND_BOUNDS, N_("At the second extraordinary one, minimum: {floor}; maximum: {cap}.")
+        SECOND_BOUNDS, N_("Minimum quorum of the second extraordinary assembly: {floor}. Maximum: {cap}.")
     ),
-    add_label=N_("Minimum or maximum at an extraordinary one"),
+    add_label=N_("Minimum or maximum for an extraordinary assembly"),
 )
 REMOTE = FillInSentence(
     key="remote",
-    text=N_("Members on video {count}."),
+    text=N_("Members attending by video {count}."),
     blanks={
         "count": build_choice_blank(
             "remote_allowed quorum_counts_remote",
             {
                 (True, True): (N_("count as present"), "(?:reputes|consideres comme|comptent comme) presents"),
                 (True, False): (N_("vote, and do not count for the quorum"), ""),
-                (False, False): (N_("are not admitted"), ""),
+                (False, False): (N_("may not attend"), ""),
             },
         ),
     },
@@ -312,9 +314,9 @@ HOLDER = FillInSentence(
             "proxies_allowed proxies_members_only",
             {
                 (True, True): (N_("another member"), "un autre (?:membre|adherent)"),
-                (True, False): (N_("whoever he or she likes"), "(?:toute|la) personne de son choix"),
+                (True, False): (N_("anyone they choose"), "(?:toute|la) personne de son choix"),
                 (False, UNSPECIFIED): (
-                    N_("nobody: there are no proxies"),
+                    N_("nobody (proxies are not allowed)"),
                     _build_prohibition_pattern("par procuration"),
                 ),
             },
@@ -323,8 +325,8 @@ HOLDER = FillInSentence(
 )
 PROXIES_DUE = FillInSentence(
     key="proxies_due",
-    text=N_("Proxies are handed in {days} before."),
-    add_label=N_("Last day for proxies"),
+    text=N_("Proxies must be handed in {days} before the assembly."),
+    add_label=N_("Deadline for proxies"),
     blanks={"days": question_blanks.build_days_blank("proxies_days", 2)},
 )
 PROXY_CARRY_OVER = FillInSentence(
@@ -333,13 +335,13 @@ PROXY_CARRY_OVER = FillInSentence(
     add_label=N_("Proxies at a second assembly"),
     blanks={
         "holds": build_choice_blank(
-            "proxies_carry_over", {True: (N_("holds too"), ""), False: (N_("does not hold"), "")}
+            "proxies_carry_over", {True: (N_("still applies"), ""), False: (N_("does not apply"), "")}
         )
     },
 )
 CAP = FillInSentence(
     key="cap",
-    text=N_("Nobody holds more than {count}."),
+    text=N_("Nobody may hold more than {count}."),
     blanks={"count": question_blanks.PROXIES},
     otherwise={(None,): N_("The number of proxies is {count}.")},
 )
@@ -349,13 +351,13 @@ PRESIDENT_CAP = FillInSentence(
     add_label=N_("The president’s proxies"),
     blanks={
         "holds": build_choice_blank(
-            "president_is_capped", {False: (N_("does not hold"), ""), True: (N_("holds too"), "")}
+            "president_is_capped", {False: (N_("does not apply"), ""), True: (N_("still applies"), "")}
         )
     },
 )
 BLANK_PROXY = FillInSentence(
     key="blank",
-    text=N_("A proxy without a name is {what}."),
+    text=N_("A blank proxy is {what}."),
     blanks={
         "what": build_choice_blank(
             "blank_proxies",
@@ -370,7 +372,7 @@ BLANK_PROXY = FillInSentence(
 MAJORITY = FillInSentence(
     key="majority",
     text=N_("Decisions are taken by {share} of the {base}."),
-    otherwise={question_blanks.SIMPLE_MAJORITY: N_("Decisions are taken by {share}: more for than against.")},
+    otherwise={question_blanks.SIMPLE_MAJORITY: N_("Decisions are taken by {share} (more votes for than against).")},
     blanks={
         "share": question_blanks.build_majority_blank("majority majority_is_strict", ("1/2", True)),
         "base": question_blanks.build_majority_base_blank("majority_base"),
@@ -384,7 +386,7 @@ TIE = FillInSentence(
             "casting_vote",
             {
                 True: (N_("decides"), "est preponderante|l'emporte"),
-                False: (N_("does not decide"), "n'est pas preponderante"),
+                False: (N_("does not break the tie"), "n'est pas preponderante"),
             },
         ),
     },
@@ -411,14 +413,14 @@ SECRET_ELECTIONS = FillInSentence(
 )
 SECRET_STATUTES = FillInSentence(
     key="secret_statutes",
-    text=N_("The statutes are changed {how}."),
+    text=N_("Changes to the statutes are voted {how}."),
     add_label=N_("Secret vote on the statutes"),
     kind=_EXTRA,
     blanks={"how": build_choice_blank("statutes_vote_secret", _SECRECY)},
 )
 ADVANCE = FillInSentence(
     key="advance",
-    text=N_("Voting online {online}; voting by post {postal}."),
+    text=N_("Online voting {online}. Postal voting {postal}."),
     blanks={
         "online": _build_voting_method_blank("electronic_vote_allowed", "electroniques?|en ligne|par internet"),
         "postal": _build_voting_method_blank("postal_vote_allowed", "par correspondance"),
@@ -426,7 +428,7 @@ ADVANCE = FillInSentence(
 )
 ADVANCE_FOR = FillInSentence(
     key="advance_for",
-    text=N_("It holds {what}."),
+    text=N_("This rule applies {what}."),
     add_label=N_("For elections only"),
     blanks={
         "what": build_choice_blank(
@@ -484,7 +486,7 @@ BOARD = FillInSentence(
 ELECTION = FillInSentence(
     key="election",
     text=N_("Candidates are elected {how}."),
-    add_label=N_("How one is elected"),
+    add_label=N_("Election method"),
     blanks={
         "how": build_choice_blank(
             "candidates_approved first_round_is_absolute",
@@ -498,7 +500,7 @@ ELECTION = FillInSentence(
 )
 TIE_BREAK = FillInSentence(
     key="tie_break",
-    text=N_("With as many votes, {who}."),
+    text=N_("In case of a tie, {who}."),
     add_label=N_("Candidates with as many votes"),
     blanks={
         "who": build_choice_blank(
@@ -513,13 +515,13 @@ TIE_BREAK = FillInSentence(
 )
 CANDIDATE_SENIORITY = FillInSentence(
     key="standing",
-    text=N_("To stand, one has been a member for at least {months}."),
+    text=N_("A candidate must have been a member for at least {months}."),
     add_label=N_("Seniority of candidates"),
     blanks={"months": question_blanks.build_months_blank("standing_seniority_months")},
 )
 AGE = FillInSentence(
     key="age",
-    text=N_("One may stand from the age of {age}."),
+    text=N_("Candidates must be at least {age} old."),
     add_label=N_("Age of candidates"),
     blanks={
         "age": question_blanks.AGE,
@@ -527,13 +529,13 @@ AGE = FillInSentence(
 )
 CANDIDACIES = FillInSentence(
     key="candidacies",
-    text=N_("Candidates declare themselves at least {delay} before."),
-    add_label=N_("Last day for candidacies"),
+    text=N_("Candidacies must be submitted at least {delay} before the assembly."),
+    add_label=N_("Deadline for candidacies"),
     blanks={"delay": question_blanks.build_delay_blank("candidacies_days candidacies_months", 7)},
 )
 CANDIDATES_DUES = FillInSentence(
     key="candidates_dues",
-    text=N_("To stand, being up to date {is_needed}."),
+    text=N_("For a candidate, being up to date with dues {is_needed}."),
     add_label=N_("Dues of candidates"),
     blanks={"is_needed": build_choice_blank("candidates_up_to_date", _NEEDED)},
 )

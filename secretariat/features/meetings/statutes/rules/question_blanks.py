@@ -254,7 +254,7 @@ def build_majority_base_blank(name: str) -> SentenceBlank:
             "voters": (N_("voters, abstentions included"), "votants"),
             "ballots": (N_("ballots, blank and null ones included"), ""),
             "roll": (N_("members on the roll"), "inscrits"),
-            "consent": (N_("voters, with less than this share against"), ""),
+            "consent": (N_("voters, if the votes against stay below this share"), ""),
         },
     )
 
@@ -262,7 +262,7 @@ def build_majority_base_blank(name: str) -> SentenceBlank:
 def _format_second_delay(gap: int, within: int | None) -> str:
     if within:
         return _("within {days}", days=_format_days(within))
-    return _("{days} later at least", days=_format_days(gap)) if gap else _("with no time set")
+    return _("at least {days} later", days=_format_days(gap)) if gap else _("with no set time limit")
 
 
 SECOND_MEETING_DELAY = _build_open_blank(
@@ -352,7 +352,7 @@ AGENDA_DEADLINE = _build_open_blank(
     "agenda_days",
     ((option,) for option in range(31)),
     (7,),
-    lambda count: _("until {days} before", days=_format_days(count)) if count else _("with no time set"),
+    lambda count: _("until {days} before", days=_format_days(count)) if count else _("with no set time limit"),
     lambda _count: "",
 )
 BOARD_NOTICE = _build_open_blank(
@@ -360,7 +360,9 @@ BOARD_NOTICE = _build_open_blank(
     ((option,) for option in (UNSPECIFIED, *range(1, 31))),
     (8,),
     lambda count: (
-        _("with no time set") if count is UNSPECIFIED else _("{days} after it is convened", days=_format_days(count))
+        _("with no set time limit")
+        if count is UNSPECIFIED
+        else _("{days} after it is convened", days=_format_days(count))
     ),
     _build_days_pattern,
 )
@@ -388,7 +390,7 @@ MAX_SEATS = _build_open_blank(
 
 def _format_term(count: int | None) -> str:
     if not count:
-        return _("for no set time")
+        return _("for no fixed term")
     length = _format_months(count) if count % 12 else ngettext("{count} year", "{count} years", count // 12)
     return _("for {length}", length=length)
 
@@ -405,7 +407,7 @@ LOTS = _build_open_blank(
     "lots",
     ((option,) for option in (None, 2, 3, 4)),
     (None,),
-    lambda count: _(_LOTS[count]) if count in _LOTS else _("in {count} lots", count=count),
+    lambda count: _(_LOTS[count]) if count in _LOTS else _("in {count} groups", count=count),
     lambda count: {2: "par moitie", 3: "par tiers", 4: "par quart"}.get(count, ""),
 )
 CLAUSE = SentenceBlank(names=("own_clause",), options=(), default=("",), format_value=lambda value: str(value[0]))

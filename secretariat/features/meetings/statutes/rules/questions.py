@@ -32,7 +32,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Who convenes the assembly"),
         effect="convener",
         cue="convoqu|convocation",
-        silence=N_("The president convenes."),
+        silence=N_("The president convenes the assembly."),
         lines=(
             s.CONVENER,
             build_extraordinary_variant(s.CONVENER, N_("The extraordinary assembly is convened by {organ}.")),
@@ -48,14 +48,15 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
     StatuteQuestion(
         key="notice",
         chapter=_CONVENING,
-        title=N_("Notice of the convocation"),
+        title=N_("Notice period"),
         effect="notice",
         cue="(?:convoqu|convocation).*avant|avant.*(?:convoqu|convocation)",
-        silence=N_("A reasonable notice is enough: 15 days are advised, and never printed as a rule."),
+        silence=N_("Reasonable notice is enough. We recommend 15 days."),
         lines=(
             s.NOTICE,
             build_extraordinary_variant(
-                s.NOTICE, N_("For an extraordinary assembly, they leave at least {delay} before, {mode}.")
+                s.NOTICE,
+                N_("For an extraordinary assembly, convocations are sent at least {delay} in advance, {mode}."),
             ),
             s.CHANNEL,
             s.CLAUSE,
@@ -86,7 +87,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Votes of each member"),
         effect="voters",
         cue="une (?:seule )?voix",
-        silence=N_("One vote each, unless you give more to a category."),
+        silence=N_("Each member has one vote, unless their category has more."),
         lines=(
             s.VOTES,
             build_extraordinary_variant(s.VOTES, N_("At an extraordinary assembly, each member has {votes}.")),
@@ -98,17 +99,17 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Quorum of the ordinary assembly"),
         effect="quorum",
         cue=_QUORUM_PATTERN,
-        silence=N_("There is then no quorum: the assembly decides whatever the number present."),
+        silence=N_("There is no quorum. The assembly may decide however many members are present."),
         lines=(s.QUORUM, s.BOUNDS, s.HALVED, s.STATUTES_QUORUM, s.DISSOLUTION_QUORUM),
         links=(
-            (N_("Another quorum for a subject"), ("statutes_quorum", "dissolution_quorum")),
+            (N_("Special quorum for some votes"), ("statutes_quorum", "dissolution_quorum")),
             (s.BOUNDS.add_label, ("bounds",)),
         ),
     ),
     StatuteQuestion(
         key="second",
         chapter=_QUORUM,
-        title=N_("Second assembly, when the quorum fails"),
+        title=N_("Second assembly, if the quorum is not reached"),
         effect="second",
         cue="(?:seconde|deuxieme|nouvelle) (?:assemblee|convocation|reunion)"
         "|convoquee? (?:de nouveau|a nouveau|une autre)",
@@ -119,16 +120,21 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
             build_extraordinary_variant(s.SECOND, N_("A second extraordinary assembly meets {gap}, {quorum}.")),
             s.EXTRAORDINARY_SECOND_BOUNDS,
         ),
-        links=((N_("Otherwise at an extraordinary assembly"), ("extraordinary_second",)),),
+        links=((N_("Different rule for an extraordinary assembly"), ("extraordinary_second",)),),
     ),
     StatuteQuestion(
         key="remote",
         chapter=_QUORUM,
-        title=N_("Members on video"),
+        title=N_("Members attending by video"),
         effect="quorum",
         cue="visio|a distance",
-        silence=N_("Video is not provided for: who is connected does not count for the quorum."),
-        lines=(s.REMOTE, build_extraordinary_variant(s.REMOTE, N_("At an extraordinary assembly, they {count}."))),
+        silence=N_("Members attending by video do not count towards the quorum."),
+        lines=(
+            s.REMOTE,
+            build_extraordinary_variant(
+                s.REMOTE, N_("At an extraordinary assembly, members attending by video {count}.")
+            ),
+        ),
     ),
     StatuteQuestion(
         key="holder",
@@ -139,10 +145,12 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
             f"(?:faire|etre) representer? par|faire representer|donner (?:un |une )?(?:{_PROXY_PATTERN})|"
             "vote par procuration"
         ),
-        silence=N_("A member is represented by whoever he or she likes."),
+        silence=N_("A member may be represented by anyone they choose."),
         lines=(
             s.HOLDER,
-            build_extraordinary_variant(s.HOLDER, N_("At an extraordinary assembly, by {holder}.")),
+            build_extraordinary_variant(
+                s.HOLDER, N_("At an extraordinary assembly, a member may be represented by {holder}.")
+            ),
             s.PROXIES_DUE,
             s.PROXY_CARRY_OVER,
         ),
@@ -156,16 +164,16 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
             f"(?:plus d|maximum|limite|au plus|qu'un).*(?:{_PROXY_PATTERN})|"
             f"(?:{_PROXY_PATTERN}).*(?:maximum|limite|au plus)"
         ),
-        silence=N_("One may hold any number of them."),
+        silence=N_("A person may hold any number of proxies."),
         lines=(s.CAP, s.PRESIDENT_CAP),
     ),
     StatuteQuestion(
         key="blank",
         chapter=_PROXIES,
-        title=N_("Proxy without a name"),
+        title=N_("Blank proxy"),
         effect="proxies",
         cue=f"(?:{_PROXY_PATTERN}).*(?:en blanc|sans (?:nom|indication|mandataire))",
-        silence=N_("It is not counted."),
+        silence=N_("A blank proxy is not counted."),
         lines=(s.BLANK_PROXY,),
     ),
     StatuteQuestion(
@@ -174,13 +182,13 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Majority"),
         effect="majority",
         cue=f"majorite|{MORE_FOR_PATTERN}",
-        silence=N_("It takes more for than against."),
+        silence=N_("A decision needs more votes for than against."),
         lines=(s.MAJORITY,),
     ),
     StatuteQuestion(
         key="tie",
         chapter=_VOTES,
-        title=N_("As many for as against"),
+        title=N_("Tied vote"),
         effect="majority",
         cue="preponderante|en cas (?:de partage|d'egalite)",
         silence=N_("The proposal is rejected."),
@@ -193,7 +201,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="secret",
         cue=rf"secrets?\b.*(?:{REQUEST_PATTERN})|(?:{REQUEST_PATTERN}).*secrets?\b|mains? levee",
         is_scattered=True,
-        silence=N_("Whoever chairs decides, with the assembly."),
+        silence=N_("The chair chooses the voting method with the assembly."),
         lines=(s.SECRET, s.SECRET_ELECTIONS, s.SECRET_STATUTES),
         links=((s.SECRET_ELECTIONS.add_label, ("secret_elections",)),),
     ),
@@ -204,7 +212,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         effect="advance",
         cue="vot.*(?:electronique|en ligne|par internet|par correspondance)",
         is_scattered=True,
-        silence=N_("It is not provided for: one votes at the assembly."),
+        silence=N_("Members vote only during the assembly."),
         lines=(s.ADVANCE, s.ADVANCE_FOR),
     ),
     StatuteQuestion(
@@ -213,7 +221,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Quorum of the extraordinary assembly"),
         effect="extraordinary",
         cue=f"{_QUORUM_PATTERN}|doit (?:se composer|reunir)",
-        silence=N_("It is that of the ordinary assembly."),
+        silence=N_("The quorum is the same as for an ordinary assembly."),
         lines=(s.EXTRAORDINARY_QUORUM, replace(s.BOUNDS, kind=MeetingKind.EXTRAORDINARY)),
         links=((s.BOUNDS.add_label, ("bounds",)),),
     ),
@@ -223,7 +231,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Majority to change the statutes"),
         effect="change",
         cue=f"majorite|{MORE_FOR_PATTERN}|deux.tiers|trois.quarts",
-        silence=N_("It is that of the other decisions."),
+        silence=N_("The majority is the same as for other decisions."),
         lines=(s.CHANGE, s.DISSOLUTION),
         links=((s.DISSOLUTION.add_label, ("dissolution",)),),
     ),
@@ -235,7 +243,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         cue="conseil.*(?:compose|compte|comprend|de .* membres)",
         sequel="^(?:ils?|(?:les|ses) (?:administrateurs|membres(?: du conseil)?)|le conseil)(?: d'administration)?"
         " (?:sont|est) (?:(?:elu|nomme|designe)s? .*pour|renouvel)",
-        silence=N_("The law asks for no board: describe it among the bodies if you have one."),
+        silence=N_("The law does not require a board. If you have one, enter it with the committees."),
         lines=(s.BOARD, s.ELECTION, s.TIE_BREAK, s.CANDIDATE_SENIORITY, s.AGE, s.CANDIDACIES, s.CANDIDATES_DUES),
         links=((s.ELECTION.add_label, ("election",)),),
     ),
@@ -245,7 +253,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Meetings of the board and of the bureau"),
         effect="board",
         cue=f"{_QUORUM_PATTERN}|presence d",
-        silence=N_("No quorum, proxy or notice is then asked for."),
+        silence=N_("There is no quorum, no proxy and no notice period."),
         lines=(s.BOARD_MEETING, s.BOARD_PROXIES, s.BOARD_TIE, *_BUREAU_LINES),
         links=(
             (_PROXIES, ("board_proxies",)),
@@ -260,7 +268,7 @@ QUESTIONS: tuple[StatuteQuestion, ...] = (
         title=N_("Vacant seat"),
         effect="vacancy",
         cue="vacan|coopt",
-        silence=N_("The seat waits for the assembly: the board does not co-opt."),
+        silence=N_("The seat stays vacant until the next assembly."),
         lines=(s.VACANCY,),
     ),
 )
@@ -305,9 +313,9 @@ def find_inapplicable_questions(
     reasons: dict[str, str] = {}
     quorums = (ordinary.quorum, extra.quorum, extra.statutes_quorum, extra.dissolution_quorum)
     if "quorum" in answered and not any(quorums):
-        reasons["second"] = N_("No need to answer: there is no quorum.")
+        reasons["second"] = N_("This question does not apply, because there is no quorum.")
     if not ordinary.proxies_allowed and not extra.proxies_allowed:
-        reasons["cap"] = reasons["blank"] = N_("No need to answer: there are no proxies.")
+        reasons["cap"] = reasons["blank"] = N_("This question does not apply, because proxies are not allowed.")
     if not board.has_board:
-        reasons["vacancy"] = N_("No need to answer: there is no board.")
+        reasons["vacancy"] = N_("This question does not apply, because there is no board.")
     return reasons

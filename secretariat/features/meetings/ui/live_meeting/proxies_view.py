@@ -154,7 +154,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         with_accessible_name(self.dated, _("Dated"), width=140)
         self.received = with_accessible_name(DateEdit(DateTense.PAST, today=self._today), _("Received on"), width=140)
         self._received_box = wrap_layout(column(label(_("Received on"), "field"), self.received, None, spacing=4))
-        self.record = button(_("Record"), "primary", icon="plus", on=self._record)
+        self.record = button(_("Save"), "primary", icon="plus", on=self._record)
         self.status_strip = ResultStrip()
         self.anyway = button(_("Record all the same"), on=self._record_anyway)
         self.status_strip.add_action(self.anyway)

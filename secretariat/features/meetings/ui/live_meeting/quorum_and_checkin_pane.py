@@ -182,7 +182,7 @@ class MeetingCheckInPanel(Panel):
             "link",
             compact=True,
             on=self.newcomers_requested.emit,
-            tip=_("Add who joined since the roll was frozen"),
+            tip=_("Add the members who joined after the roll was frozen"),
         )
         self._key = KeyCap("F2")
         self.back = button(_("Back"), "link", compact=True, on=self.end_departure)

@@ -341,7 +341,7 @@ class MinutesCompleter(QObject):
 
 def _format_speaker_detail(speaker: Speaker, hour: datetime | None) -> str:
     mode_labels = {
-        ParticipationMode.ROOM: _("in the room"),
+        ParticipationMode.ROOM: _("in person"),
         ParticipationMode.REMOTE: _("by video"),
         None: _("not there at this hour"),
     }

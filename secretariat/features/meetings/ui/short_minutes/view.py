@@ -253,7 +253,7 @@ class ShortMinutesView(Page):
         assert self.saver is not None
         try:
             day, hour = self.day.checked_value(), self.hour.checked_value()
-            self._field_error = "" if day else _("Give the day of the meeting.")
+            self._field_error = "" if day else _("Enter the date of the meeting.")
         except UserError as error:
             day, hour, self._field_error = None, None, str(error)
         if day is not None:

@@ -124,7 +124,7 @@ class StatutesSection(SettingsSection):
         super().__init__(
             context,
             _("Statutes"),
-            _("The usual rules are asked in “Your statutes”. Here are the rarer ones, and those of other meetings."),
+            _("This page holds the less common rules. The usual ones are in “Your statutes”."),
         )
         self._data: _StatutesData | None = None
         self._selected_name = PARAMETERS[0].name
@@ -189,7 +189,7 @@ class StatutesSection(SettingsSection):
         label_, value = _(parameter.label), format_statute_value(parameter, getattr(statutes, parameter.name))
         chapter, article = _(RULE_GROUP_LABELS[parameter.group]), statutes.articles.get(parameter.name, "")
         if not statutes.specifies(parameter.name):
-            article = _("advised") if parameter.name in _ADVISED else _("by default")
+            article = _("recommended") if parameter.name in _ADVISED else _("by default")
         return StatuteRuleLine(
             id=parameter.name,
             parameter=parameter,
@@ -251,7 +251,7 @@ class StatuteRuleCard(CardPanel):
         self._pill_layout = row()  # separate, so that the draft badge never moves the button
         self.form: FormWidget | None = None
         self.record = button(_("Record this value"), "primary", on=self.save)
-        self.add(self.heading, self.meaning, label(_("Values through time"), "strong"), self._history)
+        self.add(self.heading, self.meaning, label(_("Value history"), "strong"), self._history)
         self.add(label(_("New value"), "strong"), self._form_layout, row(self._pill_layout, None, self.record), None)
 
     def show_rule(
@@ -277,7 +277,7 @@ class StatuteRuleCard(CardPanel):
             value = _("by default") if statute.is_silent else format_statute_value(parameter, statute.value)
             text, name = _("from {day}: {value}", day=day, value=value), _("Remove the value of {day}", day=day)
             if statute.effective_on == SINCE_ALWAYS:
-                text, name = _("since always: {value}", value=value), _("Remove the first value")
+                text, name = _("from the start: {value}", value=value), _("Remove the first value")
             remove = icon_button(
                 "trash",
                 name,
@@ -288,7 +288,9 @@ class StatuteRuleCard(CardPanel):
             article = f" · {statute.article}" if statute.article else ""
             self._history.addWidget(wrap_layout(row((label(text + article, "small", wrap=True), 1), remove)))
         if not values:
-            self._history.addWidget(label(_("Never recorded: no paper prints it."), "small", wrap=True))
+            self._history.addWidget(
+                label(_("This rule is not recorded. It does not appear on any document."), "small", wrap=True)
+            )
 
     def _show_form(
         self, parameter: StatuteParameterSpec, value: Any, values: Sequence[StatuteRow], today: date
@@ -305,7 +307,7 @@ class StatuteRuleCard(CardPanel):
             DateEdit(DateTense.ENTRY, self._section.last_effective_on if values else None, today=lambda: today),
             12,
             required=bool(values),
-            help=_("The day on which the meeting that adopted it was held.")
+            help=_("Date of the assembly that adopted this rule.")
             if values
             else _("Leave empty if the rule has always applied."),
         )

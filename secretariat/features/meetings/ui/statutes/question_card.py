@@ -241,9 +241,11 @@ class RuleChangeFooter(QWidget):
         """
         day = (self._since or SINCE_ALWAYS) if self.is_correction else self.day.checked_value()
         if day is None:
-            raise UserError(N_("Type the day from which the rule holds."))
+            raise UserError(N_("Enter the date from which the rule applies."))
         if self._since is not None and day < self._since:
-            raise UserError(N_("The present rule holds since {day}: choose a later day."), day=format_date(self._since))
+            raise UserError(
+                N_("The current rule has applied since {day}. Choose a later date."), day=format_date(self._since)
+            )
         return day
 
     def _toggle_correction(self) -> None:
@@ -254,10 +256,10 @@ class RuleChangeFooter(QWidget):
         is_correction, day = self.is_correction, self.day.value()
         self._date_row.setVisible(not is_correction)
         if self._since is None:
-            self.correct.setText(_("Change from a day on") if is_correction else _("Apply since always"))
+            self.correct.setText(_("Change from a date") if is_correction else _("Apply to the past too"))
         else:
-            self.correct.setText(_("Change from a day on") if is_correction else _("Correct without changing the day"))
-        self.save.setText(_("Correct the rule") if is_correction and self._since else _("Record the new rule"))
+            self.correct.setText(_("Change from a date") if is_correction else _("Correct without changing the date"))
+        self.save.setText(_("Correct the rule") if is_correction and self._since else _("Save the new rule"))
         self.hint_label.setText(
             self._format_affected_meetings() if is_correction else self._format_date_hint(day) if day else ""
         )
@@ -346,12 +348,12 @@ class QuestionCard(CardPanel):
             tuple(keys): button(_(text), "link", icon="plus", compact=True, on=partial(self._on_link_clicked, keys))
             for text, keys in question.links
         }
-        self.more = button(_("Specify…"), "link", icon="plus", compact=True, on=self._show_more_menu)
+        self.more = button(_("Add a detail…"), "link", icon="plus", compact=True, on=self._show_more_menu)
         self.effect = label("", tone="ok", wrap=True)
         self.error_label = label("", tone="bad", wrap=True)
         self.effect.hide()
         self.error_label.hide()
-        self.silent = QCheckBox(_("Our statutes do not speak of it"))
+        self.silent = QCheckBox(_("Our statutes do not mention it"))
         self.silent.setAccessibleDescription(_(question.silence))
         self.silent.setChecked(answer.since is not None and main.key not in answer.lines)
         self.silent.toggled.connect(self._on_edited)
@@ -508,8 +510,8 @@ class QuestionCard(CardPanel):
         main.setEnabled(not self.silent.isChecked())
         count = len(self.empty_fields())
         message = ngettext(
-            "One blank was not found in your PDF: choose it with ↓.",
-            "{count} blanks were not found in your PDF: choose them with ↓.",
+            "One value was not found in your PDF. Fill in the empty box.",
+            "{count} values were not found in your PDF. Fill in the empty boxes.",
             count,
         )
         self.missing_blanks_label.setText(message if count else "")

@@ -105,10 +105,10 @@ class StatutesDialogBase(ModalDialog):
         self.body.addLayout(column(divider_line(), self.strip, (sides, 1), spacing=0))
         self.progress, self.status_label = StackBar(thickness=8), label("", "small")
         self.progress.setFixedWidth(160)
-        self.resume_button = button(_("Take up the questions again"), "link", compact=True, on=self.resume_interview)
+        self.resume_button = button(_("Go through the questions again"), "link", compact=True, on=self.resume_interview)
         # On the left, notices would hide them.
         fill_layout(self.footer, self.progress, self.status_label, self.resume_button, 8)
-        self.effects_toggle = button(_("What it gives"), icon="list", on=self._update_layout)
+        self.effects_toggle = button(_("Show the result"), icon="list", on=self._update_layout)
         self.effects_toggle.setCheckable(True)
         self.next = wrap_layout(
             row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.save_and_continue))
@@ -208,26 +208,24 @@ class StatutesDialogBase(ModalDialog):
         done, from_statutes = count - unanswered_count, sum(bool(answer.lines) for answer in interview.answers.values())
         is_asking, is_narrow = self.is_asking, self.is_narrow
         if is_asking:
-            silence = _("Where they are silent, the default rule applies.")
-            intro = _("{count} questions, in the words of statutes.", count=count)
+            silence = _("If your statutes say nothing, the default rule applies.")
+            intro = _("{count} questions.", count=count)
             self.set_subtitle(silence if is_narrow else f"{intro} {silence}")
-            progress_text = ngettext(
-                "{count} answer of {all}, kept", "{count} answers of {all}, all kept", done, all=count
-            )
+            progress_text = ngettext("{count} answer of {all}", "{count} answers of {all}", done, all=count)
             self.status_label.setText(_("{at} of {count}", at=done, count=count) if is_narrow else progress_text)
             self.progress.set_parts(
                 [BarPart(value=done, token="accent", text=progress_text)], total=count, sentence=progress_text
             )
         else:
             rules = ngettext(
-                "{count} rule from your statutes, {law} by default.",
-                "{count} rules from your statutes, {law} by default.",
+                "{count} rule comes from your statutes. Default rules: {law}.",
+                "{count} rules come from your statutes. Default rules: {law}.",
                 from_statutes,
                 law=count - from_statutes,
             )
             hide_hints = is_narrow or self.is_read_only
             self.set_subtitle(rules if hide_hints else rules + " " + _("Click a sentence to change it."))
-            rewritten = _("Statutes rewritten as a whole? Take up the questions with the new day.")
+            rewritten = _("If your statutes were completely rewritten, go through the questions again.")
             remaining_text = format_unanswered_count(unanswered_count)
             self.status_label.setText("" if hide_hints else remaining_text if unanswered_count else rewritten)
         self.close_button.setText(_("Resume later") if is_asking else _("Close"))
@@ -260,7 +258,7 @@ def attach_statutes(context: UiContext, owner: QWidget, since: date, on_refused:
     from secretariat.formats.table_reader import read_import_file
 
     app = context.opened
-    path = context.ask_open(owner, _("The PDF of your statutes"), [(_("PDF document"), "*.pdf")])
+    path = context.ask_open(owner, _("Choose the PDF of your statutes"), [(_("PDF document"), "*.pdf")])
     if path is not None:
         act(
             context,
@@ -355,7 +353,7 @@ class StatutesDialog(StatutesDialogBase):
         cited = interview.find_questions_citing(self._route.article)
         if article and not cited:
             self.show_message(
-                _("No rule cites {article}: click the sentence that changed, if one did.", article=article), "info"
+                _("No rule cites {article}. If a rule has changed, click it to edit it.", article=article), "info"
             )
         self._open_question(next(iter(interview.unanswered_keys() if self.is_asking else cited), ""))
 
@@ -370,7 +368,10 @@ class StatutesDialog(StatutesDialogBase):
         self._text = text
         self.file.setText(text.file_name[-32:] if text else _("Attach the PDF of the statutes…"))
         if text is not None and not text.has_text and self.is_asking:
-            self.show_message(_("This PDF is a picture: keep it before your eyes."), "info")
+            self.show_message(
+                _("The program cannot read this PDF, because it is a scan. Refer to it as you answer the questions."),
+                "info",
+            )
         if self.card is not None and not self.card.is_edited:
             self._open_question(self.card.question.key)
 
@@ -423,7 +424,12 @@ class StatutesDialog(StatutesDialogBase):
             )
             card.button_row.addWidget(self._next)
             if passage is None and was_read and initial_answer.since is None:
-                card.note.setText(_("Nothing was found in your PDF: fill this sentence, or say that it is silent."))
+                card.note.setText(
+                    _(
+                        "The answer was not found in your PDF. Complete the sentence, or tick “Our statutes do not "
+                        "mention it”."
+                    )
+                )
                 card.note.show()
             return card
         if answer.since is not None:
@@ -495,7 +501,7 @@ class StatutesDialog(StatutesDialogBase):
         if self.change is not None:
             return self.change.effective_on()
         if self._since != SINCE_ALWAYS and self.since.checked_value() is None:
-            raise UserError(N_("Type the day from which the rule holds."))
+            raise UserError(N_("Enter the date from which the rule applies."))
         return self._since
 
     def _save_answer(self, on_saved: Callable[[], Any]) -> None:
@@ -503,7 +509,7 @@ class StatutesDialog(StatutesDialogBase):
         if card is None or self._is_recording:
             return
         if card.empty_fields():
-            card.show_error(_("Choose what your statutes say, or tick that they do not speak of it."))
+            card.show_error(_("Complete the sentence, or tick “Our statutes do not mention it”."))
             card.focus_first()
             return
         try:
@@ -588,7 +594,7 @@ class StatutesDialog(StatutesDialogBase):
         self.is_asking = True
         self._open_question(next(iter(self.interview.unanswered_keys(self._asked_since)), self._keys[0]))
         if needs_date:
-            self.show_message(_("Type the day from which the new statutes hold."))
+            self.show_message(_("Enter the date on which the new statutes take effect."))
             self.since.setFocus()
 
     def _request_outcome(self) -> None:
@@ -647,7 +653,7 @@ class StatutesDialog(StatutesDialogBase):
         if is_edited and self.is_asking:
             self._save_answer(self.accept)
         elif not (is_edited or self._unsaved_answers) or self._context.ask(
-            self, _("Leave without recording the new rule?"), _("What you typed here is forgotten."), verb=_("Leave")
+            self, _("Leave without saving the new rule?"), _("Your changes will be lost."), verb=_("Leave")
         ):
             self.accept()
 

@@ -84,8 +84,8 @@ def _explain(parameter: StatuteParameterSpec, statutes: Statutes, counts: RollSi
     if name in ("notice_days", "notice_mode"):
         days = statutes.notice_days
         text = ngettext(
-            "Convocations leave at least {count} day before the meeting",
-            "Convocations leave at least {count} days before the meeting",
+            "Convocations are sent at least {count} day before the meeting",
+            "Convocations are sent at least {count} days before the meeting",
             days,
         )
         if statutes.notice_mode is NoticeMode.CLEAR:
@@ -93,13 +93,13 @@ def _explain(parameter: StatuteParameterSpec, statutes: Statutes, counts: RollSi
         return f"{text} ({_(NOTICE_MODE_LABELS[statutes.notice_mode]).lower()})"
     if name == "requires_up_to_date" and statutes.requires_up_to_date:
         return ngettext(
-            "Only members up to date vote: {count} today",
-            "Only members up to date vote: {count} today",
+            "Only members up to date with their dues vote ({count} today)",
+            "Only members up to date with their dues vote ({count} today)",
             counts.up_to_date,
         )
     if name in ("proxies_allowed", "max_proxies"):
         if not statutes.proxies_allowed:
-            return _("Nobody votes for somebody else")
+            return _("Nobody may vote on behalf of another member")
         if statutes.max_proxies is None:
             return _("A person may hold any number of proxies")
         return ngettext(
@@ -127,7 +127,7 @@ def _explain(parameter: StatuteParameterSpec, statutes: Statutes, counts: RollSi
 def explain_quorum_rule(statutes: Statutes, counts: RollSize) -> str:
     """Explain the quorum with today's member count: « Un quart au moins, soit 45 sur 178 »."""
     if statutes.quorum is None:
-        return _("No quorum: the meeting decides whoever is present")
+        return _("There is no quorum: the meeting may decide however many are present")
     base = counts.up_to_date if statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE else counts.members
     needed = compute_quorum_threshold(base, statutes.quorum, statutes.quorum_is_strict)
     fraction_text = locale_formatting.format_fraction(statutes.quorum)
@@ -142,103 +142,103 @@ def explain_quorum_rule(statutes: Statutes, counts: RollSize) -> str:
 # By rule name: (explanation if true, explanation if false).
 BOOLEAN_EXPLANATIONS: Mapping[str, tuple[str, str]] = {
     "second_without_quorum": (
-        N_("When the quorum fails, the second meeting decides whatever the number present"),
+        N_("If the quorum is not reached, the second meeting may decide however many are present"),
         N_("The second meeting needs the same quorum as the first"),
     ),
     "requires_up_to_date": (
         N_("Only members up to date with their dues vote"),
-        N_("All members vote, whatever their dues"),
+        N_("All members vote, even if their dues are unpaid"),
     ),
     "votes_by_college": (
-        N_("Each college is counted apart, then weighed: the weights are in Categories and colleges"),
+        N_("Votes are counted by college, using the weights set in “Categories and colleges”"),
         N_("All votes are counted together"),
     ),
     "quorum_counts_represented": (
         N_("A member represented by a proxy counts for the quorum"),
-        N_("Only those who take part themselves count for the quorum"),
+        N_("Members represented by a proxy do not count towards the quorum"),
     ),
     "quorum_counts_remote": (
         N_("Members connected by video count for the quorum"),
-        N_("Only those in the room count for the quorum, with the members represented if the rule above says so"),
+        N_("Members attending by video do not count towards the quorum"),
     ),
     "quorum_counts_advance": (
-        N_("Who voted online or by post, on one vote at least, counts for the quorum of the whole meeting"),
-        N_("A vote cast in advance is counted in the vote, never in the quorum"),
+        N_("A member who voted at least once online or by post counts towards the quorum of the whole meeting"),
+        N_("A vote cast in advance counts in the result, but not towards the quorum"),
     ),
     "president_is_capped": (
-        N_("The president holds no more proxies than anybody else"),
+        N_("The limit on proxies also applies to the president"),
         N_("The president may hold any number of proxies"),
     ),
     "proxies_members_only": (
         N_("A proxy given to somebody who is not a member is refused"),
-        N_("A member may be represented by somebody who is not one"),
+        N_("A member may be represented by a non-member"),
     ),
     "proxies_pass_on": (
-        N_("A holder who is represented passes the proxies on, where they allow it"),
-        N_("A holder must be present: a proxy given to somebody represented does not count"),
+        N_("An absent holder may pass proxies on, if the proxies allow it"),
+        N_("A proxy counts only if its holder is present"),
     ),
     "casting_vote": (
         N_("On a tie, the side that the chair voted for wins"),
         N_("On a tie, the proposal is not adopted"),
     ),
     "elections_are_secret": (
-        N_("Persons are elected by secret ballot: only who voted is kept, never for whom"),
+        N_("Elections are by secret ballot, and only the list of voters is kept"),
         N_("Persons may be elected by show of hands"),
     ),
     "minutes_approved": (
-        N_("Signed minutes wait for the next meeting to approve them, then they are sealed"),
+        N_("Signed minutes are sealed after the next meeting approves them"),
         N_("Minutes are sealed as soon as they are signed"),
     ),
     "candidates_approved": (
-        N_("A candidate needs more yes than no; the best placed take the seats"),
+        N_("The best-placed candidates are elected if they have more yes than no votes"),
         N_("Voters choose names among the candidates"),
     ),
     "first_round_is_absolute": (
-        N_("More than half of the votes cast elects at the first round, the most votes at the second"),
-        N_("The most votes elect at the first round"),
+        N_("An absolute majority is needed in the first round, and the most votes in the second"),
+        N_("The candidates with the most votes are elected in the first round"),
     ),
     "candidates_up_to_date": (
-        N_("Unpaid dues bar a candidacy, and are shown on the board page"),
-        N_("Dues do not bar a candidacy"),
+        N_("A member with unpaid dues cannot be a candidate"),
+        N_("A member may be a candidate even with unpaid dues"),
     ),
     "barred_candidates_refused": (
-        N_("A candidacy that is late, or that seniority or earlier mandates bar, is refused when it is typed"),
-        N_("A candidacy against the rules is shown with the reason: the meeting decides"),
+        N_("A candidacy that breaks the rules (deadline, seniority, number of terms) is refused"),
+        N_("A candidacy that breaks the rules is flagged, and the meeting decides"),
     ),
     "remote_allowed": (
-        N_("A member may take part by video: connection and disconnection are noted"),
-        N_("Members take part in the room only"),
+        N_("Members may attend by video, and their connection times are recorded"),
+        N_("Members must attend in person"),
     ),
     "electronic_vote_allowed": (
-        N_("The result file of an electronic vote may be taken in"),
-        N_("No electronic vote is taken in"),
+        N_("The results of an electronic vote may be imported"),
+        N_("Electronic voting is not allowed"),
     ),
     "postal_vote_allowed": (
         N_("Votes received by post are counted"),
         N_("Votes received by post are not counted"),
     ),
     "advance_vote_prevails": (
-        N_("Who voted in advance has voted: a proxy of the same member falls"),
+        N_("If a member voted in advance, their proxy is cancelled"),
         N_("A proxy prevails over a vote cast in advance"),
     ),
     "admissions_by_board": (
-        N_("An active member needs the decision of the board and its day, or has no vote"),
-        N_("Whoever joins is a member at once"),
+        N_("A member votes only if the date of their admission by the board is recorded"),
+        N_("A new member is admitted as soon as they join"),
     ),
 }
 CHOICE_EXPLANATIONS: Mapping[str, Mapping[Any, str]] = {
     "convening_organ": {
         ConveningOrgan.PRESIDENT: N_("The president convenes and signs the convocations"),
-        ConveningOrgan.SECRETARY: N_("The secretary convenes"),
-        ConveningOrgan.BUREAU: N_("The bureau convenes"),
-        ConveningOrgan.BOARD: N_("The board convenes"),
+        ConveningOrgan.SECRETARY: N_("The secretary convenes the meeting"),
+        ConveningOrgan.BUREAU: N_("The bureau convenes the meeting"),
+        ConveningOrgan.BOARD: N_("The board convenes the meeting"),
         ConveningOrgan.MEMBERS: N_("Members may ask for a meeting themselves"),
     },
     "reference_day": {
-        VotingRightsCutoff.CONVOCATION: N_("Who has paid by the day of the convocation votes"),
-        VotingRightsCutoff.MEETING: N_("Who has paid by the day of the meeting votes"),
-        VotingRightsCutoff.MONTH_BEFORE: N_("Who has paid more than a month before the meeting votes"),
-        VotingRightsCutoff.FIXED: N_("Who has paid by the day chosen for the meeting votes"),
+        VotingRightsCutoff.CONVOCATION: N_("To vote, members must have paid by the day of the convocation"),
+        VotingRightsCutoff.MEETING: N_("To vote, members must have paid by the day of the meeting"),
+        VotingRightsCutoff.MONTH_BEFORE: N_("To vote, members must have paid more than a month before the meeting"),
+        VotingRightsCutoff.FIXED: N_("To vote, members must have paid by the date set for each meeting"),
     },
     "empty_college": {
         EmptyCollegePolicy.LOST: N_("The weight of a college in which nobody voted is lost"),
@@ -251,13 +251,13 @@ CHOICE_EXPLANATIONS: Mapping[str, Mapping[Any, str]] = {
     },
     "holder_leaves": {
         HolderDeparturePolicy.LAPSE: N_("When a holder leaves, the proxies held no longer count"),
-        HolderDeparturePolicy.SUSPEND: N_("When a holder leaves, the proxies held count again on the return"),
-        HolderDeparturePolicy.PASS_ON: N_("When a holder leaves, the desk may give the proxies to somebody present"),
+        HolderDeparturePolicy.SUSPEND: N_("When a holder leaves, their proxies count again when they return"),
+        HolderDeparturePolicy.PASS_ON: N_("When a holder leaves, their proxies may be given to someone else present"),
     },
     "tie_break": {
-        TieBreak.OLDEST: N_("With as many votes, the oldest candidate is elected"),
-        TieBreak.LONGEST_MEMBER: N_("With as many votes, the longest-standing member is elected"),
-        TieBreak.LOT: N_("With as many votes, lots are drawn"),
+        TieBreak.OLDEST: N_("In case of a tie, the oldest candidate is elected"),
+        TieBreak.LONGEST_MEMBER: N_("In case of a tie, the longest-standing member is elected"),
+        TieBreak.LOT: N_("In case of a tie, lots are drawn"),
     },
 }
 
@@ -265,8 +265,8 @@ CHOICE_EXPLANATIONS: Mapping[str, Mapping[Any, str]] = {
 def documents_days(days: int) -> str:
     """Return a sentence on how many days before a meeting its documents must be available."""
     return ngettext(
-        "The documents are at the members’ disposal {count} day before the meeting",
-        "The documents are at the members’ disposal {count} days before the meeting",
+        "Documents are available to members {count} day before the meeting",
+        "Documents are available to members {count} days before the meeting",
         days,
     )
 
@@ -283,8 +283,8 @@ def proxies_days(days: int) -> str:
     if not days:
         return _("Proxies are accepted until the meeting opens")
     return ngettext(
-        "Proxies reach the association {count} day before the meeting",
-        "Proxies reach the association {count} days before the meeting",
+        "Proxies must be received {count} day before the meeting",
+        "Proxies must be received {count} days before the meeting",
         days,
     )
 
@@ -323,10 +323,10 @@ def secret_if_asked_by(count: int | None) -> str:
 def max_successive_mandates(count: int | None) -> str:
     """Return a sentence on the limit of consecutive mandates."""
     if count is None:
-        return _("A person may be elected again without a limit")
+        return _("A person may be re-elected any number of times")
     return ngettext(
-        "A person holds {count} mandate in a row at most: more are shown on the board page",
-        "A person holds {count} mandates in a row at most: more are shown on the board page",
+        "A person may serve at most {count} consecutive term",
+        "A person may serve at most {count} consecutive terms",
         count,
     )
 
@@ -347,8 +347,8 @@ def seats_per_organisation(count: int | None) -> str:
     if count is None:
         return _("An organisation may hold any number of seats")
     return ngettext(
-        "An organisation holds {count} seat at most: another one is refused",
-        "An organisation holds {count} seats at most: another one is refused",
+        "An organisation may hold at most {count} seat",
+        "An organisation may hold at most {count} seats",
         count,
     )
 
@@ -358,8 +358,8 @@ def seats_per_group(count: int | None) -> str:
     if count is None:
         return _("Companies of one group may hold any number of seats")
     return ngettext(
-        "All companies of a group hold {count} seat at most: another one is refused",
-        "All companies of a group hold {count} seats at most: another one is refused",
+        "The companies of a group may hold at most {count} seat in total",
+        "The companies of a group may hold at most {count} seats in total",
         count,
     )
 
@@ -367,8 +367,8 @@ def seats_per_group(count: int | None) -> str:
 def days_to_pay(days: int) -> str:
     """Return a sentence on how many days a member has to pay after a formal notice."""
     return ngettext(
-        "A member who is given formal notice has {count} day to pay before the board may strike him off",
-        "A member who is given formal notice has {count} days to pay before the board may strike him off",
+        "After a formal notice, a member has {count} day to pay before they may be struck off",
+        "After a formal notice, a member has {count} days to pay before they may be struck off",
         days,
     )
 
@@ -395,17 +395,17 @@ COUNT_EXPLAINERS: Mapping[str, Callable[[Any], str]] = {
 def explain_warning_threshold(name: str, share: Fraction | None, counts: RollSize) -> str:
     """Explain from how many new voters or proxies a warning is given, with today's member count."""
     if share is None:
-        return _("No warning is given")
+        return _("No warning is shown")
     least = max(1, compute_quorum_threshold(counts.up_to_date, share, is_strict=False))
     if name == "admissions_watch":
         return ngettext(
-            "A warning is given from {count} voter who joined in the last three months",
-            "A warning is given from {count} voters who joined in the last three months",
+            "A warning is shown if {count} voter joined in the last three months",
+            "A warning is shown if {count} voters joined in the last three months",
             least,
         )
     return ngettext(
-        "A warning is given from {count} vote by proxy in one hand",
-        "A warning is given from {count} votes by proxy in one hand",
+        "A warning is shown if one person holds {count} vote by proxy",
+        "A warning is shown if one person holds {count} votes by proxy",
         least,
     )
 

@@ -118,7 +118,7 @@ class QuestionList(Panel):
             line = self.lines[question.key] = AnswerLine(question, number)
             line.clicked.connect(partial(self._on_line_clicked, question.key))
             self.add(line)
-        self.no_match_label = label(_("No rule has these words."), "muted")
+        self.no_match_label = label(_("No rule contains these words."), "muted")
         self.no_match_label.hide()
         self.add(row(self.no_match_label, margins=(26, 12, 16, 12)), None)
 
@@ -168,7 +168,7 @@ class StatuteEffectsPanel(Panel):
 
     def show_effects(self, outcome: StatuteEffectsPreview, highlighted_key: str) -> None:
         """Show the main effects of the statutes and the highlighted one, in question order."""
-        card = _build_card(_("What it gives"), format_assembly_caption(outcome))
+        card = _build_card(_("Show the result"), format_assembly_caption(outcome))
         effects = [effect for key, effect in outcome.after.items() if effect.is_shown_always or key == highlighted_key]
         widgets = {effect.key: _build_effect_entry(effect, highlighted_key) for effect in effects}
         for index, (key, entry) in enumerate(widgets.items()):
@@ -182,20 +182,20 @@ class StatuteEffectsPanel(Panel):
     ) -> None:
         """Show a rule's effect before and after a change, the unaffected assembly and the rule's history."""
         before, after = outcome.before[question.effect], outcome.after[question.effect]
-        change = _build_card(_("What it changes"))
+        change = _build_card(_("Effect of the change"))
         value = after.value if before.value == after.value else f"{before.value} → {after.value}"
         detail = " · ".join(filter(None, (after.title, after.detail)))
         change.add(_build_entry(outcome.title or format_assembly_caption(outcome), value, detail))
         if outcome.frozen_held_on is not None and question.main.kind is not MeetingKind.BOARD:
             title = _("Assembly of {day}", day=format_date(outcome.frozen_held_on))
-            unchanged_note = _("unchanged, it keeps the rules of its convocation")
+            unchanged_note = _("keeps the rules in force when it was convened")
             change.add(divider_line(), _build_entry(title, outcome.frozen[question.effect].value, unchanged_note))
-        history_card, until = _build_card(_("This rule through time")), None
+        history_card, until = _build_card(_("History of this rule")), None
         for answer in history:
             assert answer.since is not None
             when = _("from {day} on", day=format_date(answer.since))
             if answer.since == SINCE_ALWAYS:
-                when = _("until {date}", date=format_date(until)) if until else _("since always")
+                when = _("until {date}", date=format_date(until)) if until else _("from the start")
             elif until is not None:
                 when = _("from {first} to {last}", first=format_date(answer.since), last=format_date(until))
             line = next((line for line in question.lines if line.key in answer.lines), question.main)
