@@ -72,7 +72,7 @@ def check_answer(answer: str | None, choices: Iterable[ValueChoice]) -> None:
     keys = [choice.key for choice in choices]
     if answer and answer not in keys:
         raise UserError(
-            N_("“{text}” is not to be chosen here. There is: {choices}."), text=answer, choices=", ".join(keys)
+            N_("“{text}” is not a valid value. Choose from: {choices}."), text=answer, choices=", ".join(keys)
         )
 
 

@@ -51,8 +51,8 @@ GROUPS["others"] = tuple(name for name in SCREENS if not any(name in names for n
 OWN_GROUPS = {Role.MONEY: ("dues", "accounts", "funding"), Role.SECRETARIAT: ("events", "meetings", "minutes")}
 HARMLESS = (
     "Extrait certifié",
-    "Cartes de membre",
-    "Étiquette",
+    "Cartes d’adhérent",
+    "Imprimer l’étiquette",
     "ou tapez son empreinte",
     "Comparer à un papier",
     "Avec quelle adresse envoyer",

@@ -90,7 +90,7 @@ def _render_note(app: Application, file_name: str, message: str, successor: str)
     prepared = join_details(format_date(today), app.store.person)
     steps = _number(_iter_opening_steps(app, file_name, successor))
     instructions = (
-        SummarySection(title=_("A word for you"), prose=(message.strip(),) if message.strip() else ()),
+        SummarySection(title=_("A message for you"), prose=(message.strip(),) if message.strip() else ()),
         SummarySection(title=_("To get started"), prose=("\n".join(steps),)),
     )
     left_behind = SummarySection(title=_("Not included in the file"), texts=tuple(_iter_left_behind(app)))
@@ -101,7 +101,7 @@ def _render_note(app: Application, file_name: str, message: str, successor: str)
     )
     for line_count in range(_MAX_LINES, 0, -1):
         rows = [(title, _shorten(lines, line_count)) for title, lines in subjects]
-        situation = SummarySection(title=_("Where the association stands"), columns=columns, rows=rows)
+        situation = SummarySection(title=_("State of the association"), columns=columns, rows=rows)
         parts = (*instructions, situation, left_behind)
         pdf = BytesIO()
         note = SectionedSummaryContent(letterhead=letterhead, title=_("Handover note"), notes=(prepared,), parts=parts)
@@ -153,11 +153,11 @@ def _iter_opening_steps(app: Application, file_name: str, successor: str) -> Ite
 
 def _iter_left_behind(app: Application) -> Iterator[str]:
     yield _("The e-mail accounts and their passwords. Enter yours in Settings.")
-    yield _("The second place of the backups. Choose yours in File › Backups.")
+    yield _("The second backup location. Choose yours in File › Backups.")
     if backups := app.backups():
         yield _("The earlier backups. They stay on the former computer, in {folder}", folder=backups[0].path.parent)
     if (status := app.backup_manager.status()) is not None and status.mirror is not None:
-        yield _("Their second place was {folder}", folder=status.mirror)
+        yield _("They were also copied to {folder}", folder=status.mirror)
 
 
 def _iter_subjects(app: Application, today: date) -> Iterator[tuple[str, list[str]]]:
@@ -213,7 +213,7 @@ def _iter_amounts(app: Application, today: date) -> Iterator[str]:
     owed = [row for row in rows if row.balance > 0]
     for sentence, balances in (
         (_("{amount} of dues to receive"), [row.balance for row in owed if row.kind is ReceivableKind.DUE]),
-        (_("{amount} of other sums to receive"), [row.balance for row in owed if row.kind is not ReceivableKind.DUE]),
+        (_("{amount} payable by the association"), [row.balance for row in owed if row.kind is not ReceivableKind.DUE]),
         (_("{amount} that the association has to pay"), [-row.balance for row in rows if row.balance < 0]),
     ):
         if balances:

@@ -43,7 +43,7 @@ def iter_backup_todos(copied_on: date | None, first_used_on: date | None, today:
     if days < _BACKUP_REMINDER_DAYS:
         return
     detail = (
-        ngettext("The last copy is {count} day old", "The last copy is {count} days old", days)
+        ngettext("The last backup is {count} day old", "The last backup is {count} days old", days)
         if copied_on is not None
         else _("No copy outside this computer has been made yet")
     )
@@ -52,7 +52,7 @@ def iter_backup_todos(copied_on: date | None, first_used_on: date | None, today:
         urgency=Urgency.WEEK,
         icon="download",
         tone="neutral",
-        title=_("Copy the file to another place"),
+        title=_("Copy the file to a safe place"),
         detail=detail,
         verb=_("Copy…"),
         route=BackupsRoute(),

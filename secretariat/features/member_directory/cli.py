@@ -90,7 +90,9 @@ def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | N
         None,
     )
     if arguments.saved and saved is None:
-        raise NotFoundError(N_("No list is called “{name}”: “members lists” names them."), name=arguments.saved)
+        raise NotFoundError(
+            N_("There is no list named “{name}”. Run “members lists” to see your lists."), name=arguments.saved
+        )
     criteria = [*(saved.criteria if saved else ())]
     for expression in arguments.where:
         key = max(
@@ -100,7 +102,7 @@ def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | N
         if not key or operator not in fields[key].field_type.value:
             choices = ", ".join(fields[key].field_type.value if key else fields)
             raise UserError(
-                N_("“{text}” is not to be chosen here. There is: {choices}."), text=operator, choices=choices
+                N_("“{text}” is not a valid value. Choose from: {choices}."), text=operator, choices=choices
             )
         criteria.append(parse_criterion(fields[key], CriterionOperator(operator), text, today))
     criteria += [Criterion(GROUP, CriterionOperator.IS, FORMER)] * arguments.former
@@ -117,20 +119,22 @@ class ColumnMappingOptionError(UserError):
 def add_commands(commands: Any) -> None:
     """Register the ``members`` subcommands."""
     members = add_command_group(commands, "members", _("list, import, export members"))
-    list_parser = add_command(members, "list", list_members, _("the members, as the screen shows them"), has_json=True)
+    list_parser = add_command(members, "list", list_members, _("list the members"), has_json=True)
     list_parser.add_argument("--search", default="", metavar="TEXT")
-    list_parser.add_argument("--former", action="store_true", help=_("the former members instead"))
-    list_parser.add_argument("--list", default="", metavar=_("NAME"), dest="saved", help=_("those of a saved list"))
-    where_help = _("those who answer a criterion: “departement is 42”, “group is unpaid”")
+    list_parser.add_argument("--former", action="store_true", help=_("list the former members"))
+    list_parser.add_argument(
+        "--list", default="", metavar=_("NAME"), dest="saved", help=_("only the members of a saved list")
+    )
+    where_help = _("filter by a criterion, such as “departement is 42” or “group is unpaid”")
     list_parser.add_argument("--where", action="append", default=[], metavar=_("CRITERION"), help=where_help)
     list_parser.add_argument("--save", metavar=_("NAME"), help=_("save these criteria as a list"))
-    add_command(members, "lists", list_saved_lists, _("the saved lists, and how many answer each"), has_json=True)
+    add_command(members, "lists", list_saved_lists, _("show the saved lists and their member counts"), has_json=True)
 
     import_parser = add_command(
-        members, "import", import_members, _("read a list: CSV, XLSX, ODS, XLS, vCard"), has_json=True
+        members, "import", import_members, _("import a list (CSV, XLSX, ODS, XLS or vCard)"), has_json=True
     )
     import_parser.add_argument("source", metavar="SOURCE")
-    import_parser.add_argument("--dry-run", action="store_true", help=_("only say what would change"))
+    import_parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
     import_parser.add_argument("--map", action="append", default=[], metavar="HEADER=field", dest="mapping")
     households_help = _("accept the proposed households, and split the lines that name two people")
     import_parser.add_argument("--households", action="store_true", help=households_help)
@@ -144,14 +148,14 @@ def add_commands(commands: Any) -> None:
     import_parser.add_argument("--no-dues", action="store_false", dest="dues", help=_("do not import the payments"))
     import_parser.add_argument("--dues", action="store_true", default=True, help=SUPPRESS)  # now the default
     import_parser.add_argument("--doubtful", action="store_true", help=_("create the possible duplicates too"))
-    import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the sheet to read"))
+    import_parser.add_argument("--sheet", metavar=_("NAME"), help=_("the worksheet to import"))
     anyway_help = _("import a file that looks like tickets or a bank statement")
     import_parser.add_argument("--anyway", action="store_true", help=anyway_help)
 
-    export_parser = add_command(members, "export", export_members, _("write the members: .csv, .xlsx, .ods or .vcf"))
+    export_parser = add_command(members, "export", export_members, _("export the members (.csv, .xlsx, .ods or .vcf)"))
     export_parser.add_argument("target", metavar="TARGET")
     export_parser.add_argument("--search", default="", metavar="TEXT")
-    export_parser.add_argument("--with-former", action="store_true", help=_("the former members too"))
+    export_parser.add_argument("--with-former", action="store_true", help=_("include former members"))
 
 
 def list_members(context: CommandContext, arguments: Any) -> None:
@@ -174,7 +178,7 @@ def list_members(context: CommandContext, arguments: Any) -> None:
     (_echo_members if context.app.member_kind.has_organisations else _echo_persons)(context.app, rows)
     echo(ngettext("{count} member", "{count} members", len(rows), shown=format_number(len(rows))))
     if not rows and (similar_names := find_similar_names(arguments.search, (row.name for row in filtered_rows))):
-        echo(_("No exact result; nearby names: {names}", names=", ".join(similar_names)))
+        echo(_("No exact match. Similar names: {names}", names=", ".join(similar_names)))
 
 
 def _echo_members(app: Application, rows: Sequence[MemberRow]) -> None:
@@ -276,13 +280,11 @@ def import_members(context: CommandContext, arguments: Any) -> None:
         if question.key not in answers.values:
             echo_error(_format_value_question(question))
     if not arguments.doubtful and any(line.needs_choice for line in (report.lines if report.doubtful else ())):
-        echo_error(
-            _("Possible duplicates are left out: decide of them in the window, or add --doubtful to create them.")
-        )
+        echo_error(_("Possible duplicates are skipped. Review them in the window, or add --doubtful to create them."))
     for note in _iter_import_notes(report, arguments, answers.paid_on or context.app.today):
         (echo_error if arguments.json else echo)(note)
     if arguments.dry_run and not arguments.json:
-        echo(_("Nothing was written: this was a trial."))
+        echo(_("This was a dry run. Nothing was saved."))
 
 
 def _format_value_question(question: ValueQuestion) -> str:
@@ -364,6 +366,6 @@ def export_members(context: CommandContext, arguments: Any) -> None:
     result = context.app.overview.export_members(
         target, search=arguments.search, progress=ConsoleProgress(), with_former=arguments.with_former
     )
-    echo(ngettext("{count} member written: {file}", "{count} members written: {file}", result.count, file=target))
+    echo(ngettext("{count} member exported: {file}", "{count} members exported: {file}", result.count, file=target))
     for note in result.notes:
         echo_error(note)

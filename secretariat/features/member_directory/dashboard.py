@@ -139,7 +139,7 @@ def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
                 "{count} members without a usable address or e-mail",
                 members.unreachable_count,
             ),
-            detail=_("No convocation can reach them"),
+            detail=_("These members cannot receive a convocation"),
             verb=_("Complete"),
             route=UnreachableMembersRoute(),
         )
@@ -148,9 +148,7 @@ def iter_member_todos(members: MemberFigures) -> Iterator[TodoItem]:
 def iter_duplicate_todos(duplicates: Sequence[DuplicatePairRow]) -> Iterator[TodoItem]:
     """Yield one to-do item for all the records that seem to be there twice."""
     if duplicates:
-        title = ngettext(
-            "{count} record seems to be there twice", "{count} records seem to be there twice", len(duplicates)
-        )
+        title = ngettext("{count} record may be a duplicate", "{count} records may be duplicates", len(duplicates))
         names = ", ".join(duplicate.name for duplicate in duplicates[:2]) + ("…" if len(duplicates) > 2 else "")
         yield TodoItem(
             key="twins",

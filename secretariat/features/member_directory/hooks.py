@@ -148,7 +148,7 @@ def _load_letters(app: Application, route: ComposerRoute, added: Mapping[int, st
 
 @PALETTE_COMMANDS.implement(FEATURE, order=10)
 def _list_palette_commands() -> list[PaletteCommand]:
-    member_steps = N_("Choose the member, then “⋯”")
+    member_steps = N_("Select the member, then click “⋯” on the record")
     return [
         PaletteCommand(
             title=N_("Membership cards"), keywords=N_("card badges print"), icon="card", route=PrintCardsRoute()
@@ -189,7 +189,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             instructions=member_steps,
         ),
         PaletteCommand(
-            title=N_("A contact changes firm"),
+            title=N_("A contact changes employer"),
             keywords=N_("change employer company post leaves"),
             needs_organisations=True,
             icon="building",
@@ -205,7 +205,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             instructions=member_steps,
         ),
         PaletteCommand(
-            title=N_("Change the state of a member"),
+            title=N_("Change a member’s status"),
             icon="usercheck",
             route=MembersRoute(),
             instructions=member_steps,
@@ -223,10 +223,10 @@ def _list_palette_commands() -> list[PaletteCommand]:
             keywords=N_("separating undo merge"),
             icon="link",
             route=MembersRoute(),
-            instructions=N_("Choose the member, then the line of the merge in its journal"),
+            instructions=N_("Open the member’s history, then click the merge"),
         ),
         PaletteCommand(
-            title=N_("Fields of the association"),
+            title=N_("Custom fields"),
             keywords=N_("own custom field add column"),
             icon="columns",
             route=CustomFieldsRoute(),
@@ -262,11 +262,11 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=UnreachableMembersRoute(),
         ),
         PaletteCommand(
-            title=N_("Correct the details of a member"),
+            title=N_("Edit a member’s contact details"),
             keywords=N_("change address telephone e-mail name moved"),
             icon="edit",
             route=MembersRoute(),
-            instructions=N_("Choose the member, then press F2"),
+            instructions=N_("Select the member, then press F2"),
         ),
         PaletteCommand(
             title=N_("Archive or delete a member"),

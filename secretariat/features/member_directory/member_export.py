@@ -108,7 +108,7 @@ def export_members(
     """
     if target.suffix.lower() not in (*EXTENSIONS, VCARD_EXTENSION):
         raise UnknownExtensionError(
-            N_("“{file}”: end the name with .csv, .xlsx, .ods or .vcf to say what kind of file you want."),
+            N_("The format of “{file}” is unknown. End the file name with .csv, .xlsx, .ods or .vcf."),
             file=target.name,
         )
     ids = only
@@ -165,12 +165,13 @@ def _iter_truncation_warnings(
         for field, value in zip(headers, row, strict=True):
             if max_length is not None and isinstance(value, str) and len(value) > max_length:
                 yield _(
-                    "{name}: “{field}” is too long for a cell of .xlsx and was cut; .csv and .ods keep it whole.",
+                    "The field “{field}” of {name} is too long for Excel and was cut. Export to .csv or .ods to get "
+                    "all of it.",
                     name=name,
                     field=field,
                 )
         if len(member.contacts) > MAX_CONTACTS:
-            yield _("{name}: only the first {count} contacts were written.", name=name, count=MAX_CONTACTS)
+            yield _("Only the first {count} contacts of {name} were exported.", name=name, count=MAX_CONTACTS)
 
 
 def _select_columns(members: Sequence[ExistingMember]) -> tuple[list[str], list[str]]:

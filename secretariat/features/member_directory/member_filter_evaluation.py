@@ -156,7 +156,7 @@ def build_filter_fields(
         MemberFilterField("channel", _("Written to by"), FilterFieldType.WORD, get("channel")),
         MemberFilterField("missing", _("To complete"), FilterFieldType.WORD, find_missing_member_fields),
         MemberFilterField("representative", _("Representative"), FilterFieldType.TEXT, get("representative")),
-        MemberFilterField(SEARCH, _("The whole record"), FilterFieldType.WORDS, get("search_key")),
+        MemberFilterField(SEARCH, _("Any field"), FilterFieldType.WORDS, get("search_key")),
     ]
     getters: dict[str, Any] = {name: get(name) for name in MemberRow.__dataclass_fields__ if name in BY_KEY}
     getters |= {name: partial(_get_other_value, index) for index, name in enumerate(OTHER_FIELDS)}
@@ -210,11 +210,11 @@ def to_criterion_value(value: Any) -> str:
 def parse_criterion(filter_field: MemberFilterField, test: CriterionOperator, text: str, today: date) -> Criterion:
     """Build a criterion from user input. Raises ``UserError`` for an invalid operator or value."""
     if test not in filter_field.field_type.value:
-        raise UserError(N_("“{field}” cannot be compared so."), field=filter_field.title)
+        raise UserError(N_("This condition does not apply to “{field}”. Choose another one."), field=filter_field.title)
     if test in (CriterionOperator.EMPTY, CriterionOperator.FILLED):
         return Criterion(filter_field.key, test)
     if not collapse_spaces(text):
-        raise UserError(N_("Say what “{field}” is compared with, or remove that line."), field=filter_field.title)
+        raise UserError(N_("Enter a value for “{field}”, or remove this line."), field=filter_field.title)
     kind = next(
         (
             kind

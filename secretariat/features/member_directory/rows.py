@@ -200,7 +200,7 @@ class MemberOverview:
 class MemberTimelineTopic(TextChoices):
     """Classify the lines of a member's journal."""
 
-    EXCHANGES = "exchanges", N_("Exchanges")
+    EXCHANGES = "exchanges", N_("Correspondence")
     MONEY = "money", N_("Money")
     GATHERINGS = "gatherings", N_("Gatherings")
     FILES = "files", N_("Files")

@@ -49,5 +49,7 @@ def find_member_id(app: Application, number: str) -> int:
     """Return the party id of the member with this number, or raise a not-found error."""
     party_id = next((row.id for row in app.overview.rows() if row.number == number), None)
     if party_id is None:
-        raise NotFoundError(N_("No member has the number “{number}”: look at “members list”."), number=number)
+        raise NotFoundError(
+            N_("No member has the number “{number}”. Run “members list” to see the numbers."), number=number
+        )
     return party_id

@@ -94,9 +94,9 @@ def check_decision(check: FieldValidator, state: State, decided_by: str, reason:
     """Require the deciding committee and the reason when a member is struck off or excluded."""
     if state in DECIDED:
         if not decided_by:
-            check.add_error("decided_by", N_("Name the body that decided: the statutes give it this power."))
+            check.add_error("decided_by", N_("Enter who made the decision, for example the board."))
         if not reason:
-            check.add_error("reason", N_("Give the reason of the decision."))
+            check.add_error("reason", N_("Enter the reason for the decision."))
 
 
 def validate_contact(check: FieldValidator, prefix: str, contact: NewContact, territory: Territory) -> NewContact:
@@ -105,7 +105,7 @@ def validate_contact(check: FieldValidator, prefix: str, contact: NewContact, te
     inner = FieldValidator(contact)
     inner.collapse_all_spaces()
     if contact.person_id is None:
-        inner.require("last_name", N_("A person needs a family name."))
+        inner.require("last_name", N_("Enter the family name."))
     inner.parse("email", check_email)
     for phone in ("phone", "mobile"):
         inner.parse(phone, lambda text: check_phone(text, territory.value))
@@ -166,12 +166,12 @@ class AddMember(NewMemberData):
         check_party(check, self.territory)
         check.parse_choice("state", State)
         if self.kind is PartyKind.PERSON:
-            check.require("last_name", N_("A person needs a family name."))
+            check.require("last_name", N_("Enter the family name."))
         else:
-            check.require("name", N_("An organisation needs a name."))
+            check.require("name", N_("Enter the organisation’s name."))
         check.check_range("headcount", 0, _LARGEST_HEADCOUNT)
         if self.left_on and self.joined_on and self.left_on < self.joined_on:
-            check.add_error("left_on", N_("A member leaves after having joined."))
+            check.add_error("left_on", N_("The leaving date must be after the joining date."))
         checked = tuple(
             validate_contact(check, f"contacts.{index}.", contact, self.territory)
             for index, contact in enumerate(self.contacts)
@@ -212,9 +212,9 @@ class EditMember:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check_party(check, self.territory)
-        check.require("number", N_("A member needs a number."))
+        check.require("number", N_("Enter the member number."))
         if self.parent_id == self.party_id:
-            check.add_error("parent_id", N_("A member cannot be its own group."))
+            check.add_error("parent_id", N_("Choose another member as the parent group."))
         if not isinstance(self.addresses, Unchanged):
             addresses = tuple(
                 validate_address(check, f"addresses.{index}.", address, self.territory)
@@ -270,7 +270,7 @@ class EditContact:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_all_spaces()
-        check.require("last_name", N_("A person needs a family name."))
+        check.require("last_name", N_("Enter the family name."))
         check.parse("email", check_email)
         for phone in ("phone", "mobile"):
             check.parse(phone, lambda text: check_phone(text, self.territory.value))
@@ -290,7 +290,7 @@ class NewGuardian:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_all_spaces()
-        check.require("last_name", N_("A person needs a family name."))
+        check.require("last_name", N_("Enter the family name."))
         check.parse("email", check_email)
         check.parse("phone", lambda text: check_phone(text, self.territory.value))
         check.finish()
@@ -311,7 +311,7 @@ class AddConsent:
         check.collapse_spaces("purpose")
         check.require("given_on")
         check.check_years()
-        check.require("purpose", N_("Say what the consent is for."))
+        check.require("purpose", N_("Enter the purpose of the consent."))
         check.finish()
 
 
@@ -440,7 +440,7 @@ class Readmit:
         check = FieldValidator(self)
         check.collapse_spaces("admitted_by")
         if self.state in ENDED:
-            check.add_error("state", N_("A new membership cannot begin by ending."))
+            check.add_error("state", N_("This status is for former members. Choose another one."))
         check.finish()
 
 
@@ -460,8 +460,8 @@ class AdmitMembers:
         check.collapse_spaces("admitted_by")
         if not self.party_ids:
             check.add_error("party_ids", N_("Select the members to change first."))
-        check.require("admitted_on", N_("Type the day on which they were admitted."))
-        check.require("admitted_by", N_("Say who admitted them: the board, the assembly…"))
+        check.require("admitted_on", N_("Enter the admission date."))
+        check.require("admitted_by", N_("Enter who approved the admission, for example the board."))
         check.finish()
 
 
@@ -493,11 +493,11 @@ class BulkChange:
         if not self.party_ids:
             check.add_error("party_ids", N_("Select the members to change first."))
         if not isinstance(self.state, Unchanged):
-            check.require("since", N_("Type the date from which the new state holds."))
+            check.require("since", N_("Enter the start date of the new status."))
             check_decision(check, self.state, self.decided_by, self.reason)
         changes = (self.category_id, self.college_id, self.channel, self.departement, self.state)
         if all(value is UNCHANGED for value in changes) and not (
             self.add_domains or self.remove_domains or self.custom_field
         ):
-            check.add_error("category_id", N_("Choose at least one thing to change."))
+            check.add_error("category_id", N_("Choose at least one field to change."))
         check.finish()

@@ -25,8 +25,8 @@ def build_members_notices(unit: WriteUnit) -> Iterator[str]:
         else 0
     ):
         yield ngettext(
-            "{count} person whom nobody else knew is deleted too.",
-            "{count} people whom nobody else knew are deleted too.",
+            "{count} person linked only to this record is also deleted.",
+            "{count} people linked only to this record are also deleted.",
             count,
         )
     for change in unit.find_deleted_rows(Guardianship):

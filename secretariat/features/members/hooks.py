@@ -115,7 +115,7 @@ SETTINGS_SECTIONS.add(
     FEATURE,
     SectionSpec(
         key="own_fields",
-        label=N_("Fields of the association"),
+        label=N_("Custom fields"),
         icon="columns",
         load=_load_own_fields_section,
         routes=(CustomFieldsRoute,),

@@ -145,7 +145,7 @@ def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None
         canvas = pdf.new_canvas()
         canvas.draw_rect(x, y, label_sheet.width, label_sheet.height, radius=3.18, stroke=MARK, weight=0.4)
         _CardPainter(pdf, issuer, label_sheet).draw_card(canvas, card, x, y)
-        hint = _("Cut it out, or show it on your telephone at the door.")
+        hint = _("Cut out this card, or show it on your phone at the entrance.")
         canvas.tag(PARAGRAPH)
         left = (PAGE_WIDTH - measure_text(hint, Face.REGULAR, 9.0) / MM) / 2
         canvas.draw_text(left, y + label_sheet.height + 9.0, hint, size=9.0, fill=INK_SOFT)

@@ -100,7 +100,7 @@ PERSONAL_DATA_SPECS = (
     ),
     PersonalDataSpec(
         MembershipState,
-        N_("Course of the membership"),
+        N_("Membership history"),
         (
             kept_column(MembershipState.since, N_("Since")),
             kept_column(MembershipState.state, N_("State")),
@@ -157,7 +157,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Consent.purpose, N_("Purpose")),
             kept_column(Consent.given_on, N_("Given on")),
             kept_column(Consent.withdrawn_on, N_("Withdrawn on")),
-            erased_column(Consent.wording, N_("In these words")),
+            erased_column(Consent.wording, N_("Text shown to the person")),
         ),
         whose=(Consent.party_id,),
         delete_on_erasure=True,

@@ -88,7 +88,7 @@ def iter_party_entries(session: Session, _now: datetime, today: date) -> Iterato
         )
         number_text = _("No. {number}", number=number) if number else ""
         members[party_id] = number_text, search_rank
-        status = _("Record put away") if row.is_archived else "" if state is State.ACTIVE else _(state.label)
+        status = _("Archived record") if row.is_archived else "" if state is State.ACTIVE else _(state.label)
         detail = join_details(number_text, row.city, status)
         rows = (row, *absorbed.get(party_id, ()))
         codes = (

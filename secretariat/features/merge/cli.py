@@ -16,14 +16,14 @@ if TYPE_CHECKING:
 
 def add_commands(commands: Any) -> None:
     """Register the ``merge`` command."""
-    help_text = _("make one record of two; without numbers, list those that look alike")
+    help_text = _("merge two records, or list duplicates if no numbers are given")
     parser = add_command(commands, "merge", run_merge_command, help_text, has_json=True)
-    help_text = _("the member to keep, then the one to absorb")
+    help_text = _("the number of the record to keep, then that of the duplicate")
     parser.add_argument("numbers", nargs="*", metavar=_("NUMBER"), help=help_text)
-    parser.add_argument("--dry-run", action="store_true", help=_("only say what would change"))
+    parser.add_argument("--dry-run", action="store_true", help=_("show the changes without saving them"))
     for option, option_help in (
-        ("--keep", _("keep this field as it is")),
-        ("--take", _("take this field from the other")),
+        ("--keep", _("keep the current value of this field")),
+        ("--take", _("use the duplicate’s value for this field")),
     ):
         parser.add_argument(option, action="append", default=[], metavar=_("FIELD"), help=option_help)
     parser.add_argument(
@@ -31,14 +31,12 @@ def add_commands(commands: Any) -> None:
         action="append",
         default=[],
         metavar=_("REFERENCE"),
-        help=_("the call that stays, where a year was called twice"),
+        help=_("the dues request to keep, if there are two for one year"),
     )
     exclusive_group = parser.add_mutually_exclusive_group()
-    exclusive_group.add_argument("--distinct", action="store_true", help=_("they are two: never propose them again"))
-    exclusive_group.add_argument(
-        "--separate", action="store_true", help=_("bring back the record that had this number")
-    )
-    exclusive_group.add_argument("--done", action="store_true", help=_("list the merges that were made"))
+    exclusive_group.add_argument("--distinct", action="store_true", help=_("mark the records as not duplicates"))
+    exclusive_group.add_argument("--separate", action="store_true", help=_("unmerge the record that had this number"))
+    exclusive_group.add_argument("--done", action="store_true", help=_("list past merges"))
 
 
 def run_merge_command(context: CommandContext, arguments: Any) -> None:
@@ -50,7 +48,7 @@ def run_merge_command(context: CommandContext, arguments: Any) -> None:
     elif not arguments.numbers and not arguments.distinct:
         _list_duplicates(context, arguments)
     elif len(arguments.numbers) != 2:
-        raise UserError(N_("Give two member numbers: the one to keep, then the one to absorb."))
+        raise UserError(N_("Give the number of the record to keep, then that of the duplicate."))
     elif arguments.distinct:
         ids = [context.app.merge.find_id_by_member_number(number) for number in arguments.numbers]
         if not arguments.dry_run:
@@ -68,7 +66,7 @@ def _list_duplicates(context: CommandContext, arguments: Any) -> None:
     if duplicates:
         lines = ((pair.number, pair.name, pair.other_number, pair.other) for pair in duplicates)
         echo_table((_("No."), _("Name")) * 2, lines)
-    echo(ngettext("{count} pair of records looks alike", "{count} pairs of records look alike", len(duplicates)))
+    echo(ngettext("{count} probable duplicate", "{count} probable duplicates", len(duplicates)))
 
 
 def _list_merges(context: CommandContext, arguments: Any) -> None:
@@ -92,12 +90,14 @@ def _merge_members(context: CommandContext, arguments: Any) -> None:
     for requested, choices in (((*arguments.keep, *arguments.take), sources), (arguments.call, calls)):
         if unknown := [key for key in requested if key not in choices]:
             raise UserError(
-                N_("“{text}” is not to be chosen here. There is: {choices}."),
+                N_("“{text}” is not a valid value. Choose from: {choices}."),
                 text=unknown[0],
                 choices=format_list([*choices]) or NOTHING,
             )
     if conflicting := [key for key in arguments.keep if key in arguments.take]:
-        raise UserError(N_("“{text}” is both kept and taken: choose one."), text=conflicting[0])
+        raise UserError(
+            N_("“{text}” cannot be both kept and replaced. Remove one of the two options."), text=conflicting[0]
+        )
     sources |= dict.fromkeys(arguments.keep, kept_id) | dict.fromkeys(arguments.take, absorbed_id)
     kept_call_ids = frozenset(calls[reference] for reference in arguments.call)
     call_pairs = [duplicate.pick_due_to_keep(kept_call_ids) for duplicate in comparison.duplicate_dues]
@@ -112,7 +112,7 @@ def _merge_members(context: CommandContext, arguments: Any) -> None:
     if not arguments.json:
         _echo_comparison(comparison, [get_chosen_value(point) for point in comparison.differences])
         for staying, other in call_pairs:
-            echo(_("{staying} stays, {other} is cancelled.", staying=staying.reference, other=other.reference))
+            echo(_("{staying} is kept and {other} is cancelled.", staying=staying.reference, other=other.reference))
         _echo_consequences(comparison.effects)
     if comparison.doubt:
         echo_error(comparison.doubt)
@@ -143,7 +143,7 @@ def _unmerge(context: CommandContext, arguments: Any) -> None:
     merge_service, numbers = context.app.merge, [number.lstrip("0") for number in arguments.numbers]
     merge_row = next((row for row in merge_service.merges() if [row.number.lstrip("0")] == numbers), None)
     if merge_row is None:
-        raise NotFoundError(N_("Give the number of one absorbed record: “merge --done” lists them."))
+        raise NotFoundError(N_("Give the number of a merged record. Run “merge --done” to list them."))
     preview = merge_service.preview_unmerge(merge_row.id)
     _fail_on_obstacle(preview.obstacle)
     if not arguments.dry_run:
@@ -191,5 +191,5 @@ def _echo_result(context: CommandContext, arguments: Any, payload: dict[str, Any
         echo_json(payload | {"dry_run": arguments.dry_run})
     else:
         echo(
-            _("Nothing was written: this was a trial.") if arguments.dry_run else context.app.history(limit=1)[0].label
+            _("This was a dry run. Nothing was saved.") if arguments.dry_run else context.app.history(limit=1)[0].label
         )

@@ -186,7 +186,7 @@ def _build_club_affiliation(mandate: Mandate, body: Committee, *, is_member: boo
     return ContactAffiliation(
         id=mandate.id,
         title=_("{body}, since {year}", body=body.name, year=mandate.starts_on.year),
-        detail=joining if is_member else _("Ends that day: the new organisation is not a member"),
+        detail=joining if is_member else _("Ends on that date, because the new employer is not a member"),
         follows=is_member and not body.is_by_admission,
         is_open=is_member,
     )
@@ -199,9 +199,9 @@ def _build_seat_affiliation(
     if (end := mandate.ended_on or mandate.planned_end_on) is not None:
         title = _("{mandate}, until {year}", mandate=title, year=end.year)
     if board is None:
-        detail = _("The board decides: a task reminds you of it")
+        detail = _("The board must decide. A task will remind you")
     else:
-        detail = _("The board decides: added to its agenda of {date}", date=format_day_month(board.held_on))
+        detail = _("The board will decide. This is added to its agenda of {date}", date=format_day_month(board.held_on))
     return ContactAffiliation(
         id=mandate.id,
         title=_("{mandate}, in the name of {name}", mandate=title, name=firm),
@@ -219,12 +219,13 @@ def load_death_impact(session: Session, contact_id: int, on: date, today: date) 
         load_departure_impact(session, contact_id, on, today),
         session.get_one(Contact, contact_id).person_id,
     )
-    current_mandates, ends = load_current_mandates(session, on, Mandate.person_id == person_id), _("Ends that day")
+    current_mandates, ends = load_current_mandates(session, on, Mandate.person_id == person_id), _("Ends on that date")
     if (board := find_next_board_meeting(session, today)) is None:
-        vacant = _("Ends that day; a task reminds you of the vacant seat")
+        vacant = _("Ends on that date. A task will remind you of the vacant seat")
     else:
         vacant = _(
-            "Ends that day; the vacant seat goes on the board's agenda of {date}", date=format_day_month(board.held_on)
+            "Ends on that date. The vacant seat is added to the board’s agenda of {date}",
+            date=format_day_month(board.held_on),
         )
     return replace(
         impact,
@@ -248,7 +249,7 @@ def load_death_impact(session: Session, contact_id: int, on: date, today: date) 
                 if contact.id != contact_id
             ),
             *(
-                [_build_fixed_affiliation(membership.id, _("Member in person"), ends)]
+                [_build_fixed_affiliation(membership.id, _("Individual member"), ends)]
                 if (membership := find_personal_membership(session, person_id))
                 else []
             ),
@@ -270,10 +271,10 @@ def find_personal_membership(session: Session, person_id: int) -> Membership | N
 
 def _iter_cancelled_registrations(session: Session, person_id: int, today: date) -> Iterator[ContactAffiliation]:
     for row, title, paid in iter_upcoming_registrations(session, today, Registration.person_id == person_id):
-        paid_detail = _("Withdrawn; the first page reminds you of the {amount} paid", amount=paid)
-        yield _build_fixed_affiliation(
-            row.id, title, paid_detail if paid else _("Withdrawn: neither reminder nor badge")
+        paid_detail = _(
+            "The registration is cancelled. The home page will remind you of the {amount} paid", amount=paid
         )
+        yield _build_fixed_affiliation(row.id, title, paid_detail if paid else _("The registration is cancelled"))
 
 
 def _build_fixed_affiliation(id_: int, title: str, detail: str) -> ContactAffiliation:
@@ -317,7 +318,7 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
             person_id=person.id, since=contact.until + timedelta(days=1)
         )
         if (planned := next_contacts.first()) is not None:
-            message = N_("{person} is to go to {name} on {date}: first remove this contact from that record.")
+            message = N_("{person} is already due to join {name} on {date}. First remove the contact from that record.")
             raise ContactChangeError(
                 message,
                 person=person.name,
@@ -327,7 +328,7 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date) -> None:
     if contact.since is not None and since < contact.since:
         raise _build_field_error(
             "since",
-            N_("{person} is known there since {date} only: choose a later day."),
+            N_("{person} has only been a contact there since {date}. Choose a later date."),
             person=person.name,
             date=format_short_date(contact.since),
         )
@@ -399,7 +400,7 @@ def replace_representative(
         set_roles(unit, unit.get(Contact, successor.id), [ContactRoleKind.REPRESENTATIVE, *roles], since)
     elif successor_id is not None:
         raise ContactChangeError(
-            N_("This person is no contact of {name} any more: choose another."), name=impact.former_firm.name
+            N_("This person is no longer a contact at {name}. Choose another one."), name=impact.former_firm.name
         )
     else:
         add_departure_task(
@@ -458,10 +459,10 @@ def record_death(unit: WriteUnit, command: RecordDeath, today: date) -> None:
             N_("{person} left on {date} already."), person=impact.name, date=format_short_date(contact.until)
         )
     if day > today:
-        message = N_("{date} is still to come: check the day of the death.")
+        message = N_("{date} is in the future. Check the date of death.")
         raise ValidationError({"died_on": UserError(message, date=format_short_date(day))})
     if contact.since is not None and day < contact.since <= today:
-        message = N_("{person} is known there since {date} only: choose a later day.")
+        message = N_("{person} has only been a contact there since {date}. Choose a later date.")
         raise ValidationError(
             {"died_on": UserError(message, person=impact.name, date=format_short_date(contact.since))}
         )

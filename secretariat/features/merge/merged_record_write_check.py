@@ -36,7 +36,7 @@ def check_no_write_to_absorbed(unit: WriteUnit) -> None:
 
         if any(id_ == absorbed_id and table not in SEALED_TABLES for table, id_ in references):
             raise UserError(
-                N_("The record “{name}” was merged with “{kept}” meanwhile: do this on that one."),
+                N_("“{name}” has just been merged into “{kept}”. Try again on that record."),
                 name=unit.get(Party, absorbed_id).name,
                 kept=unit.get(Party, kept_id).name,
             )

@@ -88,7 +88,7 @@ def load_mergeable_pair(session: Session, one_id: int, other_id: int, on: date) 
     """
     first, second = members.load_member_detail(session, one_id, on), members.load_member_detail(session, other_id, on)
     if first.id == second.id:
-        raise CannotMergeError(N_("This is one and the same record: choose another one."))
+        raise CannotMergeError(N_("You chose the same record twice. Choose another one."))
     for record in (first, second):
         if (kept_id := members.resolve_merged_party_id(session, record.id)) != record.id:
             kept = session.scalar(select(Party.name).where(Party.id == kept_id))
@@ -96,7 +96,7 @@ def load_mergeable_pair(session: Session, one_id: int, other_id: int, on: date) 
     if first.kind is not second.kind:
         raise PartyKindMismatchError(N_("A person and an organisation cannot be merged."))
     if name := find_anonymised_name(session, (one_id, other_id)):
-        raise CannotMergeError(N_("“{name}” was made anonymous: this record is merged with no other."), name=name)
+        raise CannotMergeError(N_("“{name}” is anonymised and cannot be merged."), name=name)
     return first, second
 
 
@@ -287,7 +287,7 @@ def _build_field_value(key: str, detail: MemberDetail, duplicate: MemberDetail) 
         return ComparedValue(text="" if value == duplicate.id else detail.parent)
     text = detail.name if key == NAME else format_field_value(key, value)
     if text and value == getattr(PartyFacts(), key):
-        return ComparedValue(text=text, note=_("what a new record has"), is_weak=True)
+        return ComparedValue(text=text, note=_("default value"), is_weak=True)
     for contact in (
         (*detail.contacts, *duplicate.contacts) if text and key in list_fields_tagged(CONTACT_DETAIL) else ()
     ):
@@ -333,7 +333,9 @@ def build_merge_preview(
         signs=tuple(
             field.title for field in same if field.key in (*identifying_keys, *list_fields_tagged(CONTACT_DETAIL))
         ),
-        doubt=_("They differ by this: {fields}. Are they really one?", fields=format_list(conflicts))
+        doubt=_(
+            "These records differ in: {fields}. Check that they are really duplicates.", fields=format_list(conflicts)
+        )
         if conflicts
         else "",
         obstacle=str(
@@ -361,7 +363,7 @@ def find_merge_obstacle(session: Session, party_ids: Sequence[int]) -> MergeBloc
     if (meeting := find_meeting_in_progress(session, party_ids)) is None:
         return None
     return MergeBlockedByMeetingError(
-        N_("“{title}” is under way: wait until its sitting is closed."), title=meeting.title
+        N_("“{title}” is in progress. Wait until the meeting is closed."), title=meeting.title
     )
 
 
@@ -524,10 +526,12 @@ def _describe_registrations(
     )
     if duplicate_count := len(rows) - len(unique):
         detail = ngettext(
-            "{count} was there twice: it counts once", "{count} were there twice: they count once", duplicate_count
+            "{count} duplicate registration will count once",
+            "{count} duplicate registrations will count once",
+            duplicate_count,
         )
     else:
-        detail = _("none is there twice")
+        detail = _("no duplicate registrations")
     if attended or coming:
         yield MergeEffect(
             icon="calendar",
@@ -555,7 +559,7 @@ def _describe_other_rows(session: Session, absorbed_id: int) -> Iterator[MergeEf
         *(counter.kind for counter in contributed),
     )
     if title := _format_counts(count(Mandate), count(Proxy, coming), *map(count, kinds), more=contributed):
-        yield MergeEffect(icon="folder", title=title, detail=_("from the absorbed record"))
+        yield MergeEffect(icon="folder", title=title, detail=_("from the other record"))
 
 
 def _describe_held_meetings(session: Session, absorbed_id: int) -> Iterator[MergeEffect]:
@@ -564,11 +568,11 @@ def _describe_held_meetings(session: Session, absorbed_id: int) -> Iterator[Merg
     query = select(Meeting).where(Meeting.id.in_(rolls) | Meeting.id.in_(attended)).order_by(Meeting.held_on.desc())
     if held := [meeting.title for meeting in session.scalars(query) if is_meeting_final(session, meeting)]:
         title = ngettext(
-            "{count} meeting that was held stays as it is",
-            "{count} meetings that were held stay as they are",
+            "{count} past meeting is not changed",
+            "{count} past meetings are not changed",
             len(held),
         )
-        yield MergeEffect(icon="lock", title=title, detail=_("minutes quote the name of their day"), rows=tuple(held))
+        yield MergeEffect(icon="lock", title=title, detail=_("minutes keep the former name"), rows=tuple(held))
 
 
 def _describe_lost_membership_facts(kept: MemberDetail, absorbed: MemberDetail) -> Iterator[MergeEffect]:
@@ -589,7 +593,7 @@ def _describe_lost_membership_facts(kept: MemberDetail, absorbed: MemberDetail) 
     if staying.state is not dropped.state:
         yield MergeEffect(
             icon="alert",
-            title=_("The state will be “{state}”", state=_(staying.state.label)),
+            title=_("The status will be “{state}”", state=_(staying.state.label)),
             detail=_("“{state}” (no. {number}) is not kept", state=_(dropped.state.label), number=dropped.number),
         )
     is_carried_over = staying.state is dropped.state and staying.left_on is None
@@ -601,9 +605,9 @@ def _describe_lost_membership_facts(kept: MemberDetail, absorbed: MemberDetail) 
 def _describe_former_identifiers(kept: MemberDetail, absorbed: MemberDetail) -> Iterator[MergeEffect]:
     number = absorbed.membership.number if absorbed.membership else ""
     if number and name_key(kept.name) != name_key(absorbed.name):
-        title, detail = _("The former name and no. {number}", number=number), _("still lead to this record")
+        title, detail = _("The former name and no. {number}", number=number), _("still find this record")
     elif number:
-        title, detail = _("No. {number}", number=number), _("still leads to this record")
+        title, detail = _("No. {number}", number=number), _("still finds this record")
     else:
         return
     yield MergeEffect(icon="search", title=title, detail=detail)
@@ -697,7 +701,7 @@ def build_unmerge_preview(session: Session, merge_id: int) -> UnmergePreview:
         merge=merge,
         obstacle=str(merged.obstacle or ""),
         returns=(
-            MergeEffect(icon="card", title=_("Its fields and its number, as they were")),
+            MergeEffect(icon="card", title=_("Its fields and number from before the merge")),
             *_describe_counts(counters, {kind: len(ids) for kind, ids in restored_ids.items()}),
         ),
         stays=(*_describe_counts(counters, later_counts), *_describe_irreversible_dues(session, merged)),
@@ -715,17 +719,17 @@ def _describe_counts(
 def _describe_irreversible_dues(session: Session, merged: RevertibleMerge) -> Iterator[MergeEffect]:
     if references := [session.get_one(Due, id_).reference for id_ in merged.still_cancelled]:
         title = ngettext(
-            "The call {references} stays cancelled",
-            "The calls {references} stay cancelled",
+            "The dues request {references} stays cancelled",
+            "The dues requests {references} stay cancelled",
             len(references),
             references=format_list(references),
         )
-        yield MergeEffect(icon="alert", title=title, detail=_("the money has moved since, or its day is locked"))
+        yield MergeEffect(icon="alert", title=title, detail=_("payments have changed since, or the period is locked"))
     for number in (session.get_one(Invoice, id_).number for id_ in merged.credit_notes):
         yield MergeEffect(
             icon="alert",
-            title=_("The credit note {number} is not erased", number=number),
-            detail=_("issue the invoice anew"),
+            title=_("The credit note {number} is kept", number=number),
+            detail=_("issue the invoice again"),
         )
 
 
@@ -768,19 +772,21 @@ def _is_in_final_meeting(session: Session, row_change: RowChange) -> bool:
 
 def _find_unmerge_obstacle(session: Session, merges: Sequence[RowChange]) -> CannotUnmergeError | None:
     if not merges:
-        return CannotUnmergeError(N_("The history no longer tells what was merged: these records stay one."))
+        return CannotUnmergeError(
+            N_("These records cannot be separated, because the history no longer holds the details of the merge.")
+        )
     for row_change in merges:
         if not is_change_current(session, row_change):
             name = session.get_one(Party, row_change.after["kept_id"]).name
-            message = N_("“{name}” was itself merged with another record since: first separate those.")
+            message = N_("“{name}” was later merged with another record. Undo that merge first.")
             return CannotUnmergeError(message, name=name)
     kept_ids = [change.after["kept_id"] for change in merges]
     if anonymised_name := find_anonymised_name(session, kept_ids):
-        return CannotUnmergeError(N_("“{name}” was made anonymous: these records stay one."), name=anonymised_name)
+        return CannotUnmergeError(N_("“{name}” is anonymised. The merge cannot be undone."), name=anonymised_name)
     # Undo later merges first: they overwrote these values, and undoing them afterwards would bring those back.
     is_later = PartyMerge.kept_id.in_(kept_ids) & (PartyMerge.id > max(change.first_id for change in merges))
     if later := session.scalars(select(PartyMerge).where(is_later).order_by(PartyMerge.id.desc())).first():
         row = load_merge(session, later.within_id or later.id)
-        message = N_("“{name}” was merged with “{kept}” since: first separate those.")
+        message = N_("“{name}” was later merged with “{kept}”. Undo that merge first.")
         return CannotUnmergeError(message, name=row.name, kept=row.kept)
     return find_merge_obstacle(session, kept_ids)

@@ -118,8 +118,8 @@ class UnmergePreview:
         # the two records often have the same name
         number = self.merge.number and _("No. {number}", number=self.merge.number)
         both = (
-            (_("Goes back to {name}", name=" · ".join(filter(None, (self.merge.name, number)))), self.returns),
-            (_("Done since: stays with {name}", name=self.merge.kept), self.stays),
+            (_("Returned to {name}", name=" · ".join(filter(None, (self.merge.name, number)))), self.returns),
+            (_("Added since the merge, and kept by {name}", name=self.merge.kept), self.stays),
         )
         return tuple(part for part in both if part[1])
 

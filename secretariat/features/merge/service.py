@@ -98,7 +98,7 @@ class MergeService(BaseService):
                 apply_merge(unit, unit.add(contact_merge), [field.key for field in differences if not field.kept.text])
             sources = {field.key: command.sources.get(field.key, field.source) for field in differing}
             apply_merge(unit, merge, [key for key, source in sources.items() if source == absorbed.id])
-            unit.label(N_("{name}: two records joined"), name=unit.get(Party, kept.id).name)
+            unit.label(N_("Two records of {name} merged"), name=unit.get(Party, kept.id).name)
             if any(
                 change.table == Invoice.__tablename__ and change.operation == "insert" for change in unit.row_changes
             ):
@@ -116,8 +116,8 @@ class MergeService(BaseService):
         with self._store.write("") as unit:
             first, second = (unit.get(Party, party_id) for party_id in sorted((one_id, other_id)))
             if first is second:
-                raise CannotMergeError(N_("This is one and the same record: choose another one."))
-            unit.label(N_("“{name}” and “{other}” remain two records"), name=first.name, other=second.name)
+                raise CannotMergeError(N_("You chose the same record twice. Choose another one."))
+            unit.label(N_("“{name}” and “{other}” are not duplicates"), name=first.name, other=second.name)
             if unit.session.query(NonDuplicatePair).filter_by(one_id=first.id, other_id=second.id).first() is None:
                 unit.add(NonDuplicatePair(one_id=first.id, other_id=second.id))
 

@@ -179,7 +179,7 @@ class _DossierBuilder:
                 lines |= {(where, excerpt): None} if excerpt else {}
         return DossierSection(
             key="mentions",
-            title=_("Named elsewhere"),
+            title=_("Other texts that mention this name"),
             titles=(_("Where"), _("Text")),
             rows=tuple(lines),
             data=tuple({"where": where, "text": excerpt} for where, excerpt in lines),

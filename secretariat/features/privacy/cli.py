@@ -31,52 +31,58 @@ if TYPE_CHECKING:
 
 _PERSON_JSON_KEYS = "id name email number organisation tie since until"
 _REQUEST_JSON_KEYS = "id name email kind received_on due_on identity extended=is_extended answered_on answer"
-_NOT_WIPED = N_("The free room of the database could not be cleaned: close the other windows, then “privacy wipe”.")
+_NOT_WIPED = N_("The traces of the erased data could not be removed. Close the other windows, then run “privacy wipe”.")
 
 
 def add_commands(commands: Any) -> None:
     """Register the ``privacy`` subcommands."""
-    privacy, person_metavar = add_command_group(commands, "privacy", _("personal data")), _("PERSON")
+    privacy, person_metavar = add_command_group(commands, "privacy", _("manage personal data")), _("PERSON")
     person_help = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
 
     def add(name: str, run: Any, help_text: str) -> Any:
         return add_command(privacy, name, run, help_text, has_json=True)
 
-    add("people", list_people, _("every person whom the file knows, and until when")).add_argument("words", nargs="*")
-    add("show", show_personal_data, _("everything that is held on a person")).add_argument(
+    add("people", list_people, _("list all people and the end of their retention period")).add_argument(
+        "words", nargs="*"
+    )
+    add("show", show_personal_data, _("show all data held on a person")).add_argument(
         "person", metavar=person_metavar, help=person_help
     )
-    export_parser = add("export", export_personal_data, _("write it as a PDF, or as data"))
+    export_parser = add("export", export_personal_data, _("export as a PDF or a data file"))
     export_parser.add_argument("person", metavar=person_metavar, help=person_help)
     export_parser.add_argument("target", metavar="TARGET.pdf|.json")
-    due_parser = add("due", list_expired_people, _("those whose time of keeping is over"))
-    due_parser.add_argument("--year", type=parse_year_argument, help=_("or will be by the end of this year"))
+    due_parser = add("due", list_expired_people, _("list the people whose retention period has ended"))
+    due_parser.add_argument("--year", type=parse_year_argument, help=_("include periods that end this year"))
     keep_parser = add("keep", extend_retention, _("keep people for one more year"))
     keep_parser.add_argument("people", nargs="+", metavar=person_metavar, help=person_help)
     keep_parser.add_argument("--reason", default="")
-    anonymise_parser = add("anonymise", anonymise_people, _("tell what would be erased; with --yes, erase it for good"))
+    anonymise_parser = add(
+        "anonymise", anonymise_people, _("show what would be erased, or erase it permanently with --yes")
+    )
     anonymise_parser.add_argument("people", nargs="*", metavar=person_metavar, help=person_help)
-    anonymise_parser.add_argument("--due", action="store_true", help=_("those whose time of keeping is over"))
+    anonymise_parser.add_argument(
+        "--due", action="store_true", help=_("list the people whose retention period has ended")
+    )
     anonymise_parser.add_argument(
         "--documents", action="store_true", help=_("also remove the documents that name them")
     )
     firm_help = _("also erase their phones and e-mails from their organisation’s record")
     anonymise_parser.add_argument("--firm-details", action="store_true", help=firm_help)
     anonymise_parser.add_argument("--yes", action="store_true")
-    add("wipe", wipe_free_space, _("clean the free room of the database once more"))
-    years_parser = add("years", set_retention_years, _("for how many years people are kept"))
+    add("wipe", wipe_free_space, _("remove the traces of erased data"))
+    years_parser = add("years", set_retention_years, _("show or change the retention periods"))
     for relation in RetentionCategory:
         years_parser.add_argument(f"--{relation}", type=parse_positive_int, metavar="N", help=_(relation.label))
-    add("requests", list_requests, _("the register of requests"))
-    request_parser = add("request", record_request, _("enter a request in the register"))
+    add("requests", list_requests, _("list the requests received"))
+    request_parser = add("request", record_request, _("record a request"))
     request_parser.add_argument("person", metavar=person_metavar, help=person_help)
     request_parser.add_argument("kind", choices=[str(right) for right in DataSubjectRight])
-    request_parser.add_argument("--identity", default="", help=_("how the person was recognised"))
-    answered_parser = add("answered", mark_request_answered, _("say that a request was answered"))
+    request_parser.add_argument("--identity", default="", help=_("how the person’s identity was checked"))
+    answered_parser = add("answered", mark_request_answered, _("record the answer to a request"))
     answered_parser.add_argument("number", type=parse_positive_int, metavar="N")
     answered_parser.add_argument("--answer", default="")
     for parser in (request_parser, answered_parser):
-        parser.add_argument("--on", default="", metavar=_("DATE"), help=_("today, unless given"))
+        parser.add_argument("--on", default="", metavar=_("DATE"), help=_("default: today"))
 
 
 def list_people(context: CommandContext, arguments: Any) -> None:
@@ -133,7 +139,7 @@ def anonymise_people(context: CommandContext, arguments: Any) -> None:
     ids = [_require_person_id(app, identifier) for identifier in arguments.people]
     ids += [person.id for person in app.privacy.expired_people()] if arguments.due else []
     if arguments.due and not ids:
-        _echo_result(arguments, {"people": [], "erased": []}, _("Nobody’s time of keeping is over."))
+        _echo_result(arguments, {"people": [], "erased": []}, _("No retention period has ended."))
         return
     plan = app.privacy.plan_erasure(ids, ConsoleProgress())
     if plan.obstacles:
@@ -141,7 +147,7 @@ def anonymise_people(context: CommandContext, arguments: Any) -> None:
         raise CommandFailedError
     parts = describe_erasure_plan(plan, app.backup_manager.backup_dates(), is_server=app.store.is_server)
     if plan.documents:
-        title = _("Documents that go too") if arguments.documents else _("Documents that stay, and bear the name")
+        title = _("Documents also deleted") if arguments.documents else _("Kept documents that mention this name")
         parts.append((title, list(plan.documents)))
     if plan.firm_details and arguments.firm_details:
         parts.append((_("Also erased from the organisation’s record"), list(plan.firm_details)))
@@ -175,7 +181,7 @@ def anonymise_people(context: CommandContext, arguments: Any) -> None:
     echo(format_list([person.name for person in plan.people]))
     for title, sentences in parts:
         echo("\n".join((f"\n{title}", *(f"  {sentence}" for sentence in sentences))))
-    echo("\n" + (format_list(result.names) if result else _("Nothing was changed: add --yes to erase for good.")))
+    echo("\n" + (format_list(result.names) if result else _("Nothing was changed. Add --yes to erase permanently.")))
     if result and not result.is_wiped:
         echo_error(_(_NOT_WIPED))
 
@@ -184,7 +190,7 @@ def wipe_free_space(context: CommandContext, arguments: Any) -> None:
     """Clear the database's free space, so that erased data cannot be recovered."""
     if not context.app.privacy.wipe():
         raise UserError(_NOT_WIPED)
-    _echo_result(arguments, {"wiped": True}, _("The file was cleaned"))
+    _echo_result(arguments, {"wiped": True}, _("The traces of the erased data were removed"))
 
 
 def set_retention_years(context: CommandContext, arguments: Any) -> None:
@@ -244,7 +250,7 @@ def mark_request_answered(context: CommandContext, arguments: Any) -> None:
     row = next((candidate for candidate in app.privacy.requests() if candidate.id == arguments.number), None)
     if row is None:
         raise NotFoundError(
-            N_("No request has the number {number}: look at “privacy requests”."), number=arguments.number
+            N_("No request has the number {number}. Run “privacy requests” to list them."), number=arguments.number
         )
     day = _parse_date_or_today(app, arguments.on)
     app.privacy.save_request(copy_fields(SaveDataRequest, row, answered_on=day, answer=arguments.answer or row.answer))
@@ -299,12 +305,12 @@ def _find_person(app: Application, identifier: str) -> DataSubjectRow | None:
         else []
     )
     if len(matches) > 1:
-        message = N_("Several people answer to “{text}”: name one by {ids}.")
+        message = N_("Several people match “{text}”. Give one of these ids: {ids}.")
         raise UserError(message, text=identifier, ids=", ".join(f"#{person.id}" for person in matches))
     return next(iter(matches), None)
 
 
 def _require_person_id(app: Application, identifier: str) -> int:
     if (person := _find_person(app, identifier)) is None:
-        raise NotFoundError(N_("Nobody in the file is called “{text}”: look at “privacy people”."), text=identifier)
+        raise NotFoundError(N_("Nobody is named “{text}”. Run “privacy people” to list the names."), text=identifier)
     return person.id

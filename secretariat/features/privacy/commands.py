@@ -32,8 +32,8 @@ class SaveDataRequest:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_all_spaces("answer")
-        check.require("name", N_("Say who asks."))
-        check.require("received_on", N_("Give the day on which the request came: the month runs from it."))
+        check.require("name", N_("Enter the requester’s name."))
+        check.require("received_on", N_("Enter the date on which the request was received."))
         check.parse("email", check_email)
         check.parse_choice("kind", DataSubjectRight)
         check.check_years()

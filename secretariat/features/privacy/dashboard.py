@@ -46,8 +46,12 @@ def iter_privacy_todos(reminders: PrivacyReminders, today: date) -> Iterator[Tod
             urgency=Urgency.WEEK,
             icon="lock",
             tone="info",
-            title=_("Go through the personal data, as every year"),
-            detail=ngettext("{count} person was kept long enough", "{count} people were kept long enough", count),
+            title=_("Do the yearly review of personal data"),
+            detail=ngettext(
+                "The retention period has ended for {count} person",
+                "The retention period has ended for {count} people",
+                count,
+            ),
             verb=_("See"),
             route=PeopleToEraseRoute(),
         )

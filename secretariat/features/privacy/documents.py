@@ -28,10 +28,10 @@ def format_dossier_title(dossier: PersonalDataDossier) -> str:
 
 def build_dossier_pdf(dossier: PersonalDataDossier, stationery: Stationery) -> MailAttachment:
     """Build the PDF of a person's data: a table per category, then the legally required notices."""
-    dateline = _("As it stood on {date}", date=format_date(dossier.on))
+    dateline = _("Data as of {date}", date=format_date(dossier.on))
     notes = (" · ".join(filter(None, (dateline, stationery.actor and _("Handled by {name}", name=stationery.actor)))),)
     ending = sectioned_summary.SummarySection(
-        title=_("Why, for how long, and your rights"), texts=tuple(_iter_rights_notices(dossier, stationery))
+        title=_("Use of your data, retention and your rights"), texts=tuple(_iter_rights_notices(dossier, stationery))
     )
     document = sectioned_summary.SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
@@ -96,10 +96,13 @@ def _iter_rights_notices(dossier: PersonalDataDossier, stationery: Stationery) -
     )
     until = dossier.person.until
     if until is None:
-        yield _("They are kept while you have dealings with the association, then for the time that it has set.")
+        yield _("Your data is kept while you are involved with the association, then for the period that it has set.")
     else:
-        yield _("Their time of keeping ends on {date}: they are then made anonymous.", date=format_date(until))
-    yield _("The law has invoices and accounts kept for ten years, and minutes for as long as the association lives.")
+        yield _("The retention period ends on {date}. The data will then be anonymised.", date=format_date(until))
+    yield _(
+        "Invoices and accounts are kept for ten years, as the law requires. Minutes are kept for as long as the "
+        "association exists."
+    )
     yield _(
         "You may have them corrected or erased, have their use limited, object to it or withdraw a consent, by writing "
         "to {contact}. You may complain to the CNIL (www.cnil.fr).",

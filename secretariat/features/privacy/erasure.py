@@ -377,7 +377,7 @@ def anonymise(
         with_firm_details=with_firm_details,
     )
     for obstacle in iter_erasure_obstacles(scan):
-        raise ErasureBlockedError(N_("Nobody was made anonymous. {reason}"), reason=obstacle)
+        raise ErasureBlockedError(N_("Nobody was anonymised. {reason}"), reason=obstacle)
     file_mentions = find_file_mentions(scan, _extract_text, progress)
     pseudonyms = {}
     for person in scan.people:

@@ -69,7 +69,7 @@ SETTINGS_SECTIONS.add(
     FEATURE,
     SectionSpec(
         key="people",
-        label=N_("One person"),
+        label=N_("Find a person"),
         icon="user",
         load=_load_people_section,
         routes=(PersonalDataRoute,),
@@ -109,7 +109,7 @@ SETTINGS_SECTIONS.add(
     FEATURE,
     SectionSpec(
         key="lapsed",
-        label=N_("List of the year"),
+        label=N_("Yearly review"),
         icon="list",
         load=_load_lapsed_section,
         routes=(PeopleToEraseRoute,),
@@ -127,7 +127,9 @@ def _load_years_section() -> Callable[[UiContext], SettingsSection]:
 
 SETTINGS_SECTIONS.add(
     FEATURE,
-    SectionSpec(key="years", label=N_("How long"), icon="clock", load=_load_years_section, heading=N_("Personal data")),
+    SectionSpec(
+        key="years", label=N_("Retention"), icon="clock", load=_load_years_section, heading=N_("Personal data")
+    ),
     order=140,
 )
 MENU_ENTRIES.add(
@@ -169,7 +171,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=DataRequestsRoute(),
         ),
         PaletteCommand(
-            title=N_("People to make anonymous"),
+            title=N_("People to anonymise"),
             keywords=N_("GDPR former erase purge time of keeping"),
             icon="lock",
             route=PeopleToEraseRoute(),

@@ -85,14 +85,14 @@ PERSONAL_DATA_SPECS = (
             kept_column(DataRequest.answer, N_("Answer given")),
             pseudonym_column(DataRequest.name),
             erased_column(DataRequest.email),
-            erased_column(DataRequest.identity, N_("How the identity was checked")),
+            erased_column(DataRequest.identity, N_("Identity check")),
         ),
         whose=(DataRequest.party_id,),
         known_by=(DataRequest.name, DataRequest.email),
     ),
     PersonalDataSpec(
         RetentionExtension,
-        N_("Kept longer"),
+        N_("Retention extended"),
         (
             kept_column(RetentionExtension.until, N_("Until")),
             erased_column(RetentionExtension.reason, N_("Reason")),

@@ -187,7 +187,7 @@ class PrivacyService(BaseService):
 
     def save_retention_years(self, command: SaveRetentionYears) -> None:
         """Save the retention period of each category of people."""
-        with self._store.write(N_("Times of keeping changed")) as unit:
+        with self._store.write(N_("Retention periods changed")) as unit:
             current = queries.load_retention_years(unit.session)
             check_value_unchanged(command.over, current)
             rows = {row.tie: row for row in unit.session.scalars(select(Retention))}
@@ -204,7 +204,7 @@ class PrivacyService(BaseService):
         """
         message = N_("Request of {name} changed") if command.id else N_("Request of {name} noted")
         with self._store.write(message, name=command.name) as unit:
-            today, future_error = self._today(unit), UserError(N_("This day is still to come."))
+            today, future_error = self._today(unit), UserError(N_("This date is in the future."))
             days = {"received_on": command.received_on, "answered_on": command.answered_on}
             if wrong := {field: future_error for field, day in days.items() if day is not None and day > today}:
                 raise ValidationError(wrong)

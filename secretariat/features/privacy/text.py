@@ -13,13 +13,13 @@ from secretariat.features.privacy.rows import DataRequestRow, DataSubjectRow, Er
 def format_retention(person: DataSubjectRow, today: date) -> str:
     """Explain until when a person's data are kept, and why."""
     if person.until is None or person.since is None:
-        return _("The time of keeping has not begun: the association still has dealings with this person.")
+        return _("This person is still involved with the association, so the retention period has not started.")
     until, since = format_date(person.until), format_date(person.since)
     if person.until < today:
-        return _("Last dealings on {since}. The time of keeping ended on {until}.", since=since, until=until)
+        return _("Last activity on {since}. The retention period ended on {until}.", since=since, until=until)
     if person.reprieve is not None:
-        return _("Last dealings on {since}. You chose to keep these data until {until}.", since=since, until=until)
-    return _("Last dealings on {since}. These data are kept until {until}.", since=since, until=until)
+        return _("Last activity on {since}. You chose to keep the data until {until}.", since=since, until=until)
+    return _("Last activity on {since}. The data is kept until {until}.", since=since, until=until)
 
 
 def format_request_state(request: DataRequestRow, today: date) -> str:
@@ -28,7 +28,7 @@ def format_request_state(request: DataRequestRow, today: date) -> str:
         return _("Answered on {date}", date=format_short_date(request.answered_on))
     if request.due_on < today:
         return _("Late since {date}", date=format_short_date(request.due_on))
-    return _("To answer by {date}", date=format_short_date(request.due_on))
+    return _("Answer by {date}", date=format_short_date(request.due_on))
 
 
 def describe_erasure_plan(
@@ -39,10 +39,10 @@ def describe_erasure_plan(
     ``backups`` are the dates of the backups that this computer made.
     """
     parts = (
-        (_("Erased for good"), list(_describe_erased_data(plan))),
-        (_("Kept without the name"), [_("Sums, dates and attendance: the accounts and the figures do not change.")]),
+        (_("Permanently erased"), list(_describe_erased_data(plan))),
+        (_("Kept without the name"), [_("Amounts, dates and attendance. Your accounts and statistics do not change.")]),
         (_("Kept with the name, as the law requires"), list(plan.by_law)),
-        (_("Left as it is"), list(plan.shared)),
+        (_("Not changed"), list(plan.shared)),
         (_("Outside this file"), list(_describe_external_copies(backups, is_server))),
     )
     return [(title, sentences) for title, sentences in parts if sentences]
@@ -52,14 +52,14 @@ def _describe_erased_data(plan: ErasurePlan) -> Iterator[str]:
     counted = ", ".join(f"{title[:1].lower()}{title[1:]} ({count})" for title, count in plan.erased.items())
     yield _("Names, addresses, telephones, notes and documents, and the copies of the mail.")
     if counted:
-        yield _("They are taken out of: {list}.", list=counted)
+        yield _("This data is removed from: {list}.", list=counted)
     if plan.mention_count:
         yield ngettext(
             "The name is also taken out of {count} other text.",
             "The name is also taken out of {count} other texts.",
             plan.mention_count,
         )
-    yield _("The history is cleaned too: what was done to these records can no longer be undone.")
+    yield _("The data is also erased from the history. Changes to these records can no longer be undone.")
 
 
 def _describe_external_copies(backups: Sequence[date], is_server: bool) -> Iterator[str]:
@@ -73,7 +73,7 @@ def _describe_external_copies(backups: Sequence[date], is_server: bool) -> Itera
             date=format_date(min(backups)),
         )
         yield _(
-            "Those that the program made go by themselves in about a year; those made by hand and the other "
-            "versions stay. After restoring one, erase again."
+            "Automatic backups are deleted after about a year. Manual backups and other versions are kept. If you "
+            "restore one, anonymise again."
         )
-    yield _("Exported lists, papers and your mailbox are out of the program’s reach: see to them yourself.")
+    yield _("Remember to erase this data yourself from exported lists, paper files and your mailbox.")

@@ -62,7 +62,7 @@ def _open_dialog(page: Page, request: MeetingToolRequest) -> RelatedVotersDialog
 MEETING_TOOLS.add(
     FEATURE,
     MeetingTool(
-        title=N_("Ties between voters"),
+        title=N_("Links between voters"),
         step=MeetingStep.ROLL,
         route=RelatedVotersRoute,
         applies_to=_is_assembly,
@@ -76,7 +76,7 @@ MEETING_TOOLS.add(
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Ties between voters"),
+            title=N_("Links between voters"),
             keywords=N_("guard takeover entryism groups newcomers"),
             icon="link",
             route=RelatedVotersRoute(),

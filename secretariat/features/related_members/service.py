@@ -301,9 +301,7 @@ class RelatedMembersService(BaseService):
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             if meeting.kind not in ASSEMBLIES:
-                raise AssemblyRequiredError(
-                    N_("Ties between voters are looked at before a general assembly: choose one.")
-                )
+                raise AssemblyRequiredError(N_("Links between voters apply to a general assembly. Choose one first."))
             return load_related_voters(unit.session, meeting, self._store.clock.now(), self._today(unit))
 
     def print_findings(self, target: Target, meeting_id: int) -> int:
@@ -324,7 +322,7 @@ class RelatedMembersService(BaseService):
 
     def set_limits(self, command: SetRelatedMembersLimits) -> None:
         """Set the thresholds from which the report highlights a finding."""
-        with self._store.write(N_("Limits of the ties between voters changed")) as unit:
+        with self._store.write(N_("Thresholds for links between voters changed")) as unit:
             check_value_unchanged(command.over, load_report_limits(unit.session))
             row = (
                 unit.session.scalars(select(RelatedMembersSettings).order_by(RelatedMembersSettings.id)).first()

@@ -27,11 +27,11 @@ _SOURCES = {
 
 
 def get_report_title() -> str:
-    return _("Ties between voters")
+    return _("Links between voters")
 
 
 def get_report_disclaimer() -> str:
-    return _("For the executive committee only. This page brings known facts together; it accuses nobody.")
+    return _("This page is for the officers only. It presents facts and accuses nobody.")
 
 
 def format_report_basis(findings: RelatedVotersReport) -> str:
@@ -39,15 +39,17 @@ def format_report_basis(findings: RelatedVotersReport) -> str:
     text = _("{title}, {date}.", title=findings.title, date=format_date(findings.held_on))
     counted = {"voters": findings.voters, "votes": findings.votes, "date": format_date(findings.today)}
     if findings.is_in_room:
-        return f"{text} " + _("Voters: {voters}; votes in the room, pouvoirs included: {votes}.", **counted)
-    return f"{text} " + _("Voters on {date}: {voters}; votes if all come: {votes}.", **counted)
+        return f"{text} " + _("Voters: {voters}. Votes at the meeting, including proxies: {votes}.", **counted)
+    return f"{text} " + _("Voters on {date}: {voters}. Votes if all attend: {votes}.", **counted)
 
 
 def build_report_chapters(findings: RelatedVotersReport) -> tuple[FindingsChapter, ...]:
     """Build the report's chapters: voter groups, recent admissions, proxies and any weak links."""
     weak = tuple(FindingText(text=_format_link(findings, link)) for link in findings.weak_links)
     weak_chapter = FindingsChapter(
-        title=_("Weak links"), points=weak, rule=_("An address alone says little: many share a building.")
+        title=_("Uncertain links"),
+        points=weak,
+        rule=_("A shared address does not prove a link. Several members may be in the same building."),
     )
     return (
         _build_groups_chapter(findings),
@@ -85,7 +87,7 @@ def _build_group_point(findings: RelatedVotersReport, rank: int, weighed: VoterG
             len(ids),
             share=format_percent(Fraction(len(ids), findings.voters)),
         ),
-        ngettext("{count} pouvoir in hand", "{count} pouvoirs in hand", weighed.proxies) if weighed.proxies else "",
+        ngettext("{count} proxy held", "{count} proxies held", weighed.proxies) if weighed.proxies else "",
         ngettext(
             "{count} vote of {votes} ({share})",
             "{count} votes of {votes} ({share})",
@@ -127,7 +129,7 @@ def _build_groups_chapter(findings: RelatedVotersReport) -> FindingsChapter:
     return FindingsChapter(
         title=_("Groups of voters"),
         points=tuple(points) or (fallback,),
-        rule=_("Marked from {limit} of the votes. A tie takes no vote away.", limit=limit),
+        rule=_("A group is flagged from {limit} of the votes. Its members keep their votes.", limit=limit),
     )
 
 
@@ -157,10 +159,13 @@ def _build_admissions_chapter(findings: RelatedVotersReport) -> FindingsChapter:
         for sponsor in findings.sponsors
     )
     rules = [
-        _("Marked from {limit} of the voters.", limit=format_percent(Fraction(findings.limits.newcomers_percent, 100)))
+        _(
+            "Admissions are flagged from {limit} of the voters.",
+            limit=format_percent(Fraction(findings.limits.newcomers_percent, 100)),
+        )
     ]
     if count and not findings.is_surge:
-        rules.append(_("It is not reached: nobody is named."))
+        rules.append(_("This threshold is not reached, so no names are shown."))
     if months := statutes.voting_seniority_months:
         rules.append(
             ngettext(
@@ -184,8 +189,8 @@ def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
     points = tuple(
         FindingText(
             text=ngettext(
-                "{name} is named by {count} pouvoir.",
-                "{name} is named by {count} pouvoirs.",
+                "{count} proxy names {name}.",
+                "{count} proxies name {name}.",
                 len(holder.givers),
                 name=findings.names[holder.party_id],
             ),
@@ -194,8 +199,8 @@ def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
                 *(
                     (
                         ngettext(
-                            "{count} of them does not count in these hands.",
-                            "{count} of them do not count in these hands.",
+                            "{count} of these proxies is over the limit and is not counted.",
+                            "{count} of these proxies are over the limit and are not counted.",
                             holder.beyond,
                         ),
                     )
@@ -207,15 +212,17 @@ def _build_proxies_chapter(findings: RelatedVotersReport) -> FindingsChapter:
         for holder in findings.holders
     )
     if not statutes.proxies_allowed:
-        rule = _("{statutes} allow no pouvoir.", statutes=_cite_statutes(statutes, "proxies_allowed"))
+        rule = _("{statutes} do not allow proxies.", statutes=_cite_statutes(statutes, "proxies_allowed"))
     elif statutes.max_proxies is None:
-        rule = _("No recorded rule limits the pouvoirs that one person holds.")
+        rule = _("No recorded rule limits the number of proxies per person.")
     else:
         rule = _(
-            "{statutes} limit the pouvoirs of one person to {most}: any more are not counted.",
+            "{statutes} limit proxies to {most} per person. Extra proxies are not counted.",
             statutes=_cite_statutes(statutes, "max_proxies"),
             most=statutes.max_proxies,
         )
-        rule += "" if statutes.president_is_capped else " " + _("This limit does not hold for who presides.")
-    fallback = ngettext("Nobody holds a pouvoir.", "Nobody holds {count} pouvoirs or more.", threshold)
-    return FindingsChapter(title=_("Pouvoirs in one hand"), points=points or (FindingText(text=fallback),), rule=rule)
+        rule += "" if statutes.president_is_capped else " " + _("This limit does not apply to the chair.")
+    fallback = ngettext("Nobody holds a proxy.", "Nobody holds {count} proxies or more.", threshold)
+    return FindingsChapter(
+        title=_("Proxies held by one person"), points=points or (FindingText(text=fallback),), rule=rule
+    )

@@ -52,7 +52,7 @@ class RelatedVotersDialog(ModalDialog):
         self.scrolled = with_accessible_name(ScrollColumn(content), related_members_text.get_report_title())
         self.scrolled.setFocusPolicy(Qt.FocusPolicy.StrongFocus)  # so that the arrow keys scroll it
         self.body.addWidget(self.scrolled, 1)
-        self.limits = self.add_button(_("Change the limits…"), "quiet", on=self.edit_limits)
+        self.limits = self.add_button(_("Change the thresholds…"), "quiet", on=self.edit_limits)
         self.add_button(_("Close"), on=self.reject)
         self.print_button = self.add_button(_("Print…"), "primary", icon="printer", on=self.print_page, is_default=True)
         self._live = LiveQuery(self, page.context)
@@ -96,20 +96,20 @@ class RelatedVotersDialog(ModalDialog):
             return
         form, limits = FormWidget(), self.findings.limits
         for key, text in (
-            ("group_percent", _("A group: percent of the votes")),
-            ("proxies", _("Pouvoirs in one hand")),
-            ("newcomers_percent", _("Newcomers: percent of the voters")),
-            ("days", _("Newcomers: days since admission")),
-            ("sponsored", _("Newcomers of one sponsor")),
+            ("group_percent", _("Share of votes of a group (%)")),
+            ("proxies", _("Proxies held by one person")),
+            ("newcomers_percent", _("Share of new voters (%)")),
+            ("days", _("Recent admission (days)")),
+            ("sponsored", _("Admissions with the same sponsor")),
         ):
             form.add(key, text, CountEdit(), 6, required=True)
         FormDialog(
             self._page,
             form,
-            title=_("From where on a fact is marked"),
+            title=_("Alert thresholds"),
             verb=_("Save"),
             over=self,
-            subtitle=_("The same for every member and every assembly."),
+            subtitle=_("These thresholds apply to all assemblies."),
             make=lambda values: SetRelatedMembersLimits(**values, over=limits),
             send=self._page.context.opened.service(RelatedMembersService).set_limits,
             draft_name="guard limits",
@@ -122,6 +122,6 @@ def _build_chapter_card(chapter: FindingsChapter) -> QWidget:
     for point in chapter.points:
         head = row((label(point.text, "strong" if point.facts else "", wrap=True), 1))
         if point.is_over_limit:
-            head.addWidget(Pill(_("limit reached"), "info", small=True), 0, Qt.AlignmentFlag.AlignTop)
+            head.addWidget(Pill(_("threshold reached"), "info", small=True), 0, Qt.AlignmentFlag.AlignTop)
         card.add(column(head, *(label(fact, "small", wrap=True) for fact in point.facts), spacing=2))
     return card

@@ -19,8 +19,10 @@ def add_commands(commands: Any) -> None:
     parser = add_command(commands, "search", search, _("find a name, a number or a word anywhere"), has_json=True)
     parser.add_argument("words", nargs="+", metavar=_("WORD"))
     groups = [group.value for group in SearchGroup if group is not SearchGroup.ACTIONS]
-    parser.add_argument("--in", dest="group", choices=groups, help=_("only this group"))
-    parser.add_argument("--most", type=parse_positive_int, default=5, metavar="N", help=_("answers of each group (5)"))
+    parser.add_argument("--in", dest="group", choices=groups, help=_("search only this group of results"))
+    parser.add_argument(
+        "--most", type=parse_positive_int, default=5, metavar="N", help=_("number of results per group (default: 5)")
+    )
 
 
 def search(context: CommandContext, arguments: Any) -> None:

@@ -183,9 +183,16 @@ def _iter_registration_lines(
     for row in sorted(session.execute(query), key=lambda row: row.person_id != caller_id):
         first_by_event.setdefault(row[:2], row)
     for title, starts_at, zone, state, person_id, name in list(first_by_event.values())[:_MAX_EVENTS]:
-        text = _(N_("Registered for “{title}”") if state in EXPECTED else N_("Waits for “{title}”"), title=title)
+        text = _(
+            N_("Registered for “{title}”") if state in EXPECTED else N_("On the waiting list for “{title}”"),
+            title=title,
+        )
         if person_id != caller_id:
-            other = N_("{name} comes to “{title}”") if state in EXPECTED else N_("{name} waits for “{title}”")
+            other = (
+                N_("{name} is attending “{title}”")
+                if state in EXPECTED
+                else N_("{name} is on the waiting list for “{title}”")
+            )
             text = _(other, name=name, title=title)
         yield CallerBriefingLine(
             "calendar", "info", text, format_short_day_month(starts_at.astimezone(ZoneInfo(zone)).date(), today)

@@ -153,7 +153,9 @@ def format_search_changes(typed: str, corrected_text: str, ignored_words: tuple[
     """Say which text was searched instead of the typed one and which words were ignored; empty if neither."""
     sentences = []
     if corrected_text:
-        sentences.append(_("No “{typed}”. Here is “{other}”.", typed=typed.strip(), other=corrected_text))
+        sentences.append(
+            _("No results for “{typed}”. Showing results for “{other}”.", typed=typed.strip(), other=corrected_text)
+        )
     if ignored_words:
         words = format_list([_("“{text}”", text=word) for word in ignored_words])
         sentences.append(

@@ -17,40 +17,43 @@ from secretariat.features.tasks.rules import EDITABLE_NOTE_KINDS, TaskTerm
 
 def add_commands(commands: Any) -> None:
     """Register ``tasks``, ``notes`` and their subcommands."""
-    list_parser = add_command(commands, "tasks", list_tasks, _("what is left to do, the earliest first"), has_json=True)
-    list_parser.add_argument("--all", action="store_true", help=_("those of colleagues too"))
-    list_parser.add_argument("--done", action="store_true", help=_("those that are done instead"))
+    list_parser = add_command(commands, "tasks", list_tasks, _("list open tasks by due date"), has_json=True)
+    list_parser.add_argument("--all", action="store_true", help=_("include other users’ tasks"))
+    list_parser.add_argument("--done", action="store_true", help=_("list completed tasks"))
     list_parser.add_argument("--member", default="", metavar="NUMBER")
     list_parser.add_argument("--objective", default="", metavar="TITLE")
     list_parser.add_argument("--term", choices=[*map(str, TaskTerm)])
     tasks = list_parser.add_subparsers(dest="action")
     add_parser = add_command(
-        tasks, "add", add_task, _("add a task; a day that its words name is its own"), has_json=True
+        tasks, "add", add_task, _("add a task (a date in its text becomes its due date)"), has_json=True
     )
     add_parser.add_argument("text", metavar="TEXT")
     add_parser.add_argument("--member", default="", metavar="NUMBER")
     add_parser.add_argument("--due", default="", metavar="DATE")
-    add_parser.add_argument("--for", dest="assignee", metavar="NAME", help=_("a colleague; empty for everybody"))
+    add_parser.add_argument("--for", dest="assignee", metavar="NAME", help=_("the assignee (empty for everybody)"))
     add_parser.add_argument("--objective", default="", metavar="TITLE")
     add_parser.add_argument("--term", choices=[*map(str, TaskTerm)])
-    for name, run, help_text in (("done", finish_task, _("tick a task")), ("remove", remove_task, _("remove a task"))):
+    for name, run, help_text in (
+        ("done", finish_task, _("mark a task as done")),
+        ("remove", remove_task, _("remove a task")),
+    ):
         add_command(tasks, name, run, help_text, has_json=True).add_argument("id", type=parse_positive_int, metavar="N")
 
-    notes = add_command_group(commands, "notes", _("what is noted and kept with a member"))
+    notes = add_command_group(commands, "notes", _("manage a member’s notes and files"))
     note_parser = add_command(
-        notes, "add", add_note, _("note something, with the tasks that it speaks of"), has_json=True
+        notes, "add", add_note, _("add a note and create the tasks that it mentions"), has_json=True
     )
     keep_parser = add_command(
-        notes, "keep", attach_member_files, _("keep files or e-mails with a member"), has_json=True
+        notes, "keep", attach_member_files, _("attach files or e-mails to a member’s record"), has_json=True
     )
     journal_parser = add_command(
-        notes, "journal", show_member_journal, _("all that happened to a member, the latest first"), has_json=True
+        notes, "journal", show_member_journal, _("show a member’s history, newest first"), has_json=True
     )
     for parser in (note_parser, keep_parser, journal_parser):
         parser.add_argument("member", metavar="NUMBER")
     note_parser.add_argument("text", metavar="TEXT")
     note_parser.add_argument("--kind", choices=[*map(str, EDITABLE_NOTE_KINDS)], default="note")
-    note_parser.add_argument("--no-task", action="store_true", help=_("make no task of it"))
+    note_parser.add_argument("--no-task", action="store_true", help=_("do not create a task"))
     keep_parser.add_argument("files", nargs="+", type=Path, metavar="FILE")
 
 
@@ -154,7 +157,7 @@ def show_member_journal(context: CommandContext, arguments: Any) -> None:
 
 def _require_open_task(context: CommandContext, task_id: int) -> int:
     if task_id not in (task.id for task in context.app.notes.tasks()):
-        raise NotFoundError(N_("No task {number} is left to do: look at “tasks --all”."), number=task_id)
+        raise NotFoundError(N_("No open task has the number {number}. Run “tasks --all” to list them."), number=task_id)
     return task_id
 
 

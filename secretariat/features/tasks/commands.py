@@ -35,10 +35,10 @@ class SaveTask:
             check.parse_choice("term", TaskTerm)
         if self.state is not None:
             check.parse_choice("state", TaskState)
-        check.require("text", N_("Type what there is to do."))
+        check.require("text", N_("Enter the task."))
         if len(self.text) > MAX_TASK_LENGTH:
             check.add_error(
-                "text", N_("A task is said in {most} letters: put the rest in a note."), most=MAX_TASK_LENGTH
+                "text", N_("A task is limited to {most} characters. Put the rest in a note."), most=MAX_TASK_LENGTH
             )
         check.check_years()
         check.finish()
@@ -56,7 +56,7 @@ class EditObjective:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_spaces("title")
-        check.require("title", N_("Say what the objective is."))
+        check.require("title", N_("Enter the name of the objective."))
         check.finish()
 
 
@@ -90,8 +90,10 @@ class EditNote:
 
 def _check_note(request: AddNote | EditNote) -> None:
     check = FieldValidator(request)
-    check.require("text", N_("Type what was said, then note it."))
+    check.require("text", N_("Enter the text of the note."))
     if len(request.text) > MAX_NOTE_LENGTH:
-        check.add_error("text", N_("This is too long for a note: save it as a file, and drop that on the record."))
+        check.add_error(
+            "text", N_("This text is too long for a note. Save it as a file, then attach the file to the record.")
+        )
     check.parse_choice("kind", NoteKind)
     check.finish()

@@ -30,7 +30,7 @@ def load_writable_party(unit: WriteUnit, party_id: int) -> Party:
     """
     party = unit.get(Party, resolve_merged_party_id(unit.session, party_id))
     if party.is_archived:
-        raise ArchivedPartyError(N_("“{name}” is archived: bring the record back first."), name=party.name)
+        raise ArchivedPartyError(N_("“{name}” is archived. Unarchive it first."), name=party.name)
     return party
 
 

@@ -55,7 +55,9 @@ class PartyFileActions(BaseService):
 
         if len(paths) > MAX_FILES_AT_ONCE:
             raise UserError(
-                N_("These are {count} files: drop {most} at a time at most."), count=len(paths), most=MAX_FILES_AT_ONCE
+                N_("You dropped {count} files. Drop at most {most} at a time."),
+                count=len(paths),
+                most=MAX_FILES_AT_ONCE,
             )
         for path in paths:
             check_attachment_file_size(path)
@@ -71,7 +73,7 @@ class PartyFileActions(BaseService):
             new = [file for digest, file in files_by_digest.items() if digest not in existing_digests]
             if paths and not new:
                 raise FileAlreadyAttachedError(
-                    N_("“{file}” is kept with {name} already."), file=paths[0].name, name=party.name
+                    N_("“{file}” is already attached to the record of {name}."), file=paths[0].name, name=party.name
                 )
             ids = []
             for name, content, email in new:
@@ -80,9 +82,9 @@ class PartyFileActions(BaseService):
                 for attachment in email.files if email else ():
                     _add_party_file(unit, party, note_id, *attachment)
             if len(new) == 1:
-                unit.label(N_("“{file}” kept with {name}"), file=new[0][0], name=party.name)
+                unit.label(N_("“{file}” attached to the record of {name}"), file=new[0][0], name=party.name)
             else:
-                unit.label(N_("{count} files kept with {name}"), count=len(new), name=party.name)
+                unit.label(N_("{count} files attached to the record of {name}"), count=len(new), name=party.name)
             return ids
 
     def _add_email_note(self, unit: WriteUnit, party: Party, email: ParsedEmail) -> int:
@@ -119,7 +121,7 @@ class PartyFileActions(BaseService):
         """Detach a file from its party; the content stays in the database for undo."""
         with self._store.write("") as unit:
             file = unit.get(PartyFile, file_id)
-            unit.label(N_("“{file}” taken off the record"), file=file.name)
+            unit.label(N_("“{file}” removed from the record"), file=file.name)
             unit.delete(file)
 
 
@@ -149,7 +151,7 @@ class NotesService(PartyFileActions):
         """
         with self._store.write("") as unit:
             party = load_writable_party(unit, command.party_id)
-            label = N_("Noted for {name}, with what is to do") if command.tasks else N_("Noted for {name}")
+            label = N_("Note and task saved for {name}") if command.tasks else N_("Note saved for {name}")
             unit.label(label, name=party.name)
             if command.person_id is not None:
                 unit.get(Party, command.person_id)
@@ -226,7 +228,7 @@ class NotesService(PartyFileActions):
         """Delete a task. Raises ``UserError`` if it does not exist, or if a grant funds it."""
         with self._store.write(N_("Task removed")) as unit:
             task = unit.get(Task, task_id)
-            message = N_("“{name}” has subsidies or expenses: it is kept. Mark it as dropped instead.")
+            message = N_("“{name}” cannot be deleted, because it has grants or expenses. Mark it as dropped instead.")
             unit.delete(task, while_used=UserError(message, name=task.text))
 
     def edit_objective(self, command: EditObjective) -> None:

@@ -199,7 +199,7 @@ class ColumnReview(QWidget):
         self.questions.set_questions(())
 
     def _build_row(self, title: str, cells: Sequence[str], match: ColumnMatch) -> QWidget:
-        chooser = ImportChooser(_("Field of the column “{column}”", column=title))
+        chooser = ImportChooser(_("Field for the column “{column}”", column=title))
         chooser.setModel(self._choices)
         chooser.choose(match.key)
         chooser.activated.connect(self._on_field_chosen)

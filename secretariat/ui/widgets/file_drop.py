@@ -65,7 +65,7 @@ class FileDropOverlay(QWidget):
             return False
         event.setDropAction(Qt.DropAction.CopyAction)  # never move the file, whatever modifier key is held
         event.accept()
-        self.setAccessibleName(_("Keep with {name}", name=name))
+        self.setAccessibleName(_("Attach to the record of {name}", name=name))
         self.setGeometry(self._target.rect())
         self.raise_()
         self.setVisible(event.type() != QEvent.Type.Drop)

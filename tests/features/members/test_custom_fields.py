@@ -1,4 +1,4 @@
-"""Fields of the association's own: typed, renamed, undone, written to files and read back as they were."""
+"""Custom fields's own: typed, renamed, undone, written to files and read back as they were."""
 
 from __future__ import annotations
 

@@ -131,7 +131,7 @@ def test_a_card_reads_in_order() -> None:
     words = [
         "Arvenne Numérique",
         "2027",
-        "Carte de membre",
+        "Carte d’adhérent",
         "Abeille Data",
         "Claire Aubert",
         "0003",

@@ -210,7 +210,7 @@ def test_the_same_person_at_the_same_event_counts_once(app: Application) -> None
     consequence = next(item for item in app.merge.compare(both.old, both.new).effects if item.icon == "calendar")
     assert (consequence.title, consequence.detail) == (
         "1 inscription à venir",
-        "1 était en double\xa0: elle compte une fois",
+        "1 inscription en double ne sera comptée qu’une fois",
     )
     merge(app, both.old, both.new)
     assert sorted(registration.state for registration in app.events.detail(event).registrations) == [

@@ -104,9 +104,9 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
     text = report_text(app, meeting)
     for phrase in (
         "Réservé au bureau.",
-        "Votants inscrits : 184 ; voix en séance, pouvoirs compris : 96.",
+        "Votants inscrits : 184. Voix en séance, pouvoirs compris : 96.",
         "Groupe A : 5 adhérents (2,7 % des votants), 7 pouvoirs, 12 voix sur 96 (12,5 %).",
-        "Même domaine de messagerie : a.example (d’après les fiches et les contacts)",
+        "Même domaine d’e-mail : a.example (d’après les fiches et les contacts)",
         "14 votants sur 184 (7,6 %) ont été admis",
         "Les statuts (art. 9) limitent à 2 les pouvoirs par personne",
     ):
@@ -192,7 +192,7 @@ def test_a_small_group_is_told_when_the_quorum_rests_on_it(
         SetRelatedMembersLimits(**asdict(RelatedMembersLimits(group_percent=50)))
     )
     sit(app, clock, meeting, ids[:present])
-    assert ("Sans ses voix, le quorum ne serait pas atteint." in report_text(app, meeting)) is is_reported
+    assert ("Sans les voix de ce groupe, le quorum ne serait pas atteint." in report_text(app, meeting)) is is_reported
 
 
 def test_looking_records_nothing_and_what_makes_no_sense_is_refused(app: Application) -> None:

@@ -243,7 +243,7 @@ def test_a_caller_hears_what_was_promised_and_whose_registration_it_is(app: Appl
     assert [" ".join(fact.text.split()) for fact in app.search.caller_briefing(caillou, caller)] == [
         "À faire : Envoyer le plan",
         "Inscrit à « Atelier 20 »",
-        "Élodie Jarry vient à « Atelier 10 »",
+        "Élodie Jarry participe à « Atelier 10 »",
     ]
 
 

@@ -13,7 +13,10 @@ def test_words_are_found_by_group_and_nothing_is_no_failure(run: Run, demo: Path
     assert [answer["group"] for answer in output["answers"]] == list(output["counts"])
     assert output["answers"][0]["sentence"].startswith("Relancer les cotisations")
     lines = run("--db", demo, "search", "cotisatoins", "--in", "decisions").out.splitlines()
-    assert [" ".join(lines[0].split()), lines[1][:9]] == ["Aucun « cotisatoins ». Voici « cotisations ».", "Décisions"]
+    assert [" ".join(lines[0].split()), lines[1][:9]] == [
+        "Aucun résultat pour « cotisatoins ». Voici les résultats pour « cotisations ».",
+        "Décisions",
+    ]
     nothing = run("--db", demo, "search", "zzzyx")
     assert (nothing.code, "zzzyx" in nothing.out) == (0, True)
 

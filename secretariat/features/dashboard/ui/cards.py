@@ -62,7 +62,7 @@ class TodoCard(Panel):
         self.count = Pill("", "accent", small=True)
         self.owner_filter = SegmentedControl(
             [("all", _("All")), (TodoOwner.SECRETARY, _("Secretary")), (TodoOwner.TREASURER, _("Treasurer"))],
-            name=_("Whose tasks"),
+            name=_("Tasks to show"),
         )
         self.owner_filter.chosen.connect(lambda _key: self._rebuild())
         head = row(label(_("To do today"), "sub"), self.count, None, self.owner_filter)
@@ -71,9 +71,7 @@ class TodoCard(Panel):
         self._list = QWidget()
         self._rows = column(spacing=0)
         self._list.setLayout(self._rows)
-        self.empty = EmptyState(
-            "check", _("Nothing waits for you"), _("What is due will be listed here in time."), tone="ok"
-        )
+        self.empty = EmptyState("check", _("Nothing to do for now"), _("Your next tasks will appear here."), tone="ok")
         self.add(self._list, self.empty, None)
         self.empty.hide()
 
@@ -211,7 +209,7 @@ class UpcomingDatesCard(Panel):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("card", margins=(16, 12, 12, 12), spacing=6, parent=parent)
-        self.add(SectionTitle(_("Next dates")))
+        self.add(SectionTitle(_("Upcoming dates")))
         self._rows = column(spacing=4)
         self.add(self._rows)
 
@@ -262,7 +260,7 @@ class RecentChangesCard(Panel):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__("card", margins=(16, 12, 12, 12), spacing=4, parent=parent)
-        self.add(SectionTitle(_("Last changes"), link=_("See all"), on_link=self.all_requested.emit))
+        self.add(SectionTitle(_("Recent changes"), link=_("See all"), on_link=self.all_requested.emit))
         self._rows = column(spacing=0)
         self.add(self._rows)
 

@@ -58,7 +58,9 @@ class HandoverDialog(ModalDialog):
                 suggestions=(user.name for user in app.users.users),
                 help=_("This person will be a user with the role “Everything”."),
             )
-        self._message = self.form.add_paragraphs("message", _("A word for your successor (optional)"), "", height=110)
+        self._message = self.form.add_paragraphs(
+            "message", _("A message for your successor (optional)"), "", height=110
+        )
         self.form.finish()
         self.form.submitted.connect(self.submit)
         if app.store.key is not None:
@@ -74,7 +76,7 @@ class HandoverDialog(ModalDialog):
         self.body.addStretch(1)
         self.add_button(_("Cancel"), on=self.reject)
         self.submit_button = self.add_button(
-            _("Choose a stick or a folder…"), "primary", icon="folder", on=self.submit, is_default=True
+            _("Choose a USB drive or a folder…"), "primary", icon="folder", on=self.submit, is_default=True
         )
         self.enable_draft(context.drafts, self.form.draft_name, self.form)
         self.form.focus(next(iter(self.form.fields)))
@@ -83,7 +85,7 @@ class HandoverDialog(ModalDialog):
         """Ask for the destination and write the copy and the note. The dialog stays open if that fails."""
         if not self.submit_button.isEnabled() or not self.form.validate_all():
             return
-        if (parent := ask_folder(self, _("Where to put the folder"))) is None:
+        if (parent := ask_folder(self, _("Choose where to save the folder"))) is None:
             return
         app, message, successor = self._context.opened, self._message(), self._successor().strip()
         self.submit_button.setEnabled(False)

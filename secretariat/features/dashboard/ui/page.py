@@ -255,7 +255,7 @@ class HomePage(Page):
         if (app := self.context.app) is not None and app.users.users:
             actor = app.users.current.name if app.users.current else ""
         first = actor.split()[0] if actor.split() else ""
-        hello = _("Good day, {name}", name=first) if first else _("Good day")
+        hello = _("Hello {name}", name=first) if first else _("Hello")
         week = _("week {number}", number=today.isocalendar().week)
         self.header.set_texts(hello, f"{locale_formatting.format_long_date(today)} · {week}")
 

@@ -304,7 +304,7 @@ class PrefecturePackDialog(ModalDialog):
     def submit(self) -> None:
         """Ask for a destination and write the documents to a new folder in it."""
         context, owner, pack = self._context, self._owner, self._pack
-        if (parent := ask_folder(self, _("Where to put the folder"))) is None:
+        if (parent := ask_folder(self, _("Choose where to save the folder"))) is None:
             return
         self.accept()
 

@@ -198,7 +198,7 @@ def _iter_message_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[Memb
 def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     for payment in load_member_payments(session, party_id):
         amount, route = format_money(payment.amount, currency), PaymentRoute(payment.id)
-        title = _("Cheque of {amount} kept") if payment.kept_until else _("Payment of {amount} received")
+        title = _("Cheque of {amount} held") if payment.kept_until else _("Payment of {amount} received")
         payer = payment.party_id != party_id and _("paid by {name}", name=payment.name)
         cancellation = describe_payment_cancellation(payment)
         for rank, refund in enumerate(payment.refunds):

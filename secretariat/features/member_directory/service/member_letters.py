@@ -136,7 +136,9 @@ class MemberLetters(LetterCorrespondence):
         """Return a copy with this body, blocked while it still contains the template's hint."""
         letters = super().with_body(body)
         is_blank = bool(self.template.hint) and self.template.hint in body
-        return replace(letters, obstacle=_("Write your message first: “Change the text”.") if is_blank else "")
+        return replace(
+            letters, obstacle=_("Your message is empty. Click “Change the text” to write it.") if is_blank else ""
+        )
 
     def is_member(self, addressee: Addressee) -> bool:
         return addressee.party_id not in self.strangers
@@ -253,11 +255,11 @@ class MemberLettersService(LetterServiceBase):
 
         # Unticked by default: a record's documents may mention other people and must be reviewed first.
         documents = Enclosure(
-            key="documents", label=_("Documents of the record"), is_selected=False, make=load_record_files
+            key="documents", label=_("Documents attached to the record"), is_selected=False, make=load_record_files
         )
         enclosures = (
-            Enclosure(key=DATA_PDF_KEY, label=_("Data that is kept")),
-            Enclosure(key=DATA_JSON_KEY, label=_("The same for another program"), is_printed=False),
+            Enclosure(key=DATA_PDF_KEY, label=_("Stored data")),
+            Enclosure(key=DATA_JSON_KEY, label=_("Data that another program can read"), is_printed=False),
             *((documents,) if has_attached_files(session, people.values()) else ()),
         )
         recipients = {

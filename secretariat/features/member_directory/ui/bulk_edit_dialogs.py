@@ -138,7 +138,7 @@ class BulkEditDialog(BulkCommandDialog):
         holder.add(self.form)
         fill_layout(self.body, (ScrollColumn(holder), 1), self.summary)
         self._initial_field = "add_domains" if field == "domains" else field
-        self.summary.set_result("neutral", _("Choose at least one thing to change."))
+        self.summary.set_result("neutral", _("Choose at least one field to change."))
 
     def _build_form(self) -> FormWidget:
         setting = self.page.setting
@@ -222,10 +222,10 @@ class BulkEditDialog(BulkCommandDialog):
         """Show how many members each change affects, and name those who cannot take the state."""
         lines = [
             _(
-                "{label}: “{value}” – {count}, already so for {same}",
+                "{label}: “{value}” – {count}, no change for {same}",
                 label=line.label,
                 value=line.value,
-                count=ngettext("{count} member changes", "{count} members change", line.changed_count),
+                count=ngettext("{count} member to change", "{count} members to change", line.changed_count),
                 same=line.same_count,
             )
             if line.same_count
@@ -233,13 +233,13 @@ class BulkEditDialog(BulkCommandDialog):
                 "{label}: “{value}” – {count}",
                 label=line.label,
                 value=line.value,
-                count=ngettext("{count} member changes", "{count} members change", line.changed_count),
+                count=ngettext("{count} member to change", "{count} members to change", line.changed_count),
             )
             for line in summary.lines
         ]
         if summary.refused:
             names = ", ".join(summary.refused[:5]) + ("…" if len(summary.refused) > 5 else "")
-            lines.append(_("Cannot take this state: {names}. Deselect them first.", names=names))
+            lines.append(_("This status is not possible for {names}. Deselect them first.", names=names))
             self.summary.set_result("bad", "\n".join(lines))
             return
         title = ngettext("{count} member will change", "{count} members will change", summary.changed_count)
@@ -272,8 +272,15 @@ class AdmissionDialog(BulkCommandDialog):
         self._meetings: dict[int, MeetingRow] = {}
         self.meeting = ComboField([(None, "—")])
         form, members = FormWidget(), page.app.members
-        form.add("meeting", _("Meeting that decided"), self.meeting)
-        form.add("admitted_by", _("Admitted by"), QLineEdit(), 8, required=True, help=_("Board of 12 March, assembly…"))
+        form.add("meeting", _("Meeting that approved the admission"), self.meeting)
+        form.add(
+            "admitted_by",
+            _("Admitted by"),
+            QLineEdit(),
+            8,
+            required=True,
+            help=_("For example: board meeting of 12 March"),
+        )
         day = DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today)
         form.add("admitted_on", _("Admitted on"), day, 4, required=True)
         self.set_up_form(form, _("Admit"), members.preview_admission, members.admit_members)
@@ -321,16 +328,14 @@ class AdmissionDialog(BulkCommandDialog):
         """Show how many candidates would be admitted, or name those who cannot be."""
         if summary.refused:
             names = ", ".join(summary.refused[:_MAX_NAMES]) + ("…" if len(summary.refused) > _MAX_NAMES else "")
-            self.summary.set_result(
-                "bad", _("Cannot be admitted by this decision: {names}. Deselect them first.", names=names)
-            )
+            self.summary.set_result("bad", _("This decision cannot admit {names}. Deselect them first.", names=names))
             return
         lines = []
         if summary.completed_count:
             lines.append(
                 ngettext(
-                    "{count} is a member already: the decision that was missing is recorded.",
-                    "{count} are members already: the decision that was missing is recorded.",
+                    "{count} is already a member. The admission decision will be recorded.",
+                    "{count} are already members. The admission decision will be recorded.",
                     summary.completed_count,
                 )
             )

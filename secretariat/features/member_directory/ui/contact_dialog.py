@@ -83,7 +83,7 @@ def open_contact_dialog(
     form.add("phone", _("Phone"), build_phone_edit(), 6)
     form.add("mobile", _("Mobile"), build_phone_edit(), 6)
     form.add("roles", _("Roles"), ContactRolesEdit(), 12)
-    form.add_section(_("Asked of the officers"))
+    form.add_section(_("Details required from officers"))
     form.add("born_on", _("Born on"), DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today), 4)
     form.add("profession", _("Profession"), QLineEdit(), 4)
     form.add("nationality", _("Nationality"), QLineEdit(), 4)
@@ -140,7 +140,7 @@ def open_contact_dialog(
         dialog.footer.insertWidget(0, button(_("Remove the contact"), "quiet", icon="trash", on=remove))
         if contact.until is None:
             change_employer_button = button(
-                _("Changes organisation…"),
+                _("Change employer…"),
                 "quiet",
                 on=lambda: _switch_to_employer_change(page, dialog, contact_id, {}, then),
             )
@@ -183,7 +183,9 @@ def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, th
     def check_namesake(_value: object = None) -> tuple[str, str] | None:
         if not namesakes:
             return None
-        return "warning", _("{name} is at {firm}.", name=namesakes[0].name, firm=namesakes[0].organisation)
+        return "warning", _(
+            "{name} is already a contact at {firm}.", name=namesakes[0].name, firm=namesakes[0].organisation
+        )
 
     def show_namesakes(matches: Sequence[Namesake]) -> None:
         namesakes[:] = matches
@@ -200,7 +202,10 @@ def _watch_namesakes(page: BaseMembersPage, dialog: FormDialog, firm_id: int, th
             owner=dialog,
         )
 
-    field, link = form.fields["last_name"], button(_("Changes organisation?"), "link", compact=True, on=change_employer)
+    field, link = (
+        form.fields["last_name"],
+        button(_("Record a change of employer"), "link", compact=True, on=change_employer),
+    )
     link.hide()
     field.add_action(link)
     form.set_check("last_name", check_namesake)

@@ -86,7 +86,7 @@ class ContactHandoverCard(CardPanel):
         self.setFocusProxy(None)  # type: ignore[arg-type]
         clear_layout(self.content)
         for index, widget in enumerate(
-            [*self._iter_line_widgets(departure)] or [_build_line("check", _("Nothing else to settle"), None)]
+            [*self._iter_line_widgets(departure)] or [_build_line("check", _("Nothing else to decide"), None)]
         ):
             self.add(*([divider_line()] if index else []), widget)
             self.line_count = index + 1
@@ -120,9 +120,9 @@ class ContactHandoverCard(CardPanel):
         def update_hint() -> None:
             name = field.currentText()
             if not field.value():
-                hint.setText(_("Nobody follows for now: a task reminds you of it"))
+                hint.setText(_("No replacement is named. A task will remind you"))
             elif departure.is_convened:
-                hint.setText(_("{name} votes in this place; a task reminds you of the convocation", name=name))
+                hint.setText(_("{name} will vote instead. A task will remind you to send the convocation", name=name))
             else:
                 hint.setText(_("{name} receives the convocations and votes", name=name))
 
@@ -189,7 +189,7 @@ def _show_employer_change_dialog(
     _add_new_employer_fields(
         page, form, pgettext("firm", "Joins"), (former_card, 1), ThemedIcon("right"), excluded_id=former_employer.id
     )
-    form.add(_HANDOVER_KEY, _("To settle at {name}", name=former_employer.name), handover)
+    form.add(_HANDOVER_KEY, _("To decide for {name}", name=former_employer.name), handover)
     handover.set_departure(departure)
 
     def build_command(values: dict[str, Any]) -> ChangeFirm:
@@ -199,9 +199,9 @@ def _show_employer_change_dialog(
     dialog = FormDialog(
         page,
         form,
-        title=_("{name} changes organisation", name=departure.name),
-        verb=_("Change organisation"),
-        subtitle=_("The past stays whole: attendances until then still count for {name}.", name=former_employer.name),
+        title=_("{name} changes employer", name=departure.name),
+        verb=_("Change employer"),
+        subtitle=_("Past attendance still counts for {name}.", name=former_employer.name),
         size=_compute_dialog_size(880, 364, handover),
         make=build_command,
         send=page.app.merge.change_firm,
@@ -239,7 +239,7 @@ def _show_death_dialog(page: BaseMembersPage, departure: DepartureImpact, then: 
     form.add(
         "died_on", _("Date of death"), DateEdit(DateTense.PAST, today=lambda: page.setting.today), 4, required=True
     )
-    form.add(_HANDOVER_KEY, _("To settle at {name}", name=departure.former_firm.name), handover)
+    form.add(_HANDOVER_KEY, _("To decide for {name}", name=departure.former_firm.name), handover)
     handover.set_departure(departure)
 
     def build_command(values: dict[str, Any]) -> RecordDeath:
@@ -255,9 +255,7 @@ def _show_death_dialog(page: BaseMembersPage, departure: DepartureImpact, then: 
         form,
         title=_("Death of {person}", person=departure.name),
         verb=_("Record the death"),
-        subtitle=_(
-            "The past stays whole, and nothing changes in the membership of {name}.", name=departure.former_firm.name
-        ),
+        subtitle=_("The history is kept. The membership of {name} does not change.", name=departure.former_firm.name),
         size=_compute_dialog_size(780, 270, handover),
         make=build_command,
         send=page.app.merge.record_death,
@@ -309,13 +307,13 @@ def open_become_contact_dialog(
     form = FormWidget()
     _add_new_employer_fields(page, form, _("Organisation"))
     if not person.has_left:
-        form.add("resigns", _("Membership period"), QCheckBox(_("Stops being a member in person on that day")))
+        form.add("resigns", _("Membership period"), QCheckBox(_("The personal membership ends on that day")))
     dialog = FormDialog(
         page,
         form,
         title=_("{name} becomes a contact", name=person.name),
         verb=_("Add the contact"),
-        subtitle=_("The record keeps its history, and nobody is typed twice."),
+        subtitle=_("The record and its history are kept."),
         size=QSize(720, 430),
         make=lambda values: BecomeContact(person_id=person.id, **values),
         send=page.app.merge.become_contact,
@@ -339,7 +337,7 @@ def _add_new_employer_fields(
     def describe_firm(id_: int) -> tuple[str, str]:
         return "ok", " · ".join(filter(None, (_("No. {number}", number=firms[id_].number), firms[id_].city)))
 
-    unknown = N_("No record has this name: choose one from the list. If it has none yet, first add it as a prospect.")
+    unknown = N_("No record has this name. Choose an organisation from the list, or add it as a prospect first.")
     field = MemberPickerField(names, unknown=unknown)
     field.textChanged.connect(lambda _text: field.value_changed.emit(field.value()))  # also when it is completed
     card, avatar = Panel("soft", margins=(14, 6, 14, 6)), Avatar("?", 36, square=True)

@@ -33,8 +33,8 @@ class MemberConflictDialog(ModalDialog):
     def __init__(self, page: BaseMembersPage, editor: MemberEditor, fresh: MemberEditorData) -> None:
         super().__init__(
             page,
-            _("This record was changed elsewhere"),
-            _("Choose what to keep. What only one of you changed is kept as it is."),
+            _("This record changed while you were editing it"),
+            _("Choose the value to keep for each field that you both changed."),
             size=QSize(760, 480),
         )
         self._page = page
@@ -58,7 +58,7 @@ class MemberConflictDialog(ModalDialog):
         grid.setVerticalSpacing(10)
         grid.setColumnStretch(1, 1)
         grid.setColumnStretch(2, 1)
-        for index, text in enumerate((_("Field"), _("Recorded meanwhile"), _("Yours"))):
+        for index, text in enumerate((_("Field"), _("Saved value"), _("Your value"))):
             grid.addWidget(label(text, "small"), 0, index)
         for line, key in enumerate(self.keys, start=1):
             self._add_line(grid, line, key, titles[key])
@@ -66,7 +66,7 @@ class MemberConflictDialog(ModalDialog):
         holder.add(grid_widget, None)
         self.body.addWidget(ScrollColumn(holder), 1)
         if not self.keys:
-            self.set_subtitle(_("You did not change the same fields: both changes can be kept."))
+            self.set_subtitle(_("The changes affect different fields. All of them will be kept."))
         self.add_button(_("Go back to the form"), on=self.reject)
         count = len(self.keys)
         self.add_button(
@@ -81,7 +81,7 @@ class MemberConflictDialog(ModalDialog):
         group = QButtonGroup(self)
         for index, value in enumerate((self._stored_values[key], self._typed_values[key])):
             choice = QRadioButton(self._format_value(key, value))
-            source_label = (_("Recorded meanwhile"), _("Yours"))[index]
+            source_label = (_("Saved value"), _("Your value"))[index]
             choice.setAccessibleName(f"{title}, {source_label}: {choice.text()}")
             group.addButton(choice, index)
             grid.addWidget(choice, line, index + 1)

@@ -58,7 +58,7 @@ class NoteTaskPreview:
     ) -> None:
         self._form, self._saved_notes, self._member_name, self._today = form, saved_notes, member_name, today
         self._is_wanted = True
-        self.dismiss_button = button(_("Make no task of it"), "link", compact=True, on=self._dismiss_tasks)
+        self.dismiss_button = button(_("Do not create a task"), "link", compact=True, on=self._dismiss_tasks)
         self.dismiss_button.hide()
         form.fields[_NOTES_KEY].add_action(self.dismiss_button)
         form.set_check(_NOTES_KEY, lambda _text: self._compute_hint())
@@ -169,7 +169,7 @@ class MemberEditor(RecordEditor):
         if self.form.value("state") == State.PROSPECT:
             texts = (
                 _("New prospect"),
-                _("Who only asks: neither called for dues nor convened"),
+                _("A prospect gets no dues request and no convocation"),
                 _("Create the prospect"),
             )
         else:

@@ -88,7 +88,7 @@ class MemberStatesBox(_EditorSection):
             return
         ended = membership.state in ENDED
         change = button(
-            _("Readmit…") if ended else _("Change state…"), icon="usercheck", compact=True, on=self._change_state
+            _("Readmit…") if ended else _("Change status…"), icon="usercheck", compact=True, on=self._change_state
         )
         self.box.addLayout(row(label(_("State"), "field"), None, change))
         for state in membership.states[:4]:

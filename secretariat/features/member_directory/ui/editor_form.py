@@ -104,7 +104,7 @@ class MemberForm(FormWidget):
         self._add_contacts_section()
         self._add_membership_section()
         if data.setting.custom_fields:
-            self.add_section(_("Fields of the association"))
+            self.add_section(_("Custom fields"))
             self._add_extra_fields(data.setting.custom_fields)
         self._add_other_address_sections()
         self._add_notes_and_consents()
@@ -142,7 +142,7 @@ class MemberForm(FormWidget):
 
     def _add_prospect_section(self) -> None:
         """Add the few fields that can be filled in after a prospect's first phone call."""
-        self.add_section(_("Who asks"), rule=False)
+        self.add_section(_("Requester"), rule=False)
         self.add("name", _("Legal name"), QLineEdit(), 8, required=True)
         self.add("phone", _("Phone"), self._build_phone_edit(), 4)
         self._add_contact_fields("rep_", _("Direct line"))
@@ -225,7 +225,7 @@ class MemberForm(FormWidget):
         self.add("college_id", _("College"), ComboField(options), span)
 
     def _add_main_address_section(self) -> None:
-        self.add_section(_("Address of the seat"))
+        self.add_section(_("Registered office address"))
         self._add_street_and_town("")
         self._add_address_details("")
         self._add_departement_field()
@@ -241,7 +241,7 @@ class MemberForm(FormWidget):
             self._add_extra_widget("contacts")
             return
         if not self._has_prospect_section:
-            self.add_section(_("Titular representative"))
+            self.add_section(_("Main representative"))
             self._add_contact_fields("rep_")
         self.add_section(_("Alternate"))
         self._add_contact_fields("alt_")
@@ -263,7 +263,7 @@ class MemberForm(FormWidget):
             QLineEdit(),
             3,
             required=not data.is_new,
-            help=_("Left empty: {number}", number=data.next_number) if data.is_new else "",
+            help=_("Default: {number}", number=data.next_number) if data.is_new else "",
         )
         if data.kind is PartyKind.ORGANISATION:
             self._add_category_field(5)
@@ -282,7 +282,7 @@ class MemberForm(FormWidget):
                 4,
             )
         self.add("joined_on", _("Member since"), DateEdit(DateTense.ENTRY, today=lambda: data.setting.today), 4)
-        self.add("admitted_by", _("Admitted by"), QLineEdit(), 8, help=_("Board of 12 March, assembly…"))
+        self.add("admitted_by", _("Admitted by"), QLineEdit(), 8, help=_("For example: board meeting of 12 March"))
         self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
         self._add_declared_fields(MEMBERSHIP)
         self._add_extra_fields([SPONSOR])
@@ -300,7 +300,7 @@ class MemberForm(FormWidget):
         if categories:
             help_text = ""
         elif self._has_organisations:
-            help_text = _("There is none yet: add one in the settings, under Categories and colleges.")
+            help_text = _("First add a category in Settings › Categories and colleges.")
         else:
             help_text = _("Add a rate in the Dues tab first.")
         title = get_category_title(setting.member_kind)
@@ -331,8 +331,8 @@ class MemberForm(FormWidget):
 
     def _add_other_address_sections(self) -> None:
         for kind, title in (
-            (AddressKind.POSTAL, _("Postal address, when it is another one")),
-            (AddressKind.BILLING, _("Billing address, when it is another one")),
+            (AddressKind.POSTAL, _("Postal address, if different")),
+            (AddressKind.BILLING, _("Billing address, if different")),
         ):
             if kind is AddressKind.BILLING and not self._has_organisations:
                 continue

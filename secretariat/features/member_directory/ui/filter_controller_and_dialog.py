@@ -81,7 +81,7 @@ class CriterionLine(QWidget):
         self.field = with_accessible_name(
             ComboField([(subject.key, subject.title) for subject in self._subjects.values()]), _("Field")
         )
-        self.test = with_accessible_name(ComboField(), _("Comparison"))
+        self.test = with_accessible_name(ComboField(), _("Condition"))
         self.choice, self.text = (
             with_accessible_name(ComboField(), _("Value")),
             with_accessible_name(QLineEdit(text), _("Value")),
@@ -229,10 +229,10 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
         _("Criteria"),
         edit,
         missing=_("Add at least one criterion."),
-        help=_("All must hold; “is” said twice of one field means either."),
+        help=_("A member must meet all criteria. If “is” is used twice on one field, either value matches."),
     )
     name = QLineEdit()
-    name.setPlaceholderText(_("For example: Late payers of the Loire"))
+    name.setPlaceholderText(_("For example: Summer fair volunteers"))
     form.add("name", _("Name of the list"), name, missing=_("Give the list a name, or show it without saving."))
     saved_ids: list[int] = []
 
@@ -257,9 +257,9 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
     dialog = FormDialog(
         page,
         form,
-        title=saved.name if saved else _("A list of your own"),
+        title=saved.name if saved else _("Custom list"),
         verb=_("Save the list"),
-        subtitle=_("A saved list stays alive: who answers its criteria enters it, who no longer does leaves it."),
+        subtitle=_("The list updates automatically from your criteria."),
         make=build_command,
         send=lambda command: saved_ids.append(members.save_list(command)),
         then=lambda: filtering.reload_and_show_list(saved_ids[-1]) if saved_ids else None,
@@ -270,7 +270,7 @@ def open_saved_list_dialog(filtering: MemberFilterController, saved: SavedListRo
     restrict(Permission.COMMON, dialog.record)
     if saved is not None:
         dialog.footer.insertWidget(
-            0, button(_("Remove the list"), "quiet", icon="trash", on=lambda: remove(saved.id), needs=Permission.COMMON)
+            0, button(_("Delete the list"), "quiet", icon="trash", on=lambda: remove(saved.id), needs=Permission.COMMON)
         )
     criteria, subjects = saved.criteria if saved else filtering.collect_active_criteria(), filtering.subjects
     typed = [
@@ -420,7 +420,7 @@ class MemberFilterController(QObject):
             *extra_labels,
         )
         joined = ", ".join(filter(None, labels))
-        return _("Filters in force: {filters}.", filters=joined) if joined else ""
+        return _("Active filters: {filters}.", filters=joined) if joined else ""
 
     def clear(self) -> None:
         """Remove all filters and the search text."""
@@ -453,8 +453,6 @@ class MemberFilterController(QObject):
             action.triggered.connect(lambda on, id_=saved_list.id: self.show_list(id_) if on else self.clear_criteria())
         if self.saved is not None:
             menu.addAction(_("Change this list…"), lambda: open_saved_list_dialog(self, self.saved))
-        action_text = (
-            _("Save as a list, or add criteria…") if self.collect_active_criteria() else _("New list, on any field…")
-        )
+        action_text = _("Save as a list, or add criteria…") if self.collect_active_criteria() else _("New custom list…")
         menu.addAction(action_text, lambda: open_saved_list_dialog(self, None))
         menu.addSeparator()

@@ -154,7 +154,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
                 ("address", _("Without address")),
                 ("phone", _("Without phone")),
                 *(
-                    (("representative", _("Without representative")), ("founded_on", _("Without founding day")))
+                    (("representative", _("Without representative")), ("founded_on", _("Without founding date")))
                     if has_organisations
                     else ()
                 ),

@@ -35,7 +35,7 @@ _DUES: Mapping[MemberStatus, tuple[str, str, str]] = {
     MemberStatus.PARTLY: (N_("{amount} left"), "clock", "warn"),
     MemberStatus.DUE: (N_("{amount} to come"), "clock", "info"),
     MemberStatus.LATE: (N_("{amount} left"), "alert", "bad"),
-    MemberStatus.NOT_CALLED: (N_("not called"), "clock", "text2"),
+    MemberStatus.NOT_CALLED: (N_("not requested"), "clock", "text2"),
     MemberStatus.EXEMPT: (N_("nothing to pay"), "checkcircle", "text2"),
     MemberStatus.PROSPECT: (N_("has not asked to join"), "minus", "text2"),
     MemberStatus.CANDIDATE: (N_("after the board’s decision"), "clock", "text2"),
@@ -76,7 +76,7 @@ def format_dues_cell(row: MemberRow, currency: str) -> str:
     The column is titled with one year, so an amount that includes other years is marked as a total (DUES-04).
     """
     template = (
-        N_("{amount} in all")
+        N_("{amount} in total")
         if row.owes_other_years and row.status is not MemberStatus.DUE
         else get_dues_cell_style(row)[0]
     )

@@ -122,7 +122,7 @@ class HouseholdAndGuardianFields(QObject):
         for key in _NEW_GUARDIAN_KEYS:
             set_shown(form.fields[key], is_new_guardian)
         if is_needed and not is_typed:
-            guardian.set_state("help", _("This member is a minor. Who receives the mail?"))
+            guardian.set_state("help", _("This member is a minor. Enter the adult who receives the mail."))
         elif form.value("guardian") is not None:
             form.validate("guardian")
         if form.value("housemate_id") is not None:

@@ -47,12 +47,12 @@ def _build_field_choices(
     def add(text: str, key: str | None) -> None:
         choices.append(FieldChoice(key, text))
 
-    add(_("New field, called like the column"), KEPT_AS_EXTRA)
+    add(_("New custom field"), KEPT_AS_EXTRA)
     for role, title in COLUMN_ROLE_LABELS.items():
         if member_kind.has_persons or role is ColumnRole.PAYMENT:
             add(_(title), _ROLE_PREFIX + role)
     if custom_names:
-        add(_("Fields of the association"), None)
+        add(_("Custom fields"), None)
     for name in custom_names:
         add(name, _CUSTOM_PREFIX + name)
     group = ""
@@ -88,8 +88,8 @@ class ImportColumnsStep(QWidget):
         self.delimiter = ComboField()
         self.delimiter.setMinimumContentsLength(12)
         self.worksheet = ComboField()
-        self.has_header = QCheckBox(_("The first line holds the titles"))
-        self._labels = (label(_("Characters"), "small"), label(_("Separator"), "small"), label(_("Worksheet"), "small"))
+        self.has_header = QCheckBox(_("The first row contains headers"))
+        self._labels = (label(_("Encoding"), "small"), label(_("Separator"), "small"), label(_("Worksheet"), "small"))
         for name, combo in zip(self._labels, (self.encoding, self.delimiter, self.worksheet), strict=True):
             name.setBuddy(combo)
             combo.setAccessibleName(name.text())
@@ -235,4 +235,4 @@ def _encoding_label(name: str) -> str:
 
 
 def _delimiter_label(sign: str) -> str:
-    return {";": _("semicolon ;"), ",": _("comma ,"), "\t": _("tabulation"), "|": _("bar |")}.get(sign, sign)
+    return {";": _("semicolon ;"), ",": _("comma ,"), "\t": _("tab"), "|": _("bar |")}.get(sign, sign)

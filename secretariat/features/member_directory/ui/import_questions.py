@@ -89,7 +89,7 @@ class ImportRateRow(QWidget):
         self.amount.setAccessibleName(_("Amount"))
         self.amount.setPlaceholderText(_("Amount"))
         self.payer = ComboField([(False, _("per person")), (True, _("per household"))])
-        self.payer.setAccessibleName(_("Who pays"))
+        self.payer.setAccessibleName(_("Per person or per household"))
         for widget, width in ((self.rate, 160), (self.amount, 90), (self.payer, 140)):
             widget.setFixedWidth(theme.current().px(width))
         title = ngettext("“{name}” ({count} person)", "“{name}” ({count} people)", question.count, name=self.name)

@@ -65,19 +65,25 @@ class ImportLineOption(NamedTuple):
 
 def iter_line_options(line: ImportLine) -> Iterator[ImportLineOption]:
     """Yield the ways to handle an imported line, likeliest first. Keys 1, 2 and 3 follow this order."""
-    duplicate, skip = line.twin, ImportLineOption(MemberImportAction.SKIP, _("Leave this line out"))
+    duplicate, skip = line.twin, ImportLineOption(MemberImportAction.SKIP, _("Skip this line"))
     if duplicate is not None and duplicate.party_id is not None:
         details = (_("No. {number}", number=duplicate.number) if duplicate.number else "", duplicate.place)
         evidence = sorted(duplicate.evidence, key=lambda item: item[0])[:_MAX_EVIDENCE]  # differences first
         yield ImportLineOption(MemberImportAction.MERGE, duplicate.name, " · ".join(filter(None, details)), evidence)
-        yield from (ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new member is made")), skip)
+        yield from (
+            ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created")),
+            skip,
+        )
     elif duplicate is not None:
-        yield from (skip, ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new member is made")))
+        yield from (
+            skip,
+            ImportLineOption(MemberImportAction.CREATE, _("Somebody else"), _("A new record will be created")),
+        )
     elif line.may_be_member:
-        yield ImportLineOption(MemberImportAction.CREATE, _("It is a member"), _("A new member is made"))
+        yield ImportLineOption(MemberImportAction.CREATE, _("It is a member"), _("A new record will be created"))
     elif line.is_held:
-        yield ImportLineOption(MemberImportAction.CREATE, _("Keep what was typed"))
-        yield from (ImportLineOption(MemberImportAction.MERGE, _("Take what the list says")), skip)
+        yield ImportLineOption(MemberImportAction.CREATE, _("Keep the current record"))
+        yield from (ImportLineOption(MemberImportAction.MERGE, _("Use the values from the file")), skip)
     elif line.is_written or line.choice is MemberImportAction.SKIP:
         yield from (ImportLineOption(MemberImportAction.CREATE, _("Import this line")), skip)
 
@@ -161,7 +167,7 @@ class ImportLinePanel(Panel):
         self.reason.set_result("neutral" if line is not None and line.done else "bad", reasons)
         self._show_options(line)
         for text in line.warnings if line is not None else ():
-            self._add_detail(_("To look at"), text)
+            self._add_detail(_("To check"), text)
         for difference in line.differences if line is not None else ():
             before = _("before: {value}", value=difference.before) if difference.before else ""
             self._add_detail(difference.label, difference.after or "—", before)
@@ -268,10 +274,10 @@ def _group_heading(row: ImportReviewRow) -> tuple[int, str]:
     if line.status is LineStatus.DOUBTFUL:
         return 0, _("To decide")
     if _chip_key(line) == LineStatus.REFUSED:
-        return 1, _("To correct in the list")
+        return 1, _("To correct in your file")
     is_named = line.may_be_member and bool(line.done)  # a heading in capitals, or a firm with only a name
     if is_named or line.is_held or (line.warnings and not line.done):
-        return 2, _("To look at")
+        return 2, _("To check")
     if line.status is LineStatus.CHANGED:
         return 3, _("Changed")
     return (4, _("New")) if line.status is LineStatus.NEW else (5, _("Nothing to do"))
@@ -282,14 +288,14 @@ def format_line_outcome(line: ImportLine) -> str:
     if line.needs_choice:
         return _("To be chosen")
     if line.done or line.choice is MemberImportAction.SKIP:
-        return line.done or _("Line left out")
+        return line.done or _("Line skipped")
     if line.status is LineStatus.DOUBTFUL:
         return _("To be created") if line.choice is MemberImportAction.CREATE else _("To be merged")
     return {
         LineStatus.NEW: _("To be created"),
         LineStatus.CHANGED: _("To be changed"),
         LineStatus.UNCHANGED: _("No change"),
-        LineStatus.REFUSED: _("Line refused"),
+        LineStatus.REFUSED: _("Line rejected"),
     }[line.status]
 
 

@@ -60,7 +60,7 @@ class MemberImportFileStep(QWidget):
         invitation = EmptyState(
             "upload",
             _("Drop your list of members here"),
-            _("Excel, OpenDocument, CSV or contact cards. You will see a preview before the import."),
+            _("Excel, OpenDocument, CSV or vCard. You will see a preview before the import."),
             [self.button, paste],
             tone="info",
         )
@@ -178,7 +178,9 @@ class MemberImportWizard(ModalDialog):
         if cells := read_clipboard_table():
             self.read(cells)
         else:
-            self.problem.set_result("bad", _("Nothing to paste: copy the cells of your list first, titles included."))
+            self.problem.set_result(
+                "bad", _("There is nothing to paste. First copy the cells of your list, including the headers.")
+            )
 
     def read(self, path: Path | bytes, *, is_kind_unknown: bool = False) -> None:
         """Read a file or pasted cells in the background and preview the import. Errors appear in the dialog."""
@@ -282,7 +284,7 @@ class MemberImportWizard(ModalDialog):
         if source is None:
             return
         if self.review_step.needs_dues_answer:  # never record or drop payments without an explicit answer
-            self.problem.set_result("warn", _("Say first whether the payments are to be recorded."))
+            self.problem.set_result("warn", _("First choose whether to import the payments."))
             self.review_step.take_focus()
             return
         for panel in (self.review_step.values, self.review_step.rates, self.review_step.question):
@@ -430,7 +432,7 @@ class MemberImportWizard(ModalDialog):
         file = f" · {self.source.file_name}" if self.source is not None and step != FILE else ""
         count = f" · {self.columns_step.format_counts()}" if step == COLUMNS else ""
         if step == REVIEW:
-            subtitle = _("They paid online and have no record yet. Their dues and payments follow, in “Bank”")
+            subtitle = _("These people paid online and have no record. You will then record their payments in “Bank”")
             subtitle = subtitle if self._payers else _("Check the list, then click “Import”. Nothing is saved yet")
         self.set_subtitle(subtitle + file + count)
         is_idle = self.job is None

@@ -219,7 +219,7 @@ class MemberInspector(Inspector):
         self._family_section = self._add_section(family)
         self.fields = CustomFieldValuesPanel()
         fields = SidePanelSection(
-            _("Your fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
+            _("Custom fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
         )
         fields.add(self.fields)
         self.history, self._no_history = EntryList(), label(_("Nothing yet."), "small")
@@ -237,7 +237,7 @@ class MemberInspector(Inspector):
 
     def _build_activity_sections(self) -> None:
         self._dues = EntryList(4)
-        self._no_due = label(_("No dues called yet."), "small")
+        self._no_due = label(_("No dues requested yet."), "small")
         dues = SidePanelSection(
             _("Dues"), link=_("Payment"), on_link=self.payment_requested.emit, needs=Permission.MONEY
         )
@@ -252,7 +252,7 @@ class MemberInspector(Inspector):
         self._occasions = EntryList()
         self._no_occasion = label(_("No event or meeting yet."), "small")
         self._messages = EntryList()
-        self._no_message = label(_("Nothing has been written yet."), "small")
+        self._no_message = label(_("No mail sent yet."), "small")
         self.all_messages_button = button(_("See all"), "link", on=self.all_messages_requested.emit, compact=True)
         mail = SidePanelSection(_("Mail"), link=_("Write…"), icon="edit", on_link=self.email_requested.emit)
         mail.add(self._messages, self._no_message, row(self.all_messages_button, None))

@@ -285,7 +285,7 @@ class MemberDraftList(QWidget):
         """Replace the listed drafts, and hide the widget if there are none."""
         clear_layout(self._lines)
         for text, on_resume in drafts:
-            resume = button(_("Resume"), "link", compact=True, on=on_resume, tip=_("Go on with what was typed"))
+            resume = button(_("Resume"), "link", compact=True, on=on_resume, tip=_("Resume the unsaved entry"))
             resume.setAccessibleDescription(text)
             line = wrap_layout(row(ThemedIcon("edit", "warn", 16), (ElidedLabel(text, "small"), 1), resume, spacing=6))
             self._lines.addWidget(line)
@@ -306,13 +306,13 @@ class PhoneSuggestionPanel(Panel):
         if new is not None:
             self._message.setText(
                 _(
-                    "{name} signs with a number that the record does not have: {number}.",
+                    "The e-mail from {name} gives a number that is not on the record: {number}.",
                     name=new.contact.name,
                     number=locale_formatting.format_phone(new.number),
                 )
             )
             replacing = new.replaced_number and _(
-                "Put it in the place of {number}", number=locale_formatting.format_phone(new.replaced_number)
+                "Replace {number}", number=locale_formatting.format_phone(new.replaced_number)
             )
             self.add_button.setText(replacing or _("Add to the contact"))
         self.setVisible(new is not None)
@@ -341,7 +341,7 @@ class CustomFieldValuesPanel(QWidget):
             self._grid.addWidget(title_label, index, 0)
             self._grid.addWidget(ElidedLabel(text), index, 1)
         if not values:
-            self._grid.addWidget(label(_("None is filled in."), "small"), 0, 0, 1, 2)
+            self._grid.addWidget(label(_("No field is filled in."), "small"), 0, 0, 1, 2)
         show_added_widgets(self._grid)
 
 

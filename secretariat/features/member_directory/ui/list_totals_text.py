@@ -70,8 +70,8 @@ def format_member_totals(
             called -= due.called * (member_count - 1)  # a household owes its dues once
             owed -= due.balance * (member_count - 1)
         if member_kind.has_organisations:
-            parts.append(_("{amount} called", amount=locale_formatting.format_money(called, currency)))
+            parts.append(_("{amount} requested", amount=locale_formatting.format_money(called, currency)))
         if owed:
-            message = N_("{amount} owed in all") if any(row.owes_other_years for row in rows) else N_("{amount} owed")
+            message = N_("{amount} owed in total") if any(row.owes_other_years for row in rows) else N_("{amount} owed")
             parts.append(_(message, amount=locale_formatting.format_money(owed, currency)))
     return tuple(parts)

@@ -104,14 +104,14 @@ class MembershipCardsDialog(LabelSheetDialog):
         excluded_count = 0 if self._party_ids is None else len(set(self._party_ids) - eligible_ids)
         left_out = (
             ngettext(
-                "{count} of the chosen members gets no card: only active members do.",
-                "{count} of the chosen members get no card: only active members do.",
+                "{count} selected member gets no card, because the membership is not active.",
+                "{count} selected members get no card, because their membership is not active.",
                 excluded_count,
             )
             if self.form.value("year") is None or next_year is None or next_year[1] is None
             else ngettext(
-                "{count} of the chosen members gets no card yet: the dues of {year} are not paid.",
-                "{count} of the chosen members get no card yet: the dues of {year} are not paid.",
+                "{count} selected member gets no card, because the {year} dues are unpaid.",
+                "{count} selected members get no card, because their {year} dues are unpaid.",
                 excluded_count,
                 year=draft.year_label,
             )
@@ -139,9 +139,7 @@ class MembershipCardsDialog(LabelSheetDialog):
         assert isinstance(field.control, ComboField)
         if next_year is not None and field.control.count() < 2:
             coming, paid = next_year
-            option_text = (
-                coming.label if paid is None else _("{year}, for those who have paid its dues", year=coming.label)
-            )
+            option_text = coming.label if paid is None else _("{year} (paid dues only)", year=coming.label)
             field.control.set_options([(None, current_label), (coming.year, option_text)])
 
     def write_sheets(

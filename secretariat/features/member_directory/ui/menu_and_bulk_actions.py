@@ -72,7 +72,7 @@ class MemberActions(QObject):
         """
         general_actions: list[tuple[str, str, ActionCallback]] = [
             (_("Change a custom field…"), "edit", self.change_custom_field),
-            (_("Mark as having left…"), "usercheck", self._bind_selection(self.mark_as_left)),
+            (_("Record departure…"), "usercheck", self._bind_selection(self.mark_as_left)),
         ]
         if self.page.context.member_kind.has_persons:
             general_actions.append((_("Group into one household"), "people", self.group_into_household))
@@ -87,21 +87,21 @@ class MemberActions(QObject):
                 (pgettext("dues", "Remind"), "send", self._bind_selection(self.remind)),
                 (_("Export"), "download", self._bind_selection(self.export)),
                 (_("Print the list"), "printer", self._bind_selection(self.print_list)),
-                (_("Change the rate or state…"), "edit", partial(self.open_bulk_change, "category_id")),
+                (_("Change rate or status…"), "edit", partial(self.open_bulk_change, "category_id")),
                 *general_actions,
                 *removals,
             ]
         return [
             *self.build_bulk_bar_actions(),
             (_("Has paid"), "euro", self._bind_selection(self.mark_paid)),
-            (_("Export whole records…"), "download", self._bind_selection(self.export_records)),
+            (_("Export full records…"), "download", self._bind_selection(self.export_records)),
             (_("Print the list"), "printer", self._bind_selection(self.print_list)),
             (_("Change category…"), "edit", partial(self.open_bulk_change, "category_id")),
             (_("Change college…"), "edit", partial(self.open_bulk_change, "college_id")),
-            (_("Change how they are written to…"), "edit", partial(self.open_bulk_change, "channel")),
+            (_("Change delivery method…"), "edit", partial(self.open_bulk_change, "channel")),
             (_("Add or remove domains…"), "tag", partial(self.open_bulk_change, "domains")),
             (_("Admit…"), "usercheck", self._bind_selection(self.admit)),
-            (_("Change state…"), "edit", partial(self.open_bulk_change, "state")),
+            (_("Change status…"), "edit", partial(self.open_bulk_change, "state")),
             *general_actions,
             *removals,
         ]
@@ -126,11 +126,11 @@ class MemberActions(QObject):
             self._add_single_member_actions(add_action, menu, rows[0])
         else:
             for text, name, call in self.build_bulk_menu_actions():
-                if text in (_("Change category…"), _("Change the rate or state…"), _("Archive")):
+                if text in (_("Change category…"), _("Change rate or status…"), _("Archive")):
                     menu.addSeparator()
                 add_action(text, name, call)
         menu.addSeparator()
-        add_action(_("Copy for a spreadsheet"), "table", self.page.view.copy_selection)
+        add_action(_("Copy for Excel"), "table", self.page.view.copy_selection)
         return menu
 
     def _add_single_member_actions(self, add_action: Callable[..., None], menu: QMenu, row: MemberRow) -> None:
@@ -162,29 +162,29 @@ class MemberActions(QObject):
             add_action(_("Readmit…"), "undo", self.readmit, _("comes back joins again"))
         else:
             if not self._has_organisations:
-                add_action(_("Mark as having left…"), "usercheck", partial(self.mark_as_left, (row,)))
+                add_action(_("Record departure…"), "usercheck", partial(self.mark_as_left, (row,)))
             keywords = _("resignation resigns dissolution liquidation strike off exclusion suspension")
             # for an organisation, a death is recorded on a contact
             death_keywords = _("death deceased died") if is_person else ""
-            add_action(_("Change state…"), "usercheck", self.change_state, f"{keywords} {death_keywords}")
+            add_action(_("Change status…"), "usercheck", self.change_state, f"{keywords} {death_keywords}")
         if self._has_organisations or not is_person:
             add_action(
-                _("It is an organisation") if is_person else _("It is a person"),
+                _("Convert to an organisation") if is_person else _("Convert to a person"),
                 "building" if is_person else "user",
                 partial(self.toggle_party_kind, row),
             )
         if is_person and self._has_organisations:
-            add_action(_("Becomes the contact of an organisation…"), "building", partial(self.convert_to_contact, row))
+            add_action(_("Convert to a contact of an organisation…"), "building", partial(self.convert_to_contact, row))
         add_action(_("Merge with…"), "link", partial(self.merge_with, row), _("merging duplicates twins twice"))
         menu.addSeparator()
-        add_action(_("Make a card…"), "card", lambda: self.make_cards((row,)))
-        add_action(_("Label…"), "tag", lambda: self.make_labels((row,)))
+        add_action(_("Print card…"), "card", lambda: self.make_cards((row,)))
+        add_action(_("Print label…"), "tag", lambda: self.make_labels((row,)))
         if row.state not in (State.PROSPECT, State.CANDIDATE):
             add_action(_("Your year with us"), "file", lambda: self.show_annual_summary(row))
         add_action(_("Personal data…"), "lock", lambda: self.page.context.go_to(PersonalDataRoute(row.id)))
         menu.addSeparator()
         if self._filtering.is_archived:
-            add_action(_("Bring back"), "undo", partial(self.archive, (row,), archived=False))
+            add_action(_("Unarchive"), "undo", partial(self.archive, (row,), archived=False))
         else:
             add_action(_("Archive"), "folder", partial(self.archive, (row,)))
         add_action(_("Delete"), "trash", partial(self.delete, (row,)))
@@ -198,7 +198,7 @@ class MemberActions(QObject):
         page, today = self.page, self.page.context.today()
         contacts = page.member.detail.contacts if page.member is not None and page.member.detail.id == row.id else ()
         if present := [contact for contact in contacts if contact.is_present(today)]:
-            employer_menu = menu.addMenu(icon("building"), _("A contact changes firm"))
+            employer_menu = menu.addMenu(icon("building"), _("A contact changes employer"))
             death_menu = menu.addMenu(icon("user"), _("Death of a contact"))
             restrict(Permission.SECRETARIAT, employer_menu.menuAction(), death_menu.menuAction())
             for contact in present:
@@ -345,7 +345,7 @@ class MemberActions(QObject):
         from secretariat.features.member_directory.ui.merge_dialogs import merge_records_in_sequence
 
         if len(rows := self._selected_rows()) > _MAX_MERGED:
-            message = _("{count} records are ticked: tick only those of one and the same member.", count=len(rows))
+            message = _("{count} records are selected. Select only the records of one member.", count=len(rows))
             self.page.context.notify(message, kind="refused")
         else:
             merge_records_in_sequence(self.page, [row.id for row in rows])
@@ -426,8 +426,8 @@ class MemberActions(QObject):
         """Ask for a file and export the members' complete records, as a table or as vCards."""
         context, directory, ids = self.page.context, self.page.app.overview, {row.id for row in rows}
         name = safe_file_name(_("Members") + f" {context.today().isoformat()}.xlsx")
-        kinds = (*get_spreadsheet_file_types(), (_("Contact cards"), "*.vcf"))
-        target = context.ask_save(self.page, _("Export whole records"), name, kinds)
+        kinds = (*get_spreadsheet_file_types(), (_("vCard contacts"), "*.vcf"))
+        target = context.ask_save(self.page, _("Export full records"), name, kinds)
         if target is not None:
             write_file(
                 context,

@@ -69,9 +69,9 @@ class DuplicateDueBox(Panel):
         self.is_chosen = any(due.id in chosen for due in duplicate.calls)
         one, other = (format_money(due.amount, comparison.currency) for due in duplicate.calls)
         if one == other:
-            title = _("Two calls of {amount} for {year}", amount=one, year=duplicate.year)
+            title = _("Two dues requests of {amount} for {year}", amount=one, year=duplicate.year)
         else:
-            title = _("Two calls for {year}: {one} and {other}", one=one, other=other, year=duplicate.year)
+            title = _("Two dues requests for {year}: {one} and {other}", one=one, other=other, year=duplicate.year)
         self.add(row((ThemedIcon("alert", "warn"), _TOP), (build_wrapped_label(title, "strong"), 1)))
         self.choices: dict[int, QRadioButton] = {}
         for call, amount, card in zip(
@@ -106,12 +106,24 @@ class DuplicateDueBox(Panel):
     def _update_explanation(self) -> None:
         kept_due, other = self._duplicate.pick_due_to_keep({self.kept_due_id})
         if other.invoice:
-            parts = [_("The other is cancelled, its invoice {number} by a credit note.", number=other.invoice)]
+            parts = [
+                _(
+                    "The other request will be cancelled. A credit note will cancel its invoice {number}.",
+                    number=other.invoice,
+                )
+            ]
         else:
-            parts = [_("This one stays; the other is cancelled, not erased.")]
+            parts = [_("This request is kept. The other will be cancelled.")]
         moved = min(other.paid, max(kept_due.amount - kept_due.paid, ZERO))
         if moved:
-            parts.append(_("{amount} received for it go to this one.", amount=format_money(moved, self._currency)))
+            parts.append(
+                _(
+                    "The {amount} already received will move to this request.",
+                    amount=format_money(moved, self._currency),
+                )
+            )
         if credit := other.paid - moved:
-            parts.append(_("{amount} paid twice are kept as credit.", amount=format_money(credit, self._currency)))
+            parts.append(
+                _("The {amount} overpaid will be kept as credit.", amount=format_money(credit, self._currency))
+            )
         self.explanation.setText(" ".join(parts))

@@ -209,7 +209,7 @@ def build_merge_headers(comparison: MergePreview, *, is_narrow: bool) -> QWidget
     """Build the column headers of the kept and absorbed records, without avatars if ``is_narrow``."""
     grid = _build_grid()
     grid.addWidget(QWidget(), 0, 0)
-    both = ((comparison.kept, _("Kept record"), "accent"), (comparison.absorbed, _("Absorbed record"), "neutral"))
+    both = ((comparison.kept, _("Kept record"), "accent"), (comparison.absorbed, _("Merged record"), "neutral"))
     for index, (card, caption, tone) in enumerate(both, 1):
         initials = [] if is_narrow else [Avatar(card.name, 36, square=not comparison.is_person)]
         grid.addLayout(row(*initials, (_build_header(card, Pill(caption, tone, small=True)), 1), spacing=10), 0, index)
@@ -256,7 +256,7 @@ class MergeDialog(ModalDialog):
     def __init__(
         self, page: BaseMembersPage, comparison: MergePreview, *, step: str = "", then: MergeCallback | None = None
     ) -> None:
-        titles = N_("These two records are the same person"), N_("These two records are the same organisation")
+        titles = N_("Merge the two records of this person"), N_("Merge the two records of this organisation")
         super().__init__(page, _(titles[not comparison.is_person]), size=QSize(1224, 640))
         self._page, self._then, self.comparison = page, then, comparison
         self.field_chooser = MergeFieldChooser(comparison, {})
@@ -266,7 +266,7 @@ class MergeDialog(ModalDialog):
             icon="refresh",
             compact=True,
             on=self._swap,
-            tip=_("The kept record keeps its number and its day of joining"),
+            tip=_("The kept record keeps its number and joining date"),
         )
         for index, widget in enumerate((Pill(step, "info"), self.swap), 1):
             self.head.insertWidget(index, widget, 0, Qt.AlignmentFlag.AlignTop)
@@ -304,11 +304,11 @@ class MergeDialog(ModalDialog):
 
     def _build_footer(self) -> None:
         clear_layout(self.footer)
-        undo_hint = build_wrapped_label(
-            _("Nothing is erased: “Separate” gives both records back, even in six months."), "small"
-        )
+        undo_hint = build_wrapped_label(_("Nothing is erased. You can separate the records later."), "small")
         fill_layout(self.footer, ThemedIcon("undo"), (undo_hint, 1))
-        button_text = _("They are two persons") if self.comparison.is_person else _("They are two organisations")
+        button_text = (
+            _("They are different people") if self.comparison.is_person else _("They are different organisations")
+        )
         self.distinct_button = self.add_button(button_text, on=self._mark_distinct)
         self.merge_button = self.add_button(_("Merge"), "primary", icon="check", on=self.submit)
         self.footer.addWidget(KeyCap("Ctrl+Return"))
@@ -329,7 +329,7 @@ class MergeDialog(ModalDialog):
                 before.kept,
                 before.absorbed,
             ):
-                self.problems.show_message(_("One of these records was just changed elsewhere: read them again."))
+                self.problems.show_message(_("One of these records has just changed. Check them again."))
 
     def _show_comparison(self, comparison: MergePreview) -> None:
         self.comparison, before, had_focus = comparison, self.field_chooser, self.focusWidget() is not self.swap
@@ -352,7 +352,7 @@ class MergeDialog(ModalDialog):
             (
                 self._right.content,
                 (
-                    label(_("What goes with the kept record"), "sub"),
+                    label(_("Result of the merge"), "sub"),
                     *self.duplicate_due_boxes,
                     *map(ConsequenceLine, comparison.effects),
                     None,
@@ -446,7 +446,7 @@ def open_merge_dialog(
         open_become_contact_dialog(page, person, firm.id)
 
     def on_error(error: UserError) -> None:
-        action = _("Attach the person as a contact") if isinstance(error, PartyKindMismatchError) else ""
+        action = _("Add the person as a contact") if isinstance(error, PartyKindMismatchError) else ""
         context.notify(str(error), kind="refused", action=action, on_action=attach)
 
     act(
@@ -488,7 +488,9 @@ def review_duplicates(page: BaseMembersPage, done: int = 0) -> None:
                 page, first.one_id, first.other_id, step=step, then=lambda _id: review_duplicates(page, done + 1)
             )
         elif not done:
-            page.context.notify(_("No records look alike. To merge two, tick them, then “Other actions”, “Merge…”."))
+            page.context.notify(
+                _("No duplicates were found. To merge two records, select them, then choose Other actions › Merge.")
+            )
 
     act(page.context, lambda _progress: members.duplicates(), on_done=open_first_pair, owner=page)
 
@@ -527,7 +529,7 @@ class MergeTargetPicker(ModalDialog):
                 kind="muted",
                 width=130,
                 text=lambda row: (
-                    _("Looks alike")
+                    _("Possible duplicate")
                     if row.id in similar_ids
                     else formatters_and_sort_keys.format_member_status(row.status)
                 ),
@@ -560,7 +562,7 @@ class MergeTargetPicker(ModalDialog):
     def compare(self) -> None:
         """Close the picker and open the merge dialog with the selected record."""
         if not self.model.rowCount() or (other := self.view.current_row()) is None:
-            self.problems.show_message(_("No record is chosen: type less of its name."))
+            self.problems.show_message(_("No record is selected. Type only the beginning of the name."))
             self.search.setFocus()
             return
         self.accept()
@@ -586,7 +588,7 @@ class UnmergeDialog(ModalDialog):
         merge = preview.merge
         subtitle = (
             _(
-                "Merged on {date}. The record comes back with its number, {number}.",
+                "Merged on {date}. The record will get its number {number} back.",
                 date=format_date(merge.merged_on),
                 number=merge.number,
             )

@@ -201,7 +201,7 @@ class MemberNotesController(QObject):
             )
         if task is not None:
             reopen = self._build_callback(lambda app: app.notes.finish_task(task.id, done=False))
-            actions.append((_("To do again"), "undo", reopen))
+            actions.append((_("Mark as not done"), "undo", reopen))
         if note or task or line.files:
             actions.append((_("Delete"), "trash", partial(self.remove, line)))
         return actions
@@ -230,7 +230,7 @@ class MemberNotesController(QObject):
         elif files:
             self._build_callback(lambda app: app.notes.remove_file(files[0].id))()
         else:
-            message = _("Only notes and files are deleted here: open this line to change it.")
+            message = _("Only notes and files can be deleted here. Open this line to change it.")
             self._context.notify(message, kind="refused")
 
     def _is_editable(self, line: MemberTimelineEntry) -> bool:
@@ -262,7 +262,9 @@ class MemberNotesController(QObject):
     @needs(Permission.COMMON)
     def choose_file(self) -> None:
         """Ask for a file and attach it to the displayed member."""
-        if path := self._context.ask_open(self._page, _("Keep with {name}", name=self._writable_member_name())):
+        if path := self._context.ask_open(
+            self._page, _("Attach to the record of {name}", name=self._writable_member_name())
+        ):
             self.attach_files((path,))
 
     @needs(Permission.COMMON)

@@ -134,7 +134,7 @@ class MemberFooterController(QObject):
 def update_members_empty_state(page: MembersPage) -> None:
     """Explain why the member list is empty and offer actions to fill it."""
     if not page.model.rows and not page.filtering.is_archived:
-        page.empty.set_texts(_("No members yet"), _("Import your members’ file, or add the first member by hand."))
+        page.empty.set_texts(_("No members yet"), _("Import your member list, or add the first member by hand."))
         page.empty.set_actions(
             [
                 button(_("Import a file…"), "primary", icon="upload", on=page.actions_.import_file),
@@ -144,7 +144,7 @@ def update_members_empty_state(page: MembersPage) -> None:
         return
     typed = page.toolbar.search.text().strip()
     state, filters_text = page.toolbar.chips.current(), page.filtering.format_active_filters()
-    title = _("No member found for “{text}”", text=typed) if typed else _("No member here")
+    title = _("No member found for “{text}”", text=typed) if typed else _("No members in this list")
     former = sum(1 for row in page.model.matching_rows(ignoring="state") if get_member_group(row) == FORMER)
     if filters_text:
         text = filters_text
@@ -179,7 +179,7 @@ def list_member_drafts(page: MembersPage) -> list[DraftAction]:
         f"member:{detail.id}": (_("Draft: changes to the record"), page.edit_record),
         f"contact:new:{detail.id}": (_("Draft: new contact"), actions.add_contact),
         f"payment:{detail.id}": (_("Draft: payment"), actions.record_payment),
-        f"state:{detail.id}": (_("Draft: change of state"), actions.change_state),
+        f"state:{detail.id}": (_("Draft: status change"), actions.change_state),
         f"readmission:{detail.id}": (_("Draft: readmission"), actions.readmit),
         f"task:new:{detail.id}": (_("Draft: task"), partial(open_task_editor, page, party=(detail.id, detail.name))),
         f"headcount:{detail.id}": (_("Draft: headcount"), actions.record_headcount),

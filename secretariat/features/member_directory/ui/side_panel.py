@@ -137,7 +137,7 @@ class MemberEditorController(QObject):
             return {}
         organisation, person = pgettext("kind", "Organisation"), _("Person")
         kinds = ((PartyKind.ORGANISATION.value, organisation), (PartyKind.PERSON.value, person))
-        segment = SegmentedControl(kinds, name=_("Kind of member"))
+        segment = SegmentedControl(kinds, name=_("Member type"))
         segment.choose(data.kind.value)
         segment.chosen.connect(self._change_kind)
         return {"kinds": segment}

@@ -37,16 +37,16 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
     ]
     membership = page.member.detail.membership if page.member is not None and page.member.detail.id == row.id else None
     if membership is not None and membership.scheduled_state is not None:
-        possible.append((row.state, _("{state}: nothing changes any more", state=_(STATE_LABELS[row.state]))))
+        possible.append((row.state, _("{state} (cancel the planned change)", state=_(STATE_LABELS[row.state]))))
     states = ComboField([(None, _("To choose")), *possible])
-    form.add("state", _("New state"), states, 6, required=True)
+    form.add("state", _("New status"), states, 6, required=True)
     form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: today), 6, required=True)
     form.add(
         "decided_by",
         _("Decided by"),
         QLineEdit(),
         12,
-        help=_("Needed to strike off or to exclude: the body that the statutes name."),
+        help=_("Required to strike off or exclude a member. For example: the board."),
     )
     form.add("reason", _("Reason"), QLineEdit(), 12)
     owed = QCheckBox(_("Cancel the {amount} still owed", amount=format_money(row.balance, page.setting.currency)))
@@ -59,9 +59,9 @@ def open_state_change_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCa
     dialog = FormDialog(
         page,
         form,
-        title=_("Change the state of {name}", name=row.name),
-        subtitle=_("Now: {state}", state=_(STATE_LABELS[row.state])),
-        verb=_("Change state"),
+        title=_("Change the status of {name}", name=row.name),
+        subtitle=_("Current status: {state}", state=_(STATE_LABELS[row.state])),
+        verb=_("Change status"),
         size=QSize(640, 440),
         make=lambda values: ChangeState(party_id=row.id, **values),
         send=app.members.change_state,
@@ -88,7 +88,7 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
         page,
         form,
         title=ngettext("Departure of {name}", "Departure of {count} members", len(rows), name=rows[0].name),
-        subtitle=_("The records are kept under “Former”."),
+        subtitle=_("The records stay available under the “Former” filter."),
         verb=_("Save"),
         size=QSize(520, 300),
         make=lambda values: BulkChange(party_ids=ids, state=State.RESIGNED, **values),
@@ -119,7 +119,7 @@ def open_readmission_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCal
         page,
         form,
         title=_("Readmit {name}", name=row.name),
-        subtitle=_("The record and its number {number} are kept; a new period begins.", number=row.number),
+        subtitle=_("The member keeps the same record and the number {number}.", number=row.number),
         verb=_("Readmit"),
         size=QSize(640, 400),
         make=lambda values: Readmit(party_id=row.id, **values),
@@ -137,7 +137,7 @@ def open_headcount_dialog(page: BaseMembersPage, row: MemberRow, then: DoneCallb
     form = FormWidget()
     form.add("count", _("Headcount"), build_headcount_edit(), 6, required=True)
     form.add("counted_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: today), 6, required=True)
-    subtitle = "" if row.headcount is None else _("Known so far: {count}", count=row.headcount)
+    subtitle = "" if row.headcount is None else _("Last known headcount: {count}", count=row.headcount)
     dialog = FormDialog(
         page,
         form,

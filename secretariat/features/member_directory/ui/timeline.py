@@ -180,7 +180,7 @@ class MemberTimelineView(QListView):
         self.lines = MemberTimelineModel(self)
         self.setModel(self.lines)
         self.setItemDelegate(_JournalDelegate(self))
-        self.setAccessibleName(_("Journal of the record"))
+        self.setAccessibleName(_("Record history"))
         self.setVerticalScrollMode(QListView.ScrollMode.ScrollPerPixel)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setMinimumHeight(_LINE_HEIGHT)
@@ -275,14 +275,14 @@ class MemberTimelinePane(QWidget):
         self.chips.add_state(_ALL, _("All"))
         for topic in MemberTimelineTopic:
             self.chips.add_state(topic, _(topic.label))
-        self.search = SearchField(_("A word of a note, the name of a file…"))
+        self.search = SearchField(_("Search for a note, a file…"))
         self.search.setAcceptDrops(False)
-        self.search_button = icon_button("search", _("Search in the journal"), on=self.take_focus, key="Ctrl+F")
+        self.search_button = icon_button("search", _("Search the history"), on=self.take_focus, key="Ctrl+F")
         self.add_file_button = icon_button(
             "upload", _("Add a file…"), on=self.file_requested.emit, needs=Permission.COMMON
         )
         self.drop_area = button(
-            _("Drop a file or an e-mail here: it stays with the record."),
+            _("Drop a file or an e-mail here to attach it to the record."),
             "drop",
             icon="upload",
             on=self.file_requested.emit,
@@ -352,7 +352,7 @@ class MemberTimelinePane(QWidget):
         visible_lines = [line for line in matches if topic in (_ALL, line.topic)]
         self.view.set_lines(visible_lines, self._today, is_same=is_same)
         if typed:
-            self.empty.set_texts(_("Nothing for “{text}” in this journal", text=typed))
+            self.empty.set_texts(_("No results for “{text}” in the history", text=typed))
         else:
             self.empty.set_texts(_("Nothing yet."), _("Note a call, or drop a file.") if self._is_open else "")
         self._pages.setCurrentIndex(0 if visible_lines else 1)

@@ -37,11 +37,11 @@ def flag_deleted_members(
     for index in matches.list_unmatched(drafts) if was_imported or deleted or left_out else ():
         draft = drafts[index]
         if was_imported:
-            reason = _("This line was in the file when it was imported before: it was left out then, or deleted since.")
+            reason = _("This line was skipped in an earlier import, or its record has been deleted since.")
         elif draft.match_key in deleted:
-            reason = _("A member called “{name}” was deleted here.", name=draft.name)
+            reason = _("A member named “{name}” was deleted earlier.", name=draft.name)
         elif left_out and hash_draft(draft) in left_out:
-            reason = _("This line was left out of an earlier list.")
+            reason = _("This line was skipped in an earlier import.")
         else:
             continue
         matches.doubts[index] = SuspectedDuplicate(
@@ -73,7 +73,10 @@ def warn_about_existing_contacts(
     for draft in map(drafts.__getitem__, matches.list_unmatched(drafts) if firms else ()):
         if draft.kind is PartyKind.PERSON and draft.match_key in firms:
             draft.add_warning(
-                _("“{firm}” has a contact of this name: this line makes a member.", firm=firms[draft.match_key])
+                _(
+                    "“{firm}” already has a contact with this name. This line adds a member.",
+                    firm=firms[draft.match_key],
+                )
             )
 
 
@@ -90,8 +93,8 @@ def format_absent_members_note(
     if not absent or len(active) - len(absent) < len(active) * _FULL_LIST_RATIO:
         return ""
     return ngettext(
-        "{count} member is not in this list, and stays as it is: {names}.",
-        "{count} members are not in this list, and stay as they are: {names}.",
+        "{count} member is not in this list: {names}. The record does not change.",
+        "{count} members are not in this list: {names}. Their records do not change.",
         len(absent),
         names=format_first_few_names([row.name for row in existing if row.id in absent]),
     )

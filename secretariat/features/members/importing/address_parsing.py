@@ -106,7 +106,7 @@ def _keep_first_address(draft: MemberImportDraft, prefix: str) -> None:
     if match and matches_any_town(match[3], find_communes(match[2])):
         draft.values[key] = _ADDRESS_LABEL.sub("", match[1])
         draft.keep_in_notes(key, match[4])
-        draft.add_warning(_("Two addresses: the second one is kept in the notes."))
+        draft.add_warning(_("This line has two addresses. The second is copied to the notes."))
 
 
 def _split_address(address: str) -> tuple[str, str, str] | None:

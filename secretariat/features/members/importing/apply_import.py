@@ -125,11 +125,11 @@ def insert_imported_members(
     numbers = assign_member_numbers(unit, [draft.values.get("number", "") for draft in drafts])
     chunk = _DEFERRED_CHUNK_SIZE if drafts and drafts[0].is_spooled else _CHUNK_SIZE
     for start in range(0, len(drafts), chunk):
-        progress.update(start, len(drafts), _("Writing the members"))
+        progress.update(start, len(drafts), _("Saving the members"))
         part = slice(start, start + chunk)
         columns = _build_column_values([draft.with_all_values() for draft in drafts[part]], groups)
         ids += insert_member_columns(unit, columns | {"number": numbers[part]}, today)
-    progress.update(len(drafts), len(drafts), _("Writing the members"))
+    progress.update(len(drafts), len(drafts), _("Saving the members"))
     return ids
 
 

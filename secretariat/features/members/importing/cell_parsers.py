@@ -130,7 +130,7 @@ def parse_headcount(cell: str) -> int | None:
     match = _COUNT.fullmatch(cell)
     digits = re.sub(r"[\s.]", "", match[1]) if match else ""
     if not digits or int(digits) > _LARGEST_HEADCOUNT or re.fullmatch(r"\d+\.\d{1,2}", cell.strip()):
-        raise InvalidMemberCellError(N_("“{text}” is not a number of jobs: type a whole number."), text=cell)
+        raise InvalidMemberCellError(N_("“{text}” is not a headcount. Enter a whole number."), text=cell)
     return int(digits)
 
 
@@ -155,7 +155,7 @@ def parse_member_number(cell: str) -> str:
     """Parse a member number. One as long as a SIRET is rejected, so that numbering does not continue from it."""
     if sum(map(str.isdecimal, cell)) >= _SIRET_LENGTH:
         raise InvalidMemberCellError(
-            N_("“{text}” is too long for a member’s number: check what its column holds."), text=cell
+            N_("“{text}” is too long for a member number. Check the contents of this column."), text=cell
         )
     return collapse_spaces(cell)
 
@@ -188,7 +188,7 @@ def swap_month_and_day(cell: str) -> str:
 def parse_website(cell: str) -> str:
     """Return the cell's first word as a web address, rejecting it if it has no dot."""
     if "." not in (address := cell.split()[0]):
-        raise InvalidMemberCellError(N_("“{text}” is not the address of a web site."), text=cell)
+        raise InvalidMemberCellError(N_("“{text}” is not a website address."), text=cell)
     return address
 
 

@@ -57,7 +57,7 @@ def match_drafts(
         match_existing_members(drafts, existing, matches, manual_edits, merged)
     for index in matches.namesakes.keys() - matches.party_ids.keys():
         first = drafts[matches.namesakes[index]]
-        reason = _("Same name as “{name}”, but not the same particulars.", name=first.name)
+        reason = _("Same name as “{name}”, but different contact details.", name=first.name)
         matches.doubts.setdefault(index, SuspectedDuplicate(candidate=build_line_candidate(first, 95), reason=reason))
     progress.update(0, 0, _("Looking for duplicates"))
     unmatched = matches.list_unmatched(drafts)
@@ -251,7 +251,7 @@ def _flag_similar_pair(
     if drafts[high].kind is PartyKind.PERSON and _are_relatives(drafts[high].folded_name, normalize(name)):
         return
     matches.doubts[high] = SuspectedDuplicate(
-        candidate=candidate, reason=_("The name resembles “{name}”, at the same place.", name=name)
+        candidate=candidate, reason=_("The name resembles “{name}”, in the same town.", name=name)
     )
 
 

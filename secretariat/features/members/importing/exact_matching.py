@@ -122,7 +122,9 @@ def match_existing_members(
             )
             namesakes = lookup.get(("name", drafts[index].match_key), ()) if match_key[0] == "register" else ()
             if matched is not None and namesakes and all(namesake.id != matched.id for namesake in namesakes):
-                reason = _("The name is that of one member, the SIRET or RIDET that of “{name}”.", name=matched.name)
+                reason = _(
+                    "The name matches one member, but the SIRET or RIDET belongs to “{name}”.", name=matched.name
+                )
                 matches.doubts[index] = SuspectedDuplicate(
                     candidate=build_member_candidate(namesakes[0], 90), reason=reason, is_repeat=True
                 )
@@ -231,7 +233,7 @@ def _find_possible_duplicate(
         return SuspectedDuplicate(candidate=build_member_candidate(row, 90), reason=reason, is_repeat=is_registered)
     if namesakes:
         row = next((row for row in namesakes if row.postcode == values.get("postcode", "")), namesakes[0])
-        reason = _("Same name as “{name}”, but not the same particulars.", name=row.name)
+        reason = _("Same name as “{name}”, but different contact details.", name=row.name)
         return SuspectedDuplicate(candidate=build_member_candidate(row, 95), reason=reason, is_repeat=is_registered)
     return None
 

@@ -88,7 +88,7 @@ class MemberImportDraft:
     def report_invalid_cell(self, key: str, cell: str, error: UserError) -> None:
         """Warn that a cell is invalid for its field, and keep its text in the notes."""
         field = BY_KEY[key].label
-        self.add_warning(_("{field}: {reason} Kept in the notes.", field=field, reason=str(error)))
+        self.add_warning(_("{field}: {reason} The value is copied to the notes.", field=field, reason=str(error)))
         self.keep_in_notes(key, cell)
 
     def add_warning(self, warning: str) -> None:

@@ -448,7 +448,7 @@ class MemberImporter:
                 if holders.get(plain, changed) != changed or (plain in seen and plain not in holders):
                     del draft.values["number"]
                     draft.add_warning(
-                        _("The number {number} is taken: the member keeps the one it has.", number=number)
+                        _("The number {number} is already in use. The member keeps the current number.", number=number)
                     )
                 seen.add(plain)
                 continue
@@ -459,7 +459,9 @@ class MemberImporter:
                 seen.add(plain)
             if is_taken:
                 del draft.values["number"]
-                draft.add_warning(_("The number {number} is taken: the member gets another one.", number=number))
+                draft.add_warning(
+                    _("The number {number} is already in use. The member will get another number.", number=number)
+                )
 
     def _open_payments(self, session: Session) -> ListedPayments | None:
         """Return the reader of the payments, which are in the columns that fill no field; None without any."""
@@ -600,10 +602,10 @@ class MemberImporter:
         if self._source.was_imported:
             notes.insert(0, _("This file was already imported. Your changes will be kept."))
         if not self._source.table.has_header and not set(_IDENTIFYING_KEYS) & set(self._mapping.keys):
-            notes.append(_("Nothing in this file tells where anybody is found: check that these are your members."))
+            notes.append(_("This file has no headers and no contact details. Check that it lists your members."))
         if self._categories:
             names = format_list([f"« {name} »" for name in self._categories])
-            notes.append(_("New categories: {names}. Say in the settings whether they vote and pay dues.", names=names))
+            notes.append(_("New categories: {names}. Choose in Settings whether they vote and pay dues.", names=names))
         if titles := list_skipped_columns(self._source.table, self._mapping):
             notes.append(_("Columns not imported: {columns}.", columns=", ".join(titles)))
         if minors := self._links.list_minors_without_guardian() if self._links else []:
@@ -728,12 +730,14 @@ class MemberImporter:
         groups = ImportGroupIds.load_or_create(unit, self._values_to_write)
         ids = insert_imported_members(unit, drafts, groups, self._today, self._progress)
         for done, index in enumerate(self._changed):
-            self._progress.update(done, len(self._changed), _("Changing the members"))
+            self._progress.update(done, len(self._changed), _("Updating the members"))
             apply_member_change(unit, self._changes[index], groups, self._territory, self._today)
         written = zip((*ids, *map(self._members.__getitem__, self._changed)), self._values_to_write, strict=True)
         named = [(id_, values["parent"]) for id_, values in written if values.get("parent")]
         unknown = sorted(set(link_to_parent_groups(unit, named)))
-        self.notes = tuple(_("No member is called “{name}”: the group is left empty.", name=name) for name in unknown)
+        self.notes = tuple(
+            _("No member is named “{name}”. The parent group is left empty.", name=name) for name in unknown
+        )
         parties = self._members | dict(zip(self._created, ids, strict=True))
         for index, party_id in parties.items():
             if answer := self._drafts[index].values.get(NEWSLETTER_KEY):

@@ -132,7 +132,7 @@ def assemble_member_draft(
         _combine_siren_and_nic(draft)
     if columns.is_mixed and "siret" not in values and is_person_name(values.get("name", "")):
         values["kind"] = PartyKind.PERSON
-        draft.add_warning(_("Read as a person. If it is a firm, its record can make it one."))
+        draft.add_warning(_("Imported as a person. If it is an organisation, you can convert its record."))
         _resolve_kind_and_name(draft, columns)
     elif (
         not columns.has_people
@@ -150,7 +150,13 @@ def assemble_member_draft(
             and draft.kind is PartyKind.PERSON
             and (state_label := draft.set_inferred_state(infer_state_from_remark(remark)))
         ):
-            draft.add_warning(_("“{remark}”: a new member comes in as “{state}”.", remark=remark, state=state_label))
+            draft.add_warning(
+                _(
+                    "The list says “{remark}”, so a new member gets the status “{state}”.",
+                    remark=remark,
+                    state=state_label,
+                )
+            )
     if columns.has_country or not is_normalized_postcode(values.get("postcode", ""), territory):
         normalize_draft_address(draft, "", territory, splits=not columns.has_postcode)
     if "building" in values and is_street(values["building"]) and _is_address_complement(values.get("street", "")):
@@ -187,7 +193,7 @@ def _is_address_complement(text: str) -> bool:
 def _apply_departure(draft: MemberImportDraft, left_on: date, today: date, ending: State) -> None:
     joined = draft.values.get("joined_on")
     if joined and left_on < joined:
-        draft.reject(_("The member leaves before having joined: check the two dates."))
+        draft.reject(_("The leaving date is before the joining date. Check both dates."))
     if left_on <= today and "state" not in draft.values:
         draft.values["state"], draft.has_left = ending, True
 

@@ -82,7 +82,11 @@ def compare_contact(change: MemberImportUpdate, contact: NewContact, with_roles:
         same = (contact.email.lower(), name_key(contact.first_name))
         row = next((person for person in people if (person.email.lower(), name_key(person.first_name)) == same), None)
     if row is None and change.was_imported(contact.name):
-        warning = _("{field}: “{after}” is not put back, somebody erased it.", field=_("Contact"), after=contact.name)
+        warning = _(
+            "{field}: “{after}” is not imported, because it was erased from the record.",
+            field=_("Contact"),
+            after=contact.name,
+        )
         change.warnings.append(warning)
         return
     if row is None and change.only_fills and people:
@@ -249,11 +253,13 @@ class MemberImportUpdate:
         }
         self.is_held |= not is_older
         self.warnings.append(
-            _("{field}: “{before}” stays, somebody typed it in the place of “{after}”.", **message_values)
+            _("{field}: “{before}” is kept, because it was entered to replace “{after}”.", **message_values)
             if before and is_older
-            else _("{field}: “{before}” stays, somebody typed it; the list says “{after}”.", **message_values)
+            else _(
+                "{field}: “{before}” was entered on the record and is kept. The list has “{after}”.", **message_values
+            )
             if before
-            else _("{field}: “{after}” is not put back, somebody erased it.", **message_values)
+            else _("{field}: “{after}” is not imported, because it was erased from the record.", **message_values)
         )
         return True
 
@@ -328,13 +334,14 @@ def compare_with_member(
         if after == before or is_equivalent_value(key, before, after) or (is_old_name and key.endswith("name")):
             continue
         if key == "joined_on" and draft.is_ordered and not before:
-            change.warnings.append(_("The day of the order stands for the day of joining, which was not known."))
+            change.warnings.append(_("The order date is used as the joining date."))
         if not (before and key in _WRITE_ONCE_KEYS):
             change.set_value(key, before, after)
         elif not draft.is_ordered or after < before:
             change.warnings.append(
                 _(
-                    "{field}: {before} stays, the file says {after}. To correct it, open the member’s record.",
+                    "{field}: {before} is kept, although the file has {after}. To correct it, open the member’s "
+                    "record.",
                     field=BY_KEY[key].label,
                     before=format_field_value(key, before),
                     after=format_field_value(key, after),
@@ -343,7 +350,9 @@ def compare_with_member(
     if not any(values.get(key) and key not in change.values for key in (*_WITH_STREET, "postcode")):
         _clear_old_address_parts(change)
     if is_other_kind and draft.match_key != name_key(stored["name"]):
-        change.warnings.append(_("Organisation and person are not exchanged: this stays as it is."))
+        change.warnings.append(
+            _("An import cannot convert an organisation to a person, or the reverse. The record keeps its type.")
+        )
     _compare_appended_fields(change, values)
     _compare_headcount(change, values, today)
     if not draft.has_left:
@@ -357,7 +366,7 @@ def compare_with_member(
         with_roles = False
         change.warnings.append(
             _(
-                "“{name}” has one representative at a time: keep one and make the other the alternate.",
+                "“{name}” can have only one representative. Make the other person the alternate.",
                 name=stored["name"],
             )
         )
@@ -421,7 +430,9 @@ def _clear_old_address_parts(change: MemberImportUpdate) -> None:
     towns = find_communes(stored.get("postcode") or "") if stored.get("country") in FRENCH_COUNTRY_CODES else ()
     if towns and "city" in new and "postcode" not in new and not matches_any_town(new["city"], towns):
         change.set_value("postcode", stored["postcode"], "")
-        change.warnings.append(_("Another town, and nothing else of the address: complete it on the record."))
+        change.warnings.append(
+            _("The town has changed, but the rest of the address is missing. Complete it on the record.")
+        )
 
 
 def _compare_extra(change: MemberImportUpdate, imported: Mapping[str, Any]) -> None:
@@ -503,7 +514,7 @@ def _compare_state(change: MemberImportUpdate, values: dict[str, Any], today: da
 
 def _format_state_warning(before: State, after: State) -> str:
     return _(
-        "“{now}” here, “{then}” in the list: no list makes this change. Open the member’s record for it.",
+        "The record has “{now}” and the list has “{then}”. An import cannot make this change: make it on the record.",
         now=_(STATE_LABELS[before]),
         then=_(STATE_LABELS[after]),
     )
@@ -516,7 +527,7 @@ def _warn_ignored_state_dates(change: MemberImportUpdate, values: dict[str, Any]
         if day and "state" not in change.values and day != change.current.values.get(key):
             change.warnings.append(
                 _(
-                    "{field}: {value} is not taken without a change of state. Open the member’s record for it.",
+                    "{field}: {value} is not imported. First change the member’s status on the record.",
                     field=BY_KEY[key].label,
                     value=format_field_value(key, day),
                 )

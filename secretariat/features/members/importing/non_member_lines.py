@@ -109,7 +109,7 @@ class ImportLineClassifier:
         elif self._second_list_line:
             draft.reasons = (
                 _(
-                    "Another list begins at line {line}, with other columns: import it apart.",
+                    "Another list starts at line {line}, with different columns. Import it separately.",
                     line=self._second_list_line,
                 ),
             )
@@ -165,7 +165,7 @@ class ImportLineClassifier:
             if self._has_only_persons and normalize(text).startswith("nouve"):  # newcomers are no lasting section
                 self._title = ""
                 return
-            draft.reasons += (_("Those below it get “{title}” as their section.", title=self._title),)
+            draft.reasons += (_("The members below are placed in the section “{title}”.", title=self._title),)
 
     def put_under_title(self, draft: MemberImportDraft) -> None:
         """Give a line the section of the last title read."""
@@ -173,7 +173,11 @@ class ImportLineClassifier:
         draft.values.setdefault(KEPT_AS_EXTRA, {}).setdefault(_("Section"), self._title)
         if state_label := draft.set_inferred_state(infer_state_from_remark(self._title)):
             draft.add_warning(
-                _("Under “{title}”: a new member comes in as “{state}”.", title=self._title, state=state_label)
+                _(
+                    "This line is under “{title}”, so a new member gets the status “{state}”.",
+                    title=self._title,
+                    state=state_label,
+                )
             )
 
     def _is_header_line(self, draft: MemberImportDraft, cells: Sequence[str]) -> bool:

@@ -67,6 +67,6 @@ def match_opt_out_lines(
             if answer.refuses and earlier.refuses:
                 earlier = replace(earlier, other_party_ids=(*{*earlier.other_party_ids, *ids[1:]},))
             first.values[NEWSLETTER_KEY] = earlier if earlier.refuses else draft.values[NEWSLETTER_KEY]
-            draft.done = _("With line {line}", line=first.line)
+            draft.done = _("Combined with line {line}", line=first.line)
             matches.folded.add(index)
     return matches

@@ -164,8 +164,8 @@ class MemberRowParser:
         if "born_on" in keys and "name" in keys and "first_name" in mapping.keys[: mapping.keys.index("name")]:
             self.column_warnings.append(
                 _(
-                    "Whoever has a firm under “{column}” comes in as its contact. If it is the people who are members, "
-                    "make this column other information.",
+                    "People with an organisation in the column “{column}” are imported as its contacts. If they are "
+                    "members themselves, choose “Other information” for this column.",
                     column=get_column_title(table, mapping.keys.index("name")),
                 )
             )
@@ -209,7 +209,7 @@ class MemberRowParser:
                     draft.convert_contact_to_member()
                 elif draft.may_be_member and _is_individual_member(draft.values):
                     draft.convert_contact_to_member()
-                    draft.add_warning(_("No organisation is named: this is somebody who is a member in person."))
+                    draft.add_warning(_("No organisation is given. This person is an individual member."))
                 if self._counted_on and "headcount" in draft.values:
                     draft.values.setdefault("headcount_on", self._counted_on)
                 for index in self._status_columns:
@@ -266,7 +266,11 @@ class MemberRowParser:
             draft.values.pop("category", None)
         if state_label := draft.set_inferred_state(state):
             draft.add_warning(
-                _("“{remark}”: a new member comes in as “{state}”.", remark=f"{title} {cell}", state=state_label)
+                _(
+                    "The list says “{remark}”, so a new member gets the status “{state}”.",
+                    remark=f"{title} {cell}",
+                    state=state_label,
+                )
             )
 
     def _resolve_placeholders(self, cells: tuple[str, ...], above: tuple[str, ...]) -> tuple[str, ...]:
@@ -406,7 +410,7 @@ class MemberRowParser:
             draft.values[key] = day
             if key not in self._partial_date_keys:  # warn once, so as not to bury the other warnings
                 self._partial_date_keys.add(key)
-                message = N_("{field}: where the day is missing, “{year}” is read as {day}, and so on.")
+                message = N_("{field}: years are converted to dates. For example, “{year}” becomes {day}.")
                 self.column_warnings.append(_(message, field=BY_KEY[key].label, year=cell, day=format_short_date(day)))
             if not cell.isdecimal():
                 draft.keep_in_notes(key, cell)
@@ -446,7 +450,9 @@ class MemberRowParser:
         if (tense := field.tense) is not None:
             if index in self._table.first_filled and has_month_first(row.cells[index] for row in self._table.rows):
                 title = get_column_title(self._table, index)
-                self.column_warnings.append(_("“{column}”: the month stands before the day.", column=title))
+                self.column_warnings.append(
+                    _("In the column “{column}”, the month comes before the day.", column=title)
+                )
                 return lambda cell: self._parse_date_cell(swap_month_and_day(cell), tense)
             return lambda cell: self._parse_date_cell(cell, tense)
         return collapse_spaces if field.key == "departement" and self._is_caledonian else field.read
@@ -455,11 +461,11 @@ class MemberRowParser:
         if cell.lower() in _NO_DATES or cell.startswith(("0001-01-01", "0000-00-00")):
             return None
         if _YEAR.fullmatch(cell):
-            raise InvalidDateError(N_("“{text}” is a year, not a date: type for example 05/11/2026."), text=cell)
+            raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=cell)
         day = parse_date(cell, tense, self._today, require_year=True)
         if day.year == _SERIAL_DATE_YEAR and tense is DateTense.ENTRY:
             year = str((day - date(1899, 12, 30)).days)
-            raise InvalidDateError(N_("“{text}” is a year, not a date: type for example 05/11/2026."), text=year)
+            raise InvalidDateError(N_("“{text}” is a year. Enter a full date, for example 05/11/2026."), text=year)
         return day
 
 

@@ -66,14 +66,15 @@ def format_side_list_warning(table: ParsedTable) -> str:
     left, gap, right = "\t".join(table.headers).partition("\t\t")
     if not (gap and "\t" in left and right.lstrip("\t").startswith(left)):
         return ""
-    return _("A second list stands at the right of the first: its people are not imported. Put it below the first.")
+    return _("A second list, to the right of the first, is not imported. Move it below the first one.")
 
 
 def build_no_name_error(table: ParsedTable) -> NoNameColumnError:
     """Build the error for a list in which no line has a name."""
     titles = ", ".join(f"« {header} »" for header in table.headers[:8] if header)
     return NoNameColumnError(
-        N_("No column of this file tells the members’ names. Say which one does (columns: {columns})."), columns=titles
+        N_("The name column was not recognised. Choose the column that holds the members’ names (columns: {columns})."),
+        columns=titles,
     )
 
 
@@ -92,7 +93,7 @@ def drop_line_numbers(drafts: Sequence[MemberImportDraft], existing: Sequence[Me
         return ""
     for draft in lines:
         del draft.values["number"]
-    return _("The numbers of this list count its lines: members keep those that they have here.")
+    return _("The numbers in this list are only line numbers. Members keep their current numbers.")
 
 
 def drop_foreign_numbers(
@@ -116,6 +117,6 @@ def drop_foreign_numbers(
         if index in matches.doubts and number and strip_leading_zeros(matches.doubts[index].candidate.number) == number:
             del matches.doubts[index]
     return _(
-        "Few of these people are your members, and they bear other numbers here: is it the list of another "
-        "association? Its numbers are not taken."
+        "This list seems to come from another association: few names match your members. Its member numbers are not "
+        "imported."
     )

@@ -275,7 +275,7 @@ def _insert_contacts(
     ):
         if sum(ContactRoleKind.REPRESENTATIVE in contact.roles for contact in member_contacts) > 1:
             raise TwoRepresentativesError(
-                N_("“{name}” has one representative at a time: keep one and make the other the alternate."), name=name
+                N_("“{name}” can have only one representative. Make the other person the alternate."), name=name
             )
         for position, contact in enumerate(member_contacts):
             # not today: the import date is not the contact's start date

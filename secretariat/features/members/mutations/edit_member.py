@@ -104,7 +104,10 @@ def toggle_party_kind(unit: WriteUnit, party: Party) -> None:
         or_(Contact.organisation_id == party.id, Contact.person_id == party.id)
     )
     if contacts.first() is not None:
-        raise InUseError(N_("“{name}” has contacts, or is one: remove them first."), name=party.name)
+        raise InUseError(
+            N_("“{name}” has contacts or is a contact of an organisation. Remove these contacts first."),
+            name=party.name,
+        )
     if party.kind is PartyKind.PERSON:
         unlink_person(unit, party.id)
         party.kind = PartyKind.ORGANISATION

@@ -48,7 +48,7 @@ def change_membership_state(
         raise WrongStateError(N_("A member cannot go from “{now}” to “{then}”."), now=current_label, then=new_label)
     check_not_far_future(since, today)
     if state is State.DECEASED and since > today:
-        raise WrongStateError(N_("{date} is still to come: check the day of the death."), date=format_short_date(since))
+        raise WrongStateError(N_("{date} is in the future. Check the date of death."), date=format_short_date(since))
     last = (
         unit.session.query(MembershipState)
         .filter_by(membership_id=membership.id)
@@ -57,7 +57,7 @@ def change_membership_state(
     )
     if last is not None and since < last.since:
         raise WrongStateError(
-            N_("The state “{now}” holds since {date}: choose a later day."),
+            N_("The status “{now}” started on {date}. Choose a later date."),
             now=current_label,
             date=format_short_date(last.since),
         )

@@ -193,7 +193,7 @@ def parse_exact_share(text: str) -> Fraction:
     except (ValueError, ZeroDivisionError):
         share = Fraction(0)
     if not 0 < share <= 1:
-        raise UserError(N_("Type a share of the whole, for example 3/5 or 60 %."))
+        raise UserError(N_("Enter a fraction or a percentage, for example 3/5 or 60 %."))
     return share
 
 

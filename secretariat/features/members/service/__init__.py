@@ -66,7 +66,7 @@ from secretariat.features.members.service.deletion import remove_parties
 from secretariat.features.members.service.households import HouseholdActions
 
 _ARCHIVED = (N_("Member {name} archived"), N_("{count} members archived"))
-_RESTORED = (N_("Member {name} brought back"), N_("{count} members brought back"))
+_RESTORED = (N_("Member {name} unarchived"), N_("{count} members unarchived"))
 _PERSON, _ORGANISATION = N_("“{name}” is now a person"), N_("“{name}” is now an organisation")
 Tasks = Sequence[tuple[str, date | None]]
 """Tasks as ``(text, due date or None)``."""
@@ -193,7 +193,7 @@ class MembersService(
             today = self._today(unit)
             if command.since > today:
                 unit.label(
-                    N_("{name}: “{state}” from {day}; the state stays until then"),
+                    N_("{name} will have the status “{state}” from {day}"),
                     name=party.name,
                     state=_(command.state.label),
                     day=format_short_date(command.since),
@@ -221,9 +221,9 @@ class MembersService(
                 self._check_admission_decided(unit, command.admitted_by or command.admitted_on)
             last = load_latest_membership(unit, command.party_id)
             if last.state not in ENDED:
-                raise WrongStateError(N_("“{name}” is still a member: change the state instead."), name=party.name)
+                raise WrongStateError(N_("“{name}” is still a member. Use “Change status” instead."), name=party.name)
             if last.left_on is not None and command.joined_on < last.left_on:
-                raise WrongStateError(N_("A member comes back after having left: choose a later day."))
+                raise WrongStateError(N_("The return date must be after the leaving date."))
             party.is_archived = False
             admitted_on = command.admitted_on or (command.joined_on if command.admitted_by else None)
             membership = unit.save(
@@ -296,12 +296,15 @@ class MembersService(
         statutes = load_statutes_on(unit.session, MeetingKind.ORDINARY, self._today(unit))
         if statutes.admissions_by_board and not decision:
             raise NotAdmittedError(
-                N_("The board decides admissions: say who admitted and when, or record a candidate until then.")
+                N_(
+                    "Under your statutes, the board approves admissions. Fill in “Admitted by” and “Admitted on”,"
+                    " or choose the status “Candidate”."
+                )
             )
 
     def _check_not_future(self, unit: ReadUnit, since: date) -> None:
         if since > self._today(unit):
-            raise WrongStateError(N_("This day is still to come: record the admission on its day."))
+            raise WrongStateError(N_("This date is in the future. Record the admission once it is decided."))
 
 
 def _move_to_household(unit: WriteUnit, party_id: int, housemate_id: int | None) -> None:

@@ -51,7 +51,7 @@ def apply_admission(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
     groups = _group_by_outcome(unit, command)
     if groups.refused:
         names = ", ".join(groups.refused[:_MAX_LISTED_NAMES]) + ("…" if len(groups.refused) > _MAX_LISTED_NAMES else "")
-        raise WrongStateError(N_("Cannot be admitted by this decision: {names}. Deselect them first."), names=names)
+        raise WrongStateError(N_("This decision cannot admit {names}. Deselect them first."), names=names)
     assert command.admitted_on is not None
     for membership in groups.admitted:
         change_membership_state(

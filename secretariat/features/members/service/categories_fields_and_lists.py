@@ -69,7 +69,7 @@ def _check_weights(unit: WriteUnit, command: SaveCollege) -> None:
     total = sum((Fraction(weight) for (weight,) in others), Fraction(command.weight))
     if total > 1:
         raise CollegeWeightsExceededError(
-            N_("The weights of the colleges would make {total}, more than the whole: lower another one first."),
+            N_("The college weights would total {total}, which is over 100 %. Lower another weight first."),
             total=total,
         )
 

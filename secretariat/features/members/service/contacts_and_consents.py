@@ -75,7 +75,7 @@ class ContactActions(BaseService):
         with self._store.write("") as unit:
             person = unit.get(Party, command.party_id)
             if command.given_on > self._today(unit):
-                raise ValidationError({"given_on": UserError(N_("This day is still to come."))})
+                raise ValidationError({"given_on": UserError(N_("This date is in the future."))})
             if command.is_refused:
                 unit.label(N_("Refusal of {name} recorded"), name=person.name)
                 withdraw_party_consent(unit, person.id, command.purpose, command.given_on, command.wording)

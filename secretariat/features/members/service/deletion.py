@@ -51,7 +51,7 @@ _PERSON_TABLES = frozenset(kind.__tablename__ for kind in (Consent, PartyName))
 def check_row_unreferenced(unit: WriteUnit, kind: type[Record], row_id: int, name: str) -> None:
     """Raise ``InUseError`` if any table references the row."""
     if find_referenced_ids(unit, kind, [row_id]):
-        raise InUseError(N_("“{name}” is in use: move those who have it to another one first."), name=name)
+        raise InUseError(N_("“{name}” is still used on some records. Change those records first."), name=name)
 
 
 def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
@@ -73,8 +73,8 @@ def remove_parties(unit: WriteUnit, parties: Sequence[Party]) -> None:
         if party.id in used:
             raise InUseError(
                 N_(
-                    "“{name}” has dues, payments, events, mandates or meetings: end the membership "
-                    "(resigned, struck off…) or archive it instead."
+                    "“{name}” cannot be deleted, because it has dues, payments, events, mandates or meetings. Record "
+                    "a departure or archive it instead."
                 ),
                 name=party.name,
             )

@@ -41,9 +41,7 @@ class CategoriesSection(SettingsSection):
             text = _("The right to vote can depend on the rate. To add or change a rate, open Dues › Rates.")
         else:
             title = _("Categories and colleges")
-            text = _(
-                "A category decides the scale of dues and the right to vote; a college groups voters for elections."
-            )
+            text = _("The category sets the rate and the right to vote. A college is a group of voters.")
         super().__init__(context, title, text)
         self.categories, self.colleges = (
             CardList(context.drafts, kind, partial(card_class, self), empty=_("None yet."), spacing=8)
@@ -106,7 +104,7 @@ class MemberCategoryCard(_GroupCard):
         votes = WholeNumberEdit(may_be_none=False)
         votes.set_value(record.votes if record else 1)
         self.form.add("votes", _("Number of votes"), votes, 4)
-        self.is_voting, self.is_honorary = QCheckBox(_("votes")), QCheckBox(_("honorary, never owes dues"))
+        self.is_voting, self.is_honorary = QCheckBox(_("can vote")), QCheckBox(_("honorary, pays no dues"))
         self.is_voting.setChecked(record is None or record.is_voting)
         self.is_honorary.setChecked(record is not None and record.is_honorary)
         remove = self.finish(draft, {"is_voting": self.is_voting, "is_honorary": self.is_honorary})
@@ -140,7 +138,7 @@ class CollegeCard(_GroupCard):
         super().__init__(section, record, position)
         weight = QLineEdit(record.weight if record else "")
         weight.setPlaceholderText("3/5")
-        self.form.add("weight", _("Weight in the result"), weight, 4, check=make_field_validator(parse_exact_share))
+        self.form.add("weight", _("Voting weight"), weight, 4, check=make_field_validator(parse_exact_share))
         self.finish(draft, {})
 
     def build_command(self, row_id: int | None, version: int | None) -> SaveCollege:
@@ -157,10 +155,12 @@ def _describe_weights(colleges: Sequence[CollegeRow]) -> str:
     """Return a sentence on whether the weights of the colleges add up to 1."""
     weights = [Fraction(college.weight) for college in colleges if college.weight]
     if not weights:
-        return _("Weights are optional: only if your statutes provide for a vote by college.")
+        return _("Enter a weight only if your statutes provide for voting by college.")
     if len(weights) < len(colleges):
-        return _("Give every college its weight, or none: one without it counts for nothing in a vote by college.")
+        return _(
+            "Give a weight to all colleges or to none. A college without a weight does not count in a vote by college."
+        )
     missing = 1 - sum(weights)
     if missing:
-        return _("The weights do not make the whole yet: {missing} is missing.", missing=missing)
-    return _("The weights make the whole.")
+        return _("The weights do not total 100 %. {missing} is missing.", missing=missing)
+    return _("The weights total 100 %.")

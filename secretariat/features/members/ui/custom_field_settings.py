@@ -31,10 +31,10 @@ class CustomFieldsSection(SettingsSection):
     def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            _("Fields of the association"),
+            _("Custom fields"),
             _(
-                "What you want to know of your members and no field holds yet: it is typed on their record, and can be "
-                "a column, a filter, and a column of your files."
+                "Add your own fields to member records, such as a licence number. You can show them as columns, "
+                "filter on them and export them."
             ),
         )
         self.fields = CardList(
@@ -57,15 +57,15 @@ class CustomFieldCard(RecordEditCard):
         self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 7, required=True)
         self.kind = EnumField(ExtraKind, EXTRA_KIND_LABELS)
         self.kind.set_value(record.kind if record else ExtraKind.TEXT)
-        self.form.add("kind", _("Holds"), self.kind, 5)
+        self.form.add("kind", _("Field type"), self.kind, 5)
         choices = TagsEdit(name=_("Choices"))
         choices.set_value(record.choices if record else ())
-        self.form.add("choices", _("Choices"), choices, 12, help=_("Enter after each one"))
+        self.form.add("choices", _("Choices"), choices, 12, help=_("Press Enter after each choice"))
         self.kind.currentIndexChanged.connect(self._show_choices)
         self._show_choices()
         used = record.used_count if record is not None else 0
         remove = self.add_footer(draft, ngettext("{count} record", "{count} records", used), {})
-        remove.setToolTip(_("Its values are erased from the records too."))
+        remove.setToolTip(_("The values of this field will also be erased from the records."))
 
     def _show_choices(self, _index: int = 0) -> None:
         self.form.fields["choices"].setVisible(self.kind.value() is ExtraKind.CHOICE)

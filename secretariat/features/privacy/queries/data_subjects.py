@@ -92,7 +92,7 @@ def load_organisation_subject(session: Session, party_id: int) -> DataSubjectRow
     if party is None:
         return None
     absorbed = session.scalars(select(PartyMerge.absorbed_id).where(PartyMerge.kept_id == party_id))
-    message = N_("“{name}” is an organisation: only its contacts can be made anonymous, each by himself.")
+    message = N_("“{name}” is an organisation. Only its contacts can be anonymised, one at a time.")
     if session.scalar(select(Erasure.id).where(Erasure.party_id == party_id)):
         message = N_("“{name}” is anonymous already.")
     return DataSubjectRow(
@@ -291,8 +291,8 @@ class _DataSubjectLoader:
             by_event_and_name[row.event_id, row.name] = person
             self._record_activity(person, day, RetentionCategory.GUEST)
             if day >= self._today and row.state in _COMING:
-                message = N_("{name} is expected at “{title}”: cancel this registration first.")
-                person.add_active_role(N_("Expected at an event"), message, title=row.title)
+                message = N_("{name} is registered for “{title}”. Cancel the registration first.")
+                person.add_active_role(N_("Upcoming registration"), message, title=row.title)
 
     def _collect_external_people(self) -> None:
         sources = EXTERNAL_PEOPLE.all()
@@ -330,14 +330,14 @@ class _DataSubjectLoader:
             Consent.purpose == Purpose.NEWSLETTER, Consent.withdrawn_on.is_(None)
         )
         for person, _row in self._iter_person_rows(subscribers):
-            person.add_active_role(N_("Asked for the letter"))
+            person.add_active_role(N_("Receives the newsletter"))
         active = select(Membership.party_id).where(Membership.state == State.ACTIVE)
         is_claimed = Due.due_on > years_after(self._today, -DEBT_YEARS)
         for due in load_unpaid_dues(
             self._session, self._today, is_claimed, Due.party_id.not_in(active.correlate(None))
         ):
             if (debtor := self._by_party.get(due.party_id)) is not None:
-                message = N_("{name} still owes the dues {reference}: record their payment, or cancel them, first.")
+                message = N_("{name} still owes the dues {reference}. Record the payment or cancel them first.")
                 debtor.add_active_role(N_("Owes dues"), message, reference=due.reference)
         is_recent = Receivable.due_on > years_after(self._today, -DEBT_YEARS)
         others = BalanceSql(Receivable, LATEST, Receivable.kind == ReceivableKind.OTHER, is_recent)

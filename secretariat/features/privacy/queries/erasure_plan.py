@@ -148,7 +148,7 @@ def _search_sent_messages(
         if ids := [
             row.id for row in slot_parts if is_all or (row.message_id in mentioning_ids and mentions_people(row))
         ]:
-            title = _("What was enclosed with “{title}”", title=session.get_one(Mailing, mailing_id).title)
+            title = _("Attachments of “{title}”", title=session.get_one(Mailing, mailing_id).title)
             mentions.enclosures.setdefault(title, []).extend(ids)
 
 
@@ -196,7 +196,7 @@ def iter_erasure_obstacles(scan: PersonalDataScan) -> Iterator[str]:
     reasons = (reason for person in scan.people for reason in filter(None, (person.obstacle, *person.other_obstacles)))
     yield from dict.fromkeys(_(message, **values) for message, values in reasons)
     for key in _find_owners(scan, Message, lambda row: row["state"] in IN_PROGRESS_STATES):
-        yield _("An e-mail to {name} has not left yet: let it leave, or hold it back, first.", name=names[key])
+        yield _("An e-mail to {name} is waiting to be sent. Send it or cancel it first.", name=names[key])
     for key in _find_owners(
         scan, DataRequest, lambda row: row["kind"] is DataSubjectRight.ACCESS and not row["answered_on"]
     ):
@@ -241,7 +241,7 @@ def iter_voucher_files(scan: PersonalDataScan) -> Iterator[tuple[PersonalDataSpe
 def _describe_legal_retention(scan: PersonalDataScan, file_mentions: FileMentions) -> Iterator[str]:
     if officers := [person.name for person in scan.people if person.is_officer]:
         yield _(
-            "The name of who sat on the board, with the dates of the mandate: {names}.",
+            "The names of former board members, with the dates of their mandate: {names}.",
             names=_format_short_list(officers),
         )
     retained = [
@@ -274,25 +274,27 @@ def _describe_legal_retention(scan: PersonalDataScan, file_mentions: FileMention
             title = _("Supporting documents of transactions") if spec.kind is Transaction else _(spec.title)
             yield _("{title} ({count}): ten years, until {date}.", title=title, count=len(days), date=until)
     if any(table_spec.law is LegalRetention.STATUTES for table_spec, _row in retained):
-        yield _("The statutes and the identity of the association, where this name stands.")
+        yield _("The statutes and the association’s details that mention this name.")
 
 
 def _describe_shared_traces(scan: PersonalDataScan) -> Iterator[str]:
     if names := scan.traces.list_shared(TraceKind.NAME):
         yield _(
-            "Somebody else is called {names} too: where a free text does not tell which of them is meant, the name "
-            "stays.",
+            "Another person is also named {names}. The name stays in texts that could be about that person.",
             names=_format_short_list(names),
         )
     if same_surname := [name for name in scan.traces.list_shared(TraceKind.POLITE) if name not in names]:
         yield _(
-            "Others bear the family name of {names}: after a mere “Mr” or “Ms” it stays in free texts. Read the notes "
-            "and tasks that concern them again.",
+            "Other people share the family name of {names}. It stays in texts where it only follows “Mr” or “Ms”. "
+            "Check the related notes and tasks.",
             names=_format_short_list(same_surname),
         )
     asked = {value for _name, value in scan.firm_details}
     if values := [value for value in scan.traces.list_shared(TraceKind.VALUE) if value not in asked]:
-        yield _("What others use too stays on their own records: {values}.", values=_format_short_list(values))
+        yield _(
+            "These details stay on the records of other people who use them: {values}.",
+            values=_format_short_list(values),
+        )
 
 
 def _format_short_list(names: list[str] | tuple[str, ...]) -> str:

@@ -14,8 +14,8 @@ class DataSubjectRight(TextChoices):
     ACCESS = "access", N_("To get a copy of the data")
     RECTIFICATION = "rectification", N_("To have the data corrected")
     ERASURE = "erasure", N_("To have the data erased")
-    OBJECTION = "objection", N_("To be written to no more")
-    LIMITATION = "limitation", N_("To have the data left as they are")
+    OBJECTION = "objection", N_("To receive no more messages")
+    LIMITATION = "limitation", N_("To restrict the use of the data")
 
 
 class RetentionCategory(TextChoices):
@@ -24,7 +24,7 @@ class RetentionCategory(TextChoices):
     MEMBER = "member", N_("Former member")
     CONTACT = "contact", N_("Former contact")
     PROSPECT = "prospect", N_("Prospect")
-    GUEST = "guest", N_("Guest of an event")
+    GUEST = "guest", N_("Event guest")
     OUTSIDER = "outsider", N_("Outside contact")
     DELETED = "deleted", N_("Deleted record")
 

@@ -59,7 +59,7 @@ class RequesterField(QLineEdit):
             return "error", _("Several people answer to “{text}”: choose one in the list.", text=self.text().strip())
         if matches:
             return "ok", " · ".join(filter(None, (matches[0].standing, matches[0].organisation, matches[0].email)))
-        return "warning", _("The file knows nobody of this name: the request is noted all the same.")
+        return "warning", _("No record has this name. The request will be recorded anyway.")
 
 
 def format_requester(person: DataSubjectRow) -> str:
@@ -81,10 +81,10 @@ def open_data_request_dialog(
 
     def build_deadline_hint(day: Any) -> tuple[str, str] | None:
         last = compute_answer_deadline(day, is_extended=row is not None and form.value("is_extended")) if day else None
-        return ("ok", _("To answer by {date}", date=locale_formatting.format_date(last))) if last else None
+        return ("ok", _("Answer by {date}", date=locale_formatting.format_date(last))) if last else None
 
     if row is None:
-        form.add("name", _("Who asks"), requester_field, 6, required=True, check=requester_field.check)
+        form.add("name", _("Requester"), requester_field, 6, required=True, check=requester_field.check)
     form.add(
         "kind", _("Request"), EnumField(DataSubjectRight, get_choice_labels(DataSubjectRight)), 6 if row is None else 7
     )
@@ -92,23 +92,23 @@ def open_data_request_dialog(
     form.add("received_on", _("Received on"), received, 5, required=True, check=build_deadline_hint)
     form.add(
         "email",
-        _("Answer at"),
+        _("Reply e-mail"),
         QLineEdit(),
         7 if row is None else 5,
         check=make_field_validator(check_email),
-        help=_("If not at the address that is known"),
+        help=_("If different from the one on the record"),
     )
     form.add(
         "identity",
-        _("How the identity was checked"),
+        _("Identity check"),
         QLineEdit(),
         12 if row is None else 7,
-        help=_("For example: wrote from the usual address, showed a card"),
+        help=_("For example: usual e-mail address, identity card"),
     )
     if row is not None:
         form.add("answered_on", _("Answered on"), DateEdit(DateTense.PAST, today=context.today), 5)
         form.add("answer", _("Answer given"), QLineEdit(), 7)
-        form.add("is_extended", _("More time"), QCheckBox(_("Was told that the answer takes two more months")))
+        form.add("is_extended", _("Extension"), QCheckBox(_("The person was told of a two-month extension")))
         form.changed.connect(lambda key: key == "is_extended" and form.validate("received_on"))
 
     def build_command(values: dict[str, Any]) -> SaveDataRequest:
@@ -126,7 +126,7 @@ def open_data_request_dialog(
         page,
         form,
         title=_("New request") if row is None else _("Request of {name}", name=row.name),
-        verb=_("Note the request") if row is None else _("Save"),
+        verb=_("Record the request") if row is None else _("Save"),
         make=build_command,
         send=privacy.save_request,
         size=QSize(720, 400 if row is None else 500),
@@ -143,7 +143,7 @@ def open_data_request_dialog(
                 owner=dialog,
             )
 
-        dialog.footer.insertWidget(0, button(_("Noted by mistake"), "quiet", icon="trash", on=remove))
+        dialog.footer.insertWidget(0, button(_("Delete the request"), "quiet", icon="trash", on=remove))
     defaults = {"name": format_requester(person) if person else "", "received_on": context.today()}
     dialog.begin({key: getattr(row, key) for key in form.fields} if row is not None else defaults)
     form.validate("received_on")
@@ -158,8 +158,8 @@ class GdprRequestsSection(PrivacySection):
             context,
             _("Requests received"),
             _(
-                "Anybody may ask for a copy of their data, or to have them corrected or erased. You have one month to "
-                "answer: the first page reminds you."
+                "Anyone may ask for a copy of their data, or to have it corrected or erased. You have one month to "
+                "answer. The home page shows a reminder."
             ),
         )
         self.wanted: int | None = None
@@ -169,13 +169,13 @@ class GdprRequestsSection(PrivacySection):
         fill_remaining_height(self.view)
         self.view.activated_row.connect(lambda _row: self._show_person())
         self.view.edit_requested.connect(lambda _row: self._edit())
-        self.empty = label(_("No request was noted yet."), "small")
+        self.empty = label(_("No requests yet."), "small")
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.body.add((self.view, 1), (self.empty, 1))
-        self.add = button(_("Note a request…"), icon="plus", on=self.new_request)
+        self.add = button(_("Add a request…"), icon="plus", on=self.new_request)
         self.head.addWidget(self.add)
-        self.edit = button(_("Note the answer…"), icon="edit", on=self._edit)
-        self.show_data_button = button(_("See all that is held"), "primary", on=self._show_person)
+        self.edit = button(_("Record the answer…"), icon="edit", on=self._edit)
+        self.show_data_button = button(_("View the data"), "primary", on=self._show_person)
         self.foot = self.add_footer(None, self.edit, self.show_data_button)
         self._show_rows(())
 
@@ -202,7 +202,7 @@ class GdprRequestsSection(PrivacySection):
         return (
             TableColumn(
                 key="name",
-                title=lambda: _("Who asks"),
+                title=lambda: _("Requester"),
                 kind="two_lines",
                 width=240,
                 min_width=190,
@@ -258,11 +258,9 @@ class GdprRequestsSection(PrivacySection):
         if (person_id := row.person_id or (namesakes[0].id if len(namesakes) == 1 else None)) is not None:
             self.context.go_to(PersonalDataRoute(person_id))
         elif namesakes:
-            self.show_hint(_("Several people bear this name: look for the right one under “One person”."))
+            self.show_hint(_("Several people have this name. Choose the right one under “Find a person”."))
         else:
-            self.show_hint(
-                _("The file holds no record and no registration of this name: tell them, then note the answer.")
-            )
+            self.show_hint(_("No record or registration has this name. Tell the requester, then record your answer."))
 
 
 def _load_data(app: Application) -> tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]:

@@ -85,7 +85,7 @@ class PersonalDataSummary(QWidget):
         if person.standing:
             fill_layout(self._box, label(format_retention(person, dossier.on), "muted", wrap=True))
         if self._consent is not None:
-            request_button = button(_("Note a request…"), "link", icon="plus", compact=True, on=self._request)
+            request_button = button(_("Add a request…"), "link", icon="plus", compact=True, on=self._request)
             fill_layout(self._box, wrap_layout(row(request_button, None)))
         if person.id > 0:
             fill_layout(
@@ -138,14 +138,11 @@ class PersonalDataBrowserSection(PrivacySection):
     """Show either the list of people or the data of one person."""
 
     def __init__(self, context: UiContext) -> None:
-        super().__init__(context, _("One person"))
+        super().__init__(context, _("Find a person"))
         self.person_id: int | None = None
         self.dossier: PersonalDataDossier | None = None
         self.about = label(
-            _(
-                "Members, contacts, guests and deleted records: open somebody to see all that is held, send it, or "
-                "erase it."
-            ),
+            _("Open a member, a contact or a guest to view, send or erase their data. Deleted records are listed too."),
             "muted",
             wrap=True,
         )
@@ -165,12 +162,12 @@ class PersonalDataBrowserSection(PrivacySection):
             list_unused_purposes(context.features, context.member_kind),
         )
         self.body.add(self.about, (self.view, 1), (self.summary, 1))
-        self.open = button(_("See all that is held"), "primary", on=self._open_current)
+        self.open = button(_("View the data"), "primary", on=self._open_current)
         self.list_foot = self.add_footer(None, self.open)
-        self.erase = button(_("Make anonymous…"), "quiet", icon="trash", on=self._erase)
+        self.erase = button(_("Anonymise…"), "quiet", icon="trash", on=self._erase)
         self.pdf_button = button(_("See the PDF"), on=self._preview_pdf)
-        self.data = button(_("Data file…"), on=self._save_data, tip=_("The same for another program"))
-        self.write = button(_("Send it…"), "primary", icon="send", on=self._compose_answer)
+        self.data = button(_("Data file…"), on=self._save_data, tip=_("Data that another program can read"))
+        self.write = button(_("Send the data…"), "primary", icon="send", on=self._compose_answer)
         self.summary_foot = self.add_footer(self.erase, None, self.data, self.pdf_button, self.write)
         self._update_visibility()
 
@@ -226,7 +223,7 @@ class PersonalDataBrowserSection(PrivacySection):
         if (first := self.model.row_at(0)) is not None and self.view.current_row() is None:
             self.view.select_id(first.id)
         elif text and self.model.rows and first is None:
-            self.show_hint(_("The file knows nobody of this name or address: it holds no record and no registration."))
+            self.show_hint(_("No record or registration matches this name or e-mail."))
 
     def _open_current(self) -> None:
         if (row := self.view.current_row()) is not None:

@@ -51,9 +51,9 @@ class ErasureDialog(ModalDialog):
     ) -> None:
         names = [person.name for person in people]
         title = (
-            _("Make {name} anonymous?", name=names[0])
+            _("Anonymise {name}?", name=names[0])
             if len(names) == 1
-            else _("Make {count} people anonymous?", count=len(names))
+            else _("Anonymise {count} people?", count=len(names))
         )
         name_list = (
             format_list(names) if len(names) <= _MAX_LISTED_NAMES else ", ".join((*names[:_MAX_LISTED_NAMES], "…"))
@@ -69,7 +69,7 @@ class ErasureDialog(ModalDialog):
         self.body.addWidget(self.strip)
         self.body.addWidget(ScrollColumn(self.plan_panel), 1)
         self.cancel = self.add_button(_("Cancel"), on=self.reject, is_default=True)
-        self.erase = self.add_button(_("Erase for good"), "danger", icon="trash", on=self._erase)
+        self.erase = self.add_button(_("Erase permanently"), "danger", icon="trash", on=self._erase)
         self.erase.setEnabled(False)
         self.cancel.setFocus()
         app = context.opened
@@ -83,15 +83,17 @@ class ErasureDialog(ModalDialog):
     def _show_plan(self, result: tuple[ErasurePlan, list[date]]) -> None:
         plan, backups = result
         if plan.obstacles:
-            self.strip.set_result("warn", _("This cannot be done yet"))
+            self.strip.set_result("warn", _("Anonymising is not possible yet"))
             self.plan_panel.add(*(label(obstacle, wrap=True) for obstacle in plan.obstacles), None)
             self.erase.hide()
             self.cancel.setText(_("Close"))
         else:
             reminder = (
-                _("If you owe an answer, write it first: the address will be gone.") if len(self._ids) == 1 else ""
+                _("If you owe this person an answer, send it first. The address will be erased.")
+                if len(self._ids) == 1
+                else ""
             )
-            self.strip.set_result("warn", _("Nothing undoes this."), reminder)
+            self.strip.set_result("warn", _("This cannot be undone."), reminder)
             *parts, outside = describe_erasure_plan(plan, backups, is_server=self._context.opened.store.is_server)
             if plan.firm_details:
                 title = _("Contact details that stay on the organisation’s record")
@@ -101,7 +103,7 @@ class ErasureDialog(ModalDialog):
             if plan.documents:
                 more = len(plan.documents) - _MAX_LISTED_DOCUMENTS
                 others = [ngettext("{count} other", "{count} others", more)] if more > 0 else []
-                title = _("Documents that stay, and bear the name")
+                title = _("Kept documents that mention this name")
                 self.plan_panel.add(
                     _build_section(title, [*plan.documents[:_MAX_LISTED_DOCUMENTS], *others]), self.documents
                 )
@@ -162,7 +164,9 @@ def _offer_wipe_retry(context: UiContext) -> None:
             lambda _progress: app.privacy.wipe(),
             title=_("Erasing"),
             on_done=lambda is_done: (
-                context.notify(_("The file was cleaned")) if is_done else _offer_wipe_retry(context)
+                context.notify(_("The traces of the erased data were removed"))
+                if is_done
+                else _offer_wipe_retry(context)
             ),
         )
 
@@ -174,7 +178,7 @@ def _offer_wipe_retry(context: UiContext) -> None:
         )
         context.notify(message, kind="warning")
         return
-    message = _("The data are erased, but the file could not be cleaned of their remains. Close it in other windows.")
+    message = _("The data is erased, but traces remain in the file. Close the other windows in which it is open.")
     context.notify(message, kind="warning", action=_("Try again"), on_action=retry)
 
 
@@ -202,21 +206,21 @@ class ExpiredRetentionSection(PrivacySection):
     def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            _("List of the year"),
+            _("Yearly review"),
             _(
-                "The law does not let you keep for ever those who left. Untick who must stay; you are told what is "
-                "erased before anything is."
+                "The law limits how long personal data may be kept. Untick the people to keep. You will see the "
+                "details before confirming."
             ),
         )
         self._rows: tuple[DataSubjectRow, ...] = ()
         self._toggled_ids: set[int] = set()  # expired people who were unticked, and others who were ticked
         self.list_selector = SegmentedControl(
-            [(_EXPIRED, _("Time is over")), (_UPCOMING, _("To come"))], name=_("Which list")
+            [(_EXPIRED, _("Period ended")), (_UPCOMING, _("To come"))], name=_("People to show")
         )
         self.list_selector.chosen.connect(lambda _key: self._show_people(self._rows))
         self.head.addWidget(self.list_selector)
         self.model = RowTableModel((checkbox_column(self._is_ticked), *PERSON_COLUMNS))
-        self.view = CheckableTableView(self.model, self._is_ticked, row_height=46, lead=12, name=_("List of the year"))
+        self.view = CheckableTableView(self.model, self._is_ticked, row_height=46, lead=12, name=_("Yearly review"))
         fill_remaining_height(self.view)
         self.view.activated_row.connect(lambda row: context.go_to(PersonalDataRoute(row.id)))
         self.view.ticked.connect(self._tick)
@@ -225,7 +229,7 @@ class ExpiredRetentionSection(PrivacySection):
         self.body.add((self.view, 1), (self.empty, 1))
         self.count = label("", "muted")
         self.extend_button = button(_("Keep one more year"), on=self._extend_retention)
-        self.erase = button(_("Make anonymous…"), "primary", on=self._erase)
+        self.erase = button(_("Anonymise…"), "primary", on=self._erase)
         self.foot = self.add_footer(self.count, None, self.extend_button, self.erase)
         self.empty.hide()
         self.foot.hide()
@@ -241,7 +245,7 @@ class ExpiredRetentionSection(PrivacySection):
         today, is_over = self.context.today(), self.list_selector.current() == _EXPIRED
         visible_rows = [person for person in rows if person.until is not None and (person.until < today) == is_over]
         self.model.replace(visible_rows)
-        empty_text = _("Nobody’s time of keeping is over.") if is_over else _("Nobody’s time of keeping has begun.")
+        empty_text = _("No retention period has ended.") if is_over else _("No retention period has started.")
         self.empty.setText(empty_text)
         self.empty.setVisible(not visible_rows)
         self.view.setVisible(bool(visible_rows))
@@ -287,11 +291,10 @@ class RetentionPeriodsSection(FormSection):
     def __init__(self, context: UiContext) -> None:
         super().__init__(
             context,
-            _("Times of keeping"),
+            _("Retention periods"),
             _(
-                "In years, from the last dealings with the person: departure, payment, event or "
-                "call. Nothing is erased "
-                "by itself: those whose time is over come on the list of the year."
+                "These periods, in years, start from the person’s last activity (departure, payment, event or call). "
+                "Nothing is erased automatically. When the period ends, the person appears under “Yearly review”."
             ),
         )
         self._years: Mapping[RetentionCategory, int] = {}
@@ -311,11 +314,10 @@ class RetentionPeriodsSection(FormSection):
                 required=True,
                 help=_("Usually {count}", count=years),
             )
-        self.form.add_section(_("What the law has you keep"))
+        self.form.add_section(_("Documents that the law requires you to keep"))
         legal_notice = _(
-            "Accounting records: ten years. The minutes, what was recorded at the "
-            "meetings and the names of the board: as long as the association lives. Making somebody anonymous leaves "
-            "them as they are."
+            "Accounting records are kept for ten years. Minutes, meeting records and the names of board members are "
+            "kept for as long as the association exists. Anonymising does not change them."
         )
         self.form.add_widget(label(legal_notice, "muted", wrap=True))
         self.form.finish()

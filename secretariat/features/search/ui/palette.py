@@ -41,9 +41,9 @@ class PaletteKeyHints(QWidget):
         enter = pgettext("key", "Enter")
         self._hints = {
             "choose": build_key_hint("Up+Down", pgettext("key", "choose")),
-            "read": build_key_hint("→", pgettext("key", "read the passage")),
-            "know": build_key_hint("→", pgettext("key", "what to know")),
-            "back": build_key_hint("←", pgettext("key", "back to the answers")),
+            "read": build_key_hint("→", pgettext("key", "read the excerpt")),
+            "know": build_key_hint("→", pgettext("key", "show the summary")),
+            "back": build_key_hint("←", pgettext("key", "back to the results")),
             "open": build_key_hint(enter, pgettext("key", "open")),
             "record": build_key_hint(enter, pgettext("key", "open the record")),
             "call": build_key_hint("Ctrl+Return", pgettext("key", "note the call")),
@@ -88,7 +88,7 @@ class SearchPalette(QWidget):
         self._pending_action: Callable[[], object] | None = None  # for a key pressed before any result arrived
         self.controller = PaletteController(context, self, host.list_menu_commands)
         self.field = QLineEdit()  # its border is a separate widget, so typing does not repaint it
-        self.field.setPlaceholderText(_("A name, a number, a word of the minutes, what you want to do"))
+        self.field.setPlaceholderText(_("Search for a name, a number, a document or an action"))
         self.field.setAccessibleName(self.field.placeholderText())
         self.field.setProperty("asking", True)
         self.field.setMaxLength(200)
@@ -337,7 +337,7 @@ class SearchPalette(QWidget):
         if hit is None:
             self._pending_action = self.note_call if self.controller.is_indexing else None
         elif hit.member is None:
-            self.keys.status.setText(_("Choose who is calling first."))
+            self.keys.status.setText(_("Select the caller first."))
         else:
             self.controller.record_use(hit)
             self.dismiss()
@@ -347,7 +347,7 @@ class SearchPalette(QWidget):
         """Copy the selected sentence and its source to the clipboard."""
         if (hit := self.results_view.current) is not None and hit.result is not None:
             QGuiApplication.clipboard().setText(hit.result.quotation)
-            self.keys.status.setText(_("Copied, with its source."))
+            self.keys.status.setText(_("The text is copied, with its source."))
 
     def _open_follow_up(self, result: SearchResult) -> None:
         self.dismiss()

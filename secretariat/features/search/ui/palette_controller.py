@@ -80,7 +80,7 @@ class PaletteController(QObject):
         """Return a message on the documents still to index, or an empty string."""
         if self._pending_documents:
             return ngettext(
-                "Documents: {count} still to read", "Documents: {count} still to read", self._pending_documents
+                "{count} document left to index", "{count} documents left to index", self._pending_documents
             )
         return ""
 
@@ -100,7 +100,7 @@ class PaletteController(QObject):
                 PaletteResultsLayout(
                     [
                         part
-                        for part in (PaletteSection(_("Lately"), recent), PaletteSection(_("Often"), frequent))
+                        for part in (PaletteSection(_("Recent"), recent), PaletteSection(_("Frequent"), frequent))
                         if part.hits
                     ]
                 )
@@ -155,7 +155,7 @@ class PaletteController(QObject):
                 route = NewMemberRoute(phone=typed) if query.phone_digits else NewMemberRoute(name=typed)
                 actions.append(PaletteAction(title=_("Create a member"), detail=typed, icon="plus", route=route))
                 if self._context.member_kind.has_organisations:
-                    detail = _("Who only asks: neither called for dues nor convened")
+                    detail = _("A prospect gets no dues request and no convocation")
                     route = replace(route, is_prospect=True)
                     actions.append(PaletteAction(title=_("Create a prospect"), detail=detail, icon="plus", route=route))
             actions.append(

@@ -90,7 +90,7 @@ class PaletteItem:
 
     def format_side_note(self, today: date) -> str:
         """Return the text at the right of the row: kind of phone, synonym note or date."""
-        result, near = self.result, _("near in meaning") if self.quality is MatchQuality.NEAR else ""
+        result, near = self.result, _("similar result") if self.quality is MatchQuality.NEAR else ""
         if result is not None and result.group is SearchGroup.PHONES:
             return result.matched_phone[1]
         day = result.entry.day if result is not None and result.group is not SearchGroup.OCCASIONS else None

@@ -72,7 +72,7 @@ class SearchPreviewPanel(Panel):
         self.text.setReadOnly(True)
         self.text.setLineWrapMode(QTextEdit.LineWrapMode.FixedPixelWidth)
         self.text.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-        self.text.setAccessibleName(_("Passage"))
+        self.text.setAccessibleName(_("Excerpt"))
         self.text.document().setDocumentMargin(0)
         self.text.setMinimumHeight(18)
         self._card = Panel("card", margins=(_PADDING, 12))
@@ -83,7 +83,7 @@ class SearchPreviewPanel(Panel):
         facts.add(self._facts)
         self._briefing_scroll = ScrollColumn(facts)  # a long briefing does not fit in a short window
         self._briefing_scroll.setMinimumHeight(18)
-        self._title = label(_("To know"), "strong")
+        self._title = label(_("Summary"), "strong")
         self.briefing.add(self._title, self._briefing_scroll)
         self.note = button(
             _("Note the call"), "primary", icon="phone", on=self.note_requested.emit, needs=Permission.COMMON
@@ -161,7 +161,7 @@ class SearchPreviewPanel(Panel):
         self.follow_up_button.setVisible(self._follow_up is not None)
         if self._follow_up is not None and (day := self._follow_up.entry.day) is not None:
             text = _(
-                "What came of it: decision of {day}, {state}",
+                "Follow-up: decision of {day}, {state}",
                 day=format_short_day_month(day, self._context.today()),
                 state=self._follow_up.entry.state.lower(),
             )

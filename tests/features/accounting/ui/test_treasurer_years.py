@@ -385,7 +385,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 320 à venir | reste 340"
             " | 160 à venir | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3680 appelés · 3860 dus en tout",
+            "8 adhérents · 81 emplois représentés · 3680 appelés · 3860 dus au total",
         ],
         debts=[
             "7 adhérents doivent 4460",
@@ -432,7 +432,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 620 en tout | reste 340"
             " | 160 à venir | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3680 appelés · 4160 dus en tout",
+            "8 adhérents · 81 emplois représentés · 3680 appelés · 4160 dus au total",
         ],
         debts=[
             "7 adhérents doivent 4760",
@@ -475,7 +475,7 @@ def estive_comes_back(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | reste 640 | 940 en tout | 1460 en tout | 1240 en tout | 620 en tout"
             " | reste 340 | reste 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 appelés · 5400 dus en tout",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 5400 dus au total",
         ],
         debts=[
             "7 adhérents doivent 5400",
@@ -516,7 +516,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2027: 320 | 640 | 640 | 1460 en tout | 640 | 620 en tout | 640 | 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 appelés · 2080 dus en tout",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 2080 dus au total",
         ],
         debts=[
             "2 adhérents doivent 2080",
@@ -552,7 +552,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
         members=[
             "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 en tout | reste 640 | 940 en tout"
             " | reste 640 | reste 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 appelés · 6400 dus en tout",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 6400 dus au total",
         ],
         debts=[
             "8 adhérents doivent 6400",

@@ -52,7 +52,7 @@ def test_the_list_of_members_stays_with_its_year_when_the_next_is_called(
     hands.wait(200)
     assert app.dues.campaign_detail().rows[0].year == app.today.year + 1
     assert (column.title(), read_list()) == (f"Cotisation {app.today.year}", before)
-    assert f"{format_money(called, 'EUR')} appelés" in format_member_totals(page.model.rows, "EUR")
+    assert f"{format_money(called, 'EUR')} demandés" in format_member_totals(page.model.rows, "EUR")
 
 
 def test_the_reference_of_a_payment_is_found_listed_and_shown(opened: MainWindow, hands: SimulatedUser) -> None:

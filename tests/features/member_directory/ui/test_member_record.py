@@ -197,7 +197,7 @@ def test_files_dropped_on_a_record_stay_with_it(page: MembersPage, hands: Simula
     QApplication.sendEvent(page.inspector, QDragEnterEvent(QPoint(40, 200), *how))
     assert (page.note_actions.drop_overlay.isVisible(), page.note_actions.drop_overlay.accessibleName()) == (
         True,
-        f"Garder avec {row.name}",
+        f"Joindre à la fiche de {row.name}",
     )
     QApplication.sendEvent(page.inspector, QDropEvent(QPointF(40, 200), *how))
     hands.wait()

@@ -104,7 +104,7 @@ def test_a_person_and_a_firm_are_not_merged_but_attached(page: MembersPage, hand
     hands.wait(200)
     open_merge_dialog(page, firm.id, person)
     hands.wait()
-    assert notices[-1].action == "La rattacher comme contact"
+    assert notices[-1].action == "Ajouter la personne comme contact"
     notices[-1].on_action()
     hands.click(front(hands).record)
     assert page.app.members.member(person).represents[0].organisation_id == firm.id

@@ -105,6 +105,6 @@ def test_a_member_is_found_by_somebody_who_belongs_to_it_and_nobody_is_said(
     field.textEdited.emit(person)
     assert field._suggestions.stringList()[0] == f"{person} — {payer.name} · {payer.number}"
     field.textEdited.emit("xyzxyzxyz")
-    assert field._suggestions.stringList() == ["Personne de ce nom"]
+    assert field._suggestions.stringList() == ["Aucune personne trouvée"]
     assert not field._suggestions.flags(field._suggestions.index(0))
     assert field.value() is None

@@ -46,7 +46,7 @@ def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> No
     )
     remind, near = ask(opened, "relance").results_view.sections[0].hits[:2]
     assert re.fullmatch(r"\d+ adhérents, .*€", remind.detail.text)
-    assert near.format_side_note(opened.context.today()) == "sens proche"
+    assert near.format_side_note(opened.context.today()) == "résultat approchant"
 
 
 def test_every_part_of_a_tab_and_its_main_button_are_found_by_their_words(opened: MainWindow) -> None:
@@ -177,7 +177,7 @@ def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: Main
     assert gone == [LogCallRoute(debtor.id), MemberRoute(debtor.id)]
     hands.wait(61_000)  # a clock of a minute is only right to the second
     hands.press("Ctrl+K")
-    assert [part.heading for part in palette.results_view.sections] == ["Récemment", "Souvent"]
+    assert [part.heading for part in palette.results_view.sections] == ["Récemment", "Souvent utilisés"]
     assert titles(palette)[0] == debtor.name
 
 

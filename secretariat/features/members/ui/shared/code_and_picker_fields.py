@@ -42,7 +42,7 @@ LEGAL_FORMS = (
 
 CodeParser = Callable[[str], Any]
 _UNKNOWN_NAME_MESSAGE = N_("No member has this name: choose one from the list, or leave the field empty.")
-_PARTIAL_NAME_MESSAGE = N_("This is only a part of a name: type on, and choose from the list.")
+_PARTIAL_NAME_MESSAGE = N_("This name is incomplete. Keep typing, then choose from the list.")
 
 
 class FormattedCodeEdit(QLineEdit):

@@ -97,12 +97,12 @@ def open_consent_dialog(
     if not is_refused:
         form.add(
             "wording",
-            _("In these words"),
+            _("Text shown to the person"),
             QPlainTextEdit(),
             required=True,
-            help=_("The sentence that was ticked, signed or read out: it is the proof."),
+            help=_("Copy the sentence that the person ticked, signed or heard. It serves as proof."),
         )
-    verb = _("Note the refusal") if is_refused else _("Note the agreement")
+    verb = _("Record the refusal") if is_refused else _("Record the consent")
     dialog = FormDialog(
         page,
         form,

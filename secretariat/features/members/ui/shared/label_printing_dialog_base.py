@@ -64,7 +64,7 @@ class MillimetreEdit(QLineEdit):
         except ValueError:
             length = 99.0
         if abs(length) > 5:
-            raise UserError(N_("Type millimetres from −5 to 5, for example 1,5."))
+            raise UserError(N_("Enter an offset between −5 and 5 mm, for example 1.5."))
         return length
 
     def set_value(self, length: float) -> None:
@@ -105,14 +105,14 @@ class LabelSheetDialog(ModalDialog):
         ]
         choice = ComboField(format_options)
         choice.activated.connect(self._on_format_changed)
-        self.form.add("sheet", _("Sheet"), choice, 12)
+        self.form.add("sheet", _("Sheet format"), choice, 12)
         self.form.add(
             "start_cell",
             _("First cell to use"),
             CountEdit(minimum=0, max_digits=8),
             12,
             check=self._check_start,
-            help=_("Counted row by row from the top left."),
+            help=_("Cell 1 is at the top left. Count row by row."),
         )
         self.form.add("right", _("Move right (mm)"), MillimetreEdit(), 6)
         self.form.add("down", _("Move down (mm)"), MillimetreEdit(), 6)
@@ -121,7 +121,7 @@ class LabelSheetDialog(ModalDialog):
             _("Outlines"),
             QCheckBox(_("Print the outlines")),
             12,
-            help=_("To try on plain paper, held against the sheet."),
+            help=_("Useful for a test, or to cut plain paper."),
         )
         self.add_options(self.form)
         self.form.finish()
@@ -254,7 +254,7 @@ class LabelSheetDialog(ModalDialog):
             self.context,
             lambda progress: self.write_sheets(target, placement, progress, is_preview=False),
             lane="files",
-            title=_("Writing the sheets"),
+            title=_("Preparing the sheets"),
             on_done=self._on_saved,
             owner=self,
         )
@@ -262,7 +262,7 @@ class LabelSheetDialog(ModalDialog):
     def _on_saved(self, _pages: int) -> None:
         target = self._target
         self._save_settings()
-        notify_file_saved(self.context, self, _("Written: {file}", file=target.name), target)
+        notify_file_saved(self.context, self, _("File saved: {file}", file=target.name), target)
         self.accept()
 
     def print_sheets(self) -> None:
@@ -276,7 +276,9 @@ class LabelSheetDialog(ModalDialog):
             pages = self.write_sheets(buffer, placement, progress, is_preview=False)
             return buffer.getvalue(), pages
 
-        act(self.context, work, lane="files", title=_("Writing the sheets"), on_done=self._send_to_printer, owner=self)
+        act(
+            self.context, work, lane="files", title=_("Preparing the sheets"), on_done=self._send_to_printer, owner=self
+        )
 
     def _send_to_printer(self, rendered: tuple[bytes, int]) -> None:
         send_to_printer(self.context, self, *rendered, on_done=self._on_printed)
@@ -318,5 +320,5 @@ class LabelSheetDialog(ModalDialog):
     def _check_start(self, cell: int) -> tuple[str, str] | None:
         count = LABEL_SHEETS[str(self.form.value("sheet"))].cell_count
         if not 1 <= cell <= count:
-            return "error", _("The sheet has {count} cells: choose one of them.", count=count)
+            return "error", _("The sheet has {count} cells. Enter the number of one of them.", count=count)
         return None

@@ -83,7 +83,7 @@ class PayerEdit(QLineEdit):
     def checked_value(self) -> int | None:
         """Return the chosen party id; raise ``UserError`` if the text identifies no member."""
         if self.value() is None and self.text().strip():
-            raise UserError(N_("No member is chosen: pick one from the list that opens while typing."))
+            raise UserError(N_("Type the beginning of the name, then choose the member from the list."))
         return self.value()
 
     def set_value(self, party_id: Any) -> None:
@@ -125,7 +125,7 @@ class PayerEdit(QLineEdit):
         pattern = _("{name} (nearby name)") if self._is_fuzzy else "{name}"
         lines = [pattern.format(name=_format_suggestion(payer, words)) for payer in self._matches]
         self._suggestions.is_no_match = not lines and bool(self._payers and words)
-        self._suggestions.setStringList([_("Nobody has this name")] if self._suggestions.is_no_match else lines)
+        self._suggestions.setStringList([_("Nobody found")] if self._suggestions.is_no_match else lines)
         if had_choice:
             self.value_changed.emit(None)
 

@@ -135,7 +135,7 @@ class NoteComposer(Panel):
         self.kinds = SegmentedControl(
             [(kind, _(kind.label), NOTE_KIND_STYLES[kind][0]) for kind in EDITABLE_NOTE_KINDS], name=_("Kind")
         )
-        self.person = with_accessible_name(ComboField(), _("With whom"), max_width=260)
+        self.person = with_accessible_name(ComboField(), _("Contact person"), max_width=260)
         self.text = with_accessible_name(NoteTextEdit(), _("Note a call, a task…"))
         self.save_button = button(pgettext("verb", "Note"), "primary", icon="check", on=self.submit)
         self.problem, self._time_label = label("", "small", tone="bad", wrap=True), label("", "small")
@@ -154,7 +154,7 @@ class NoteComposer(Panel):
 
     def _build_task_line(self, index: int) -> tuple[QWidget, QLabel]:
         task_label = label("", "small", tone="ok", wrap=True)
-        cross = icon_button("x", _("Make no task of it"), on=lambda: self._dismiss_task(index), compact=True)
+        cross = icon_button("x", _("Do not create a task"), on=lambda: self._dismiss_task(index), compact=True)
         return wrap_layout(row(ThemedIcon("check", "ok", 14), (task_label, 1), cross, spacing=6)), task_label
 
     def set_large(self, is_large: bool) -> None:
@@ -217,7 +217,7 @@ class NoteComposer(Panel):
             and self.text.toPlainText().strip()
         ):
             context.notify(
-                _("What you typed for {name} is kept, but not noted yet.", name=self._name),
+                _("Your note for {name} is not saved yet. It is kept as a draft.", name=self._name),
                 action=_("Resume"),
                 on_action=lambda: context.go_to(LogCallRoute(previous_id)),
             )

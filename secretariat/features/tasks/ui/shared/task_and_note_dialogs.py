@@ -148,7 +148,7 @@ def open_task_dialog(
     def check_assignee(typed: str) -> tuple[str, str] | None:
         if colleague := find_colleague(typed, colleagues):
             return None if colleague == typed else ("ok", colleague)
-        return "warning", _("Nobody works in this file under this name: tell them yourself.")
+        return "warning", _("This person does not use the program. Tell them yourself.")
 
     def build_command(values: dict[str, Any]) -> SaveTask:
         parsed = parse_task(values)
@@ -167,11 +167,11 @@ def open_task_dialog(
 
     form.add(
         "text",
-        _("What there is to do"),
+        _("Task to do"),
         text_edit := QLineEdit(),
         required=True,
         check=preview_task,
-        missing=_("Type what there is to do."),
+        missing=_("Enter the task."),
     )
     form.add("due_on", _("By when"), day, 5)
     form.add("assignee", _("For whom"), ColleagueField(colleagues), 7, check=check_assignee)
@@ -252,7 +252,7 @@ def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None
         people |= {note.person_id: note.person} if note.person_id else {}
         form.add("text", _("What was said"), text, required=True)
         form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in EDITABLE_NOTE_KINDS]), 5)
-        form.add("person_id", _("With whom"), ComboField([*people.items()]), 7)
+        form.add("person_id", _("Contact person"), ComboField([*people.items()]), 7)
         dialog = FormDialog(
             page,
             form,

@@ -279,7 +279,7 @@ class TasksCard(Panel):
         self.title = label(_("My tasks"), "sub")
         self.count, self.empty_label = Pill("", "accent", small=True), label("", "small")
         self.scope = SegmentedControl(
-            [("mine", _("Mine")), ("all", _("Everybody’s")), ("done", _("Closed tasks"))], name=_("Whose tasks")
+            [("mine", _("Mine")), ("all", _("Everybody’s")), ("done", _("Closed tasks"))], name=_("Tasks to show")
         )
         groupings = [("", _("By due date")), ("objective", _("By objective")), ("term", _("By term"))]
         self.grouping = with_accessible_name(ComboField(groupings), _("Grouping of the tasks"), width=150)
