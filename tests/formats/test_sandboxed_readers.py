@@ -117,20 +117,20 @@ SANDBOXED_MODULES = {
     secretariat.formats.text_extraction,
 }
 OWN = {
-    secretariat.features.reports.ui.chapter_editor: "pictures drawn anew when they were resolution selected",
+    secretariat.features.reports.ui.chapter_editor: "pictures drawn anew when they were chosen",
     secretariat.formats.pasted_rich_text: "the clipboard's text, not a file, read by a parser in pure Python",
-    secretariat.pdf.docx_layout: "pictures drawn anew when they were resolution selected",
+    secretariat.pdf.docx_layout: "pictures drawn anew when they were chosen",
     secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
     secretariat.features.accounting.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
     secretariat.pdf.merge_and_sanitize: ("counts and binds, unread, pages written here or anew by the process apart"),
-    secretariat.pdf.writer: "pictures drawn anew when they were resolution selected",
+    secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
     secretariat.selftest: "PDFs written here",
     secretariat.features.grants.documents: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
     secretariat.ui.shell.help_and_about_dialogs: "names libraries",
-    secretariat.features.association.ui.logo_and_signatory_settings: "pictures drawn anew when they were resolution selected",
+    secretariat.features.association.ui.logo_and_signatory_settings: "pictures drawn anew when they were chosen",
 }
 
 

@@ -17,7 +17,7 @@ L’association est dirigée par un conseil composé de 11 à 16 membres, élus 
 En cas de vacance, le conseil pourvoit provisoirement au remplacement de ses membres.
 Article 10 - Réunions du conseil
 La présence de la moitié au moins des membres du conseil est nécessaire pour délibérer valablement. Les décisions \
-sont prises à la majorité des membres présents. En cas d’égalité, la voix du président est prépondérante.""",
+sont prises à la majorité des membres présents. En cas de partage, la voix du président est prépondérante.""",
     """Article 11 - Assemblée générale ordinaire
 Quinze (15) jours francs au moins avant la date fixée, les membres sont convoqués par le secrétaire.
 Article 12 - Quorum

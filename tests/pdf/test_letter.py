@@ -83,7 +83,7 @@ EXPECTED_TEXTS = (
     "Rapport",
     "Reste dû",
     "Total",
-    "Votants",
+    "Votent",
     "Pour régler",
     "FR76 9999",
     "visioconférence",

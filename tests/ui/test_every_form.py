@@ -95,7 +95,7 @@ ELSEWHERE = {
     open_opening_balances_form: "test_transactions_page.py: the demonstration has its opening balances",
     OfficersForm: "test_first_assembly.py: the demonstration has its officers",
     ask_missing_sender: "test_first_assembly.py: the demonstration has its address",
-    WorkstationSection: "no button: each field holds as soon as it is resolution selected",
+    WorkstationSection: "no button: each field holds as soon as it is chosen",
 }
 MONEY_ELSEWHERE = {
     AccountPane: "test_bank.py: the balance, with a doubled key",

@@ -311,7 +311,7 @@ def test_a_copy_of_the_file_one_works_in_is_only_looked_at(opened: MainWindow, h
 def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
     window: MainWindow, demonstration: Path, home: Path
 ) -> None:
-    """This rule applies what the restored one lacks, and so was no copy: work went on in both."""
+    """It holds what the restored one lacks, and so was no copy: work went on in both."""
     file = another_association(demonstration, home / "amis.secretariat")
     aside = restore_backup(demonstration, file, now=datetime(2027, 6, 1))
     for path in (file, aside):

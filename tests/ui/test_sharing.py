@@ -20,7 +20,7 @@ from tests.helpers.ui.windows import settle
 
 @pytest.fixture(autouse=True)
 def dialogs(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Check and accept each sharing dialog, typing a name if it requires one, and collect their texts."""
+    """Check and accept each sharing dialog, typing a name if it asks for one, and collect their texts."""
     texts: list[str] = []
 
     def accept(dialog: SharingDialog) -> int:

@@ -240,7 +240,7 @@ GESTURES: dict[str, Callable[[Path], object]] = {
     "chosen as a list to import": read_table,
     "chosen as an attachment or an image": lambda file: read_user_file(file, 1),
     "joined to a message": read_mail_attachment,
-    "its journal resolution selected": lambda file: read_user_file(Path(f"{file}-shm"), 1),
+    "its journal chosen": lambda file: read_user_file(Path(f"{file}-shm"), 1),
     "chosen as the name of a document": check_not_database,
     "written over by a document": _write_over,
     "written over by a demonstration": remove_old_demo,

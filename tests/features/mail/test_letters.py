@@ -197,7 +197,7 @@ def test_an_event_that_is_off_says_so_and_has_no_link(app: Application, event_id
     app.events.postpone(PostponeEvent(event_id=event_id, version=app.events.detail(event_id).row.version))
     text = app.event_letters.prepare_mailing(event_id, "event_change")
     subject, body = proofread_letter(text, text.addressees[0])
-    assert subject.startswith("Point reporté")
+    assert subject.startswith("Report")
     assert "dès que la nouvelle date" in body
     app.events.cancel_event(event_id)
     text = app.event_letters.prepare_mailing(event_id, "event_change")

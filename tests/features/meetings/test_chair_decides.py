@@ -134,7 +134,7 @@ def test_an_attendance_list_is_counted_like_the_check_ins(app: Application, asse
         )
     minutes = " ".join(generate_minutes(app, assembly.id).split())
     assert "1 présent ou représenté sur 5" in minutes
-    assert "une seconde assemblée" not in minutes
+    assert "seconde assemblée" not in minutes
     assert app.meetings.quorum(assembly.id).counted == 1
 
 
@@ -163,7 +163,7 @@ def test_a_meeting_opened_anyway_votes_and_its_papers_say_so(app: Application, a
     assembly.adopt(resolution, 2)
     for paper in (assembly.close_and_read(), assembly.read_extract(1)):
         assert "sans quorum (2 présents ou représentés sur 5, pour 3 requis). Motif : La banque attend" in paper
-        assert not any(words in paper for words in ("valablement", "quorum est atteint", "une seconde assemblée"))
+        assert not any(words in paper for words in ("valablement", "quorum est atteint", "seconde assemblée"))
 
 
 def test_each_loss_of_the_quorum_needs_its_own_reason(app: Application, assembly: Assembly) -> None:

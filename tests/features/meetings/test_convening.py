@@ -179,9 +179,7 @@ def test_the_convocation_quotes_the_rules_where_they_apply(app: Application, tmp
     (file,) = issue(app, sample.meeting_id, tmp_path / "a.pdf")
     pdf_text = text_of(file)
     assert "(art. 12 des statuts)" in pdf_text
-    assert (
-        "au moins seconde assemblée vingt jours francs plus tard, même ordre du jour, sans quorum (art. 13)" in pdf_text
-    )
+    assert "seconde assemblée vingt jours francs après au moins, même ordre du jour, sans quorum (art. 13)" in pdf_text
     assert "deux tiers au moins des suffrages exprimés (art. 14 des statuts)" in pdf_text.lower()
     assert "au plus par membre (art. 11)" in pdf_text
 

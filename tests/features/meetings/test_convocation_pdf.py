@@ -104,7 +104,7 @@ def test_a_letter_reads_in_order() -> None:
             second,
             [
                 "Comment participer",
-                "Sur place",
+                "En salle",
                 "À distance",
                 "4F7K 2Q9D",
                 "Candidatures",

@@ -230,7 +230,7 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
     text = flat(generate_minutes(app, meeting))
     assert "l’Association des clubs d’Arvenne, dont le siège est à Levallois-Perret," in text
     assert "2 membres présents à distance" in text
-    assert "sur place" not in text
+    assert "en salle" not in text
     assert "Vote à distance" in text
     assert "main levée" not in text
     assert "Rapporteur : le secrétaire." in text

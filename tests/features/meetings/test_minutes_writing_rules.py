@@ -333,10 +333,10 @@ def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
         "Sièges pourvus à ce tour : 1 sur 2 ; un autre tour est nécessaire.",
         "**Deuxième tour** : 99 bulletins, 0 blanc, 1 nul, 98 suffrages exprimés. Majorité relative : le plus"
         " grand nombre de voix l’emporte.",
-        "Sièges pourvus à ce tour : 1 sur 1. En cas d’égalité des voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
+        "Sièges pourvus à ce tour : 1 sur 1. À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
         "| Mme Hélène Fournier | 50 | élue |",
         "| M. Karim Khelifi | 49 | élu |",
-        "En cas d’égalité des voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
+        "À égalité de voix, la personne la plus âgée l’emporte : M. Karim Khelifi.",
         "Mme Hélène Fournier et M. Karim Khelifi sont **élus**. Ces personnes acceptent leur mandat.",
         "Les mandats prennent fin le 30 juin 2030.",
     ):

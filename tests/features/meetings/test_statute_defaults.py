@@ -308,7 +308,7 @@ def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
 ) -> None:
     record_answers(
         app,
-        "au moins quorum | 1 | les trois quarts au moins\nsecond | 2 | 8 jours plus tard ; avec le tiers des membres",
+        "quorum | 1 | les trois quarts au moins\nsecond | 2 | au moins 8 jours plus tard ; avec le tiers des membres",
     )
     record_answers(app, "holder.carried | 3 | vaut aussi")
     first, members = no_rules.meeting_id, no_rules.members

@@ -174,7 +174,7 @@ def test_a_number_that_was_no_number_does_not_spoil_the_next_ones(
         assert app.members.next_number() in ("0002", "0003")
     app.undo()
     assert app.members.next_number() in ("0002", "0003")
-    app.members.add_member(member(companies, name="Seconde"))
+    app.members.add_member(member(companies, name="Deuxième"))
 
 
 def test_a_number_is_held_by_one_member(app: Application, companies: int) -> None:

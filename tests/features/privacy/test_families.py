@@ -19,7 +19,7 @@ from tests.helpers.families import Families, add_families, add_person, send_emai
 
 @pytest.fixture
 def families(app: Application) -> Families:
-    """Return families in an association that requires no dues by itself, so that nobody is in debt."""
+    """Return families in an association that asks for no dues by itself, so that nobody is in debt."""
     app.association.create_association(CreateAssociation(name="Chorale"))
     app.members.save_category(SaveCategory(name="Normal"))
     return add_families(app)

@@ -27,7 +27,7 @@ PARTICIPATION = ReplyPageContent(
     meeting_label="AG ordinaire du 17 juin 2027",
     meeting_line="Assemblée générale ordinaire du jeudi 17 juin 2027",
     ways=(
-        ParticipationOption(mode=ReplyChoice.ROOM, title="Sur place", lines=("Amphi Cassin",)),
+        ParticipationOption(mode=ReplyChoice.ROOM, title="En salle", lines=("Amphi Cassin",)),
         ParticipationOption(
             mode=ReplyChoice.REMOTE, title="À distance", lines=("visio.example", "Code : {access_code}")
         ),

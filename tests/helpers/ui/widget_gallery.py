@@ -31,7 +31,7 @@ def build_gallery() -> QWidget:
         ProgressStepper(
             [
                 ProgressStep(key="a", name="Préparer", detail="le 24 mai", state="done"),
-                ProgressStep(key="b", name="Convoquer", detail="aujourd’hui au plus tard", state="current"),
+                ProgressStep(key="b", name="Convoquer", detail="avant ce soir", state="current"),
                 ProgressStep(key="c", name="Pouvoirs", detail="à ouvrir"),
                 ProgressStep(key="d", name="Émarger", detail="le 17 juin"),
                 ProgressStep(key="e", name="Voter", detail="9 résolutions"),

@@ -91,7 +91,7 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
         for widget in QApplication.topLevelWidgets()
         if isinstance(widget, SecondMeetingDialog) and widget.isVisible()
     )
-    assert dialog.form.value("held_on") == date(2027, 7, 3)  # 15 clear days’ notice outlast the gap of 10
+    assert dialog.form.value("held_on") == date(2027, 7, 3)  # 15 clear days of notice outlast the gap of 10
     dialog.call.click()
     settle(window)
     second = next(row for row in app.meetings.meetings() if row.id != sample.meeting_id)

@@ -215,7 +215,7 @@ def test_three_letters_name_who_spoke_those_present_first(
     hands.press("Esc")
     assert view.isVisible()
     hands.type(" gue")
-    assert suggestions.suggestions[0].detail == "sur place"
+    assert suggestions.suggestions[0].detail == "en salle"
     hands.press("Return")
     hands.type(" et tan")
     hands.press("Return")

@@ -41,7 +41,7 @@ FIRST_CALL = (
     "Sur première convocation",
     "À l’article 3, le siège est fixé à Castres.",
     "Deux tiers des membres inscrits, présents ou représentés (art. 18 des statuts), soit 17 sur 25. À défaut, seconde"
-    "au moins  assemblée quinze jours plus tard, même ordre du jour, quorum réduit à un tiers (art. 19).",
+    " assemblée quinze jours après au moins, même ordre du jour, quorum réduit à un tiers (art. 19).",
     "Deux tiers au moins des suffrages exprimés (art. 20 des statuts).",
 )
 SECOND_CALL = (
