@@ -41,12 +41,12 @@ class RefusalScope(Enum):
 class BounceReason(TextChoices):
     """Reason why an e-mail was not delivered. Only ``UNKNOWN`` stops later e-mails to the address."""
 
-    UNKNOWN = "unknown", N_("Address refused: it does not exist")
-    MALFORMED = "malformed", N_("Address written incorrectly")
+    UNKNOWN = "unknown", N_("This address does not exist")
+    MALFORMED = "malformed", N_("Invalid address")
     UNAVAILABLE = "unavailable", N_("Mailbox disabled or unavailable")
     FULL = "full", N_("Mailbox full")
-    HEAVY = "heavy", N_("Attachments too heavy")
-    BLOCKED = "blocked", N_("Refused as unwanted mail")
+    HEAVY = "heavy", N_("Attachments too large")
+    BLOCKED = "blocked", N_("Rejected as spam")
     SENDER = "sender", N_("The server refuses your sending address")
     LIMIT = "limit", N_("Sending limit reached")
     OTHER = "other", N_("Refused by the server")

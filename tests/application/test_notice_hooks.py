@@ -81,10 +81,10 @@ def scene(app: Application, clock: FixedClock) -> Scene:
     return Scene(app, prepare(app))
 
 
-NOTIFY_ATTENDEES = "3 personnes inscrites ne le savent pas encore : prévenez-les."
+NOTIFY_ATTENDEES = "Pensez à prévenir les 3 personnes inscrites."
 CONVENED = "Les convocations déjà envoyées n’indiquent pas ce changement. Prévenez les personnes convoquées."
 LEFT = (
-    "1 inscription à un événement à venir demeure.",
+    "1 inscription à un événement à venir est conservée.",
     "1 pouvoir n’est plus valable pour une prochaine réunion. Vérifiez la page « Pouvoirs ».",
     "Un mandat continue (Conseil d’administration) : mettez-y fin s’il cesse aussi.",
 )
@@ -101,7 +101,7 @@ ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
     "an event is described": (lambda scenario: scenario.edit(description="Menu"), ()),
     "an event has fewer places than people": (
         lambda scenario: scenario.edit(capacity=2),
-        ("3 personnes sont inscrites pour 2 places.",),
+        ("3 personnes sont inscrites, alors qu’il y a 2 places.",),
     ),
     "an event is closed": (lambda scenario: scenario.app.events.close_registrations(scenario.dinner), ()),
     "an event falls on a holiday": (

@@ -175,7 +175,9 @@ def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow,
     opened.resize(911, 500)
     composer = show(opened, "desk")
     hands.wait(300)
-    opened.context.notify("Ce que vous avez tapé est mis de côté : cela ne part qu’après « Garder ce texte ».")
+    opened.context.notify(
+        "Vos modifications ne sont pas encore validées. Cliquez sur « Modifier le texte », puis sur « Valider le texte »."
+    )
     hands.wait(300)
     assert opened.overlay.notice.geometry().bottom() > composer.foot.y() - 16  # type: ignore[attr-defined]
     assert covered(opened) == []

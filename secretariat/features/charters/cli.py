@@ -65,10 +65,8 @@ def add_commands(commands: Any) -> None:
     for parser in (add_parser, version_parser, show_parser, sign_parser, withdraw_parser):
         parser.add_argument("--on", default="", metavar=_("DATE"))
     ask_parser = add_charter_command("ask", request_signatures, _("give the request to sign to the outbox"))
-    ask_parser.add_argument(
-        "target", metavar="TARGET.pdf", nargs="?", default="", help=_("print those that go by post")
-    )
-    ask_parser.add_argument("--dry-run", action="store_true", help=_("only tell to whom"))
+    ask_parser.add_argument("target", metavar="TARGET.pdf", nargs="?", default="", help=_("print the letters to post"))
+    ask_parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
     for name, help_text in (
         ("wall", _("List to put up")),
         ("sheet", _("Text to sign")),

@@ -34,16 +34,16 @@ if TYPE_CHECKING:
 def add_import_command(events: Any) -> None:
     """Register ``import`` under ``events``."""
     parser = add_command(
-        events, "import", import_participants, _("register the people of a file or of a text"), has_json=True
+        events, "import", import_participants, _("register the people listed in a file or a text"), has_json=True
     )
     parser.add_argument(
-        "event", type=parse_positive_int, metavar="NUMBER", help=_("the event, as “events list” numbers it")
+        "event", type=parse_positive_int, metavar="NUMBER", help=_("the event’s number in “events list”")
     )
     source = parser.add_mutually_exclusive_group(required=True)
-    source_help = _("from HelloAsso, Eventbrite, a form, a spreadsheet")
+    source_help = _("a file from HelloAsso, Eventbrite, a form or a spreadsheet")
     source.add_argument("source", nargs="?", metavar="FILE", help=source_help)
-    source.add_argument("--text", help=_("names and e-mails, as they would be pasted"))
-    parser.add_argument("--dry-run", action="store_true", help=_("say what would be made, and make nothing"))
+    source.add_argument("--text", help=_("a list of names and e-mail addresses"))
+    parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving anything"))
     answer_help = _("what an unknown value means, as in “Maybe=declined”; may be repeated")
     parser.add_argument("--value", action="append", default=[], metavar="N:VALUE=…", help=answer_help)
     add_map_option(
@@ -75,7 +75,7 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
         request = replace(request, values=parse_value_answers(preview.context.questions, arguments.value))
         preview = tickets.preview_import(request)
     if not preview.context.lines:
-        raise UserError(N_("Nobody is named in this list: one name a line is enough."))
+        raise UserError(N_("No name was found in this list. Write one name per line."))
     if doubt := format_wrong_event_warning(preview):
         echo_error(doubt)
     result = None if arguments.dry_run else tickets.import_participants(request)
@@ -121,7 +121,13 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
     elif result is not None:
         echo(ngettext("{count} line recorded.", "{count} lines recorded.", len(planned.ticked)))
     if count := planned.count(ParticipantImportAction.CHOOSE):
-        echo(ngettext("{count} line to choose is not imported.", "{count} lines to choose are not imported.", count))
+        echo(
+            ngettext(
+                "{count} line that needs a choice is not imported.",
+                "{count} lines that need a choice are not imported.",
+                count,
+            )
+        )
     if promoted:
         names = ", ".join(participant.name for participant in promoted)
         echo(ngettext("The place goes to {names}", "The places go to {names}", len(promoted), names=names))
@@ -141,7 +147,7 @@ def _apply_columns(file: ParticipantFile, options: list[str]) -> ParticipantFile
     except UnclearColumnsError as error:
         raise add_map_hint(error) from None
     if IDENTIFYING_COLUMNS.isdisjoint(roles) or not (file.has_known_headers or options):
-        message = N_("No column of “{file}” says who comes: call one “Name” or “E-mail”.")
+        message = N_("“{file}” has no column of names. Rename a column “Name” or “E-mail”.")
         raise add_map_hint(UserError(message, file=file.name))
     return replace(file, held=roles)
 
@@ -171,9 +177,7 @@ def _add_document_commands(commands: Any) -> None:
     badges = add_command(commands, "badges", print_badges, _("print the badges of an event"), has_json=True)
     help_text = _("print the certificates of completion of a training")
     for parser in (badges, add_command(commands, "certificates", print_certificates, help_text, has_json=True)):
-        parser.add_argument(
-            "event", type=parse_positive_int, metavar="N", help=_("the number that “events list” gives it")
-        )
+        parser.add_argument("event", type=parse_positive_int, metavar="N", help=_("its number in “events list”"))
         parser.add_argument("target", metavar="TARGET.pdf")
     badges.add_argument("--sheet", metavar=_("REFERENCE"))
     first_cell = _("first free cell of the first sheet")
@@ -195,7 +199,9 @@ def print_badges(context: CommandContext, arguments: Any) -> None:
     badge_set = context.app.attendance.build_badges(arguments.event, blank=arguments.blank)
     count = len(badge_set.badges)
     if not count:
-        raise UserError(N_("Nobody has a place at “{title}”: there is no badge to print."), title=badge_set.title)
+        raise UserError(
+            N_("Nobody is registered for “{title}”, so there are no badges to print."), title=badge_set.title
+        )
     pages = write_badges(
         target,
         badge_set,
@@ -226,9 +232,11 @@ def print_certificates(context: CommandContext, arguments: Any) -> None:
 def add_commands(commands: Any) -> None:
     """Register ``events`` and its subcommands, ``badges`` and ``certificates``."""
     events = add_command_group(commands, "events", _("events of a year"))
-    list_parser = add_command(events, "list", list_events, _("the events with their counts"), has_json=True)
+    list_parser = add_command(
+        events, "list", list_events, _("list the events with their registrations and attendance"), has_json=True
+    )
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
-    calendar = add_command(events, "ics", write_calendar, _("write a calendar for other programs"))
+    calendar = add_command(events, "ics", write_calendar, _("export the calendar for other programs"))
     calendar.add_argument("target", metavar="TARGET.ics")
     calendar.add_argument("--year", type=parse_year_argument, metavar="Y")
     _add_copy_command(events)
@@ -239,7 +247,7 @@ def add_commands(commands: Any) -> None:
 def _add_copy_command(events: Any) -> None:
     copy = add_command(events, "copy", copy_events, _("duplicate or repeat events"), has_json=True)
     copy.add_argument(
-        "events", nargs="+", type=parse_positive_int, metavar="NUMBER", help=_("as “events list” gives it")
+        "events", nargs="+", type=parse_positive_int, metavar="NUMBER", help=_("the number shown by “events list”")
     )
     when = copy.add_mutually_exclusive_group(required=True)
     when.add_argument("--on", metavar="DATE", help=_("the date of the first copy"))
@@ -253,7 +261,7 @@ def _add_copy_command(events: Any) -> None:
         when.add_argument(option, dest="frequency", action="store_const", const=frequency, help=help_text)
     copy.add_argument("--until", metavar="DATE", help=_("the date on which the repetition ends"))
     copy.add_argument("--title", default="", metavar="TEXT")
-    copy.add_argument("--dry-run", action="store_true", help=_("say what would be made, and make nothing"))
+    copy.add_argument("--dry-run", action="store_true", help=_("show the result without saving anything"))
 
 
 def _get_year(context: CommandContext, arguments: Any) -> int:
@@ -348,4 +356,10 @@ def copy_events(context: CommandContext, arguments: Any) -> None:
     if arguments.dry_run:
         echo(ngettext("{count} event would be created.", "{count} events would be created.", len(lines)))
     else:
-        echo(ngettext("{count} event created. Nobody is told.", "{count} events created. Nobody is told.", len(lines)))
+        echo(
+            ngettext(
+                "{count} event created. Nobody was notified.",
+                "{count} events created. Nobody was notified.",
+                len(lines),
+            )
+        )

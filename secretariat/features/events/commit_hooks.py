@@ -113,8 +113,8 @@ def build_events_notices(unit: WriteUnit) -> Iterator[str]:
         count = sum(state in _STATES_TO_NOTIFY for state in queries.load_registration_states(unit.session, event_id))
         if count and unit.get(Event, event_id).ends_at > unit.now:
             yield ngettext(
-                "{count} registered person does not know it yet: tell them.",
-                "{count} registered people do not know it yet: tell them.",
+                "Remember to notify {count} registered person.",
+                "Remember to notify the {count} registered people.",
                 count,
             )
     for event_id in unit.find_changed_rows(Event, "capacity"):

@@ -80,7 +80,7 @@ def iter_refund_todos(refunds_due: Iterable[RegistrationBalanceRow], today: date
             owner=TodoOwner.TREASURER,
             icon="euro",
             tone="warn",
-            title=_("Give {amount} back: {title}", amount=amount, title=registrations[0].title),
+            title=_("Refund {amount}: {title}", amount=amount, title=registrations[0].title),
             detail=join_details(names, locale_formatting.format_short_day_month(registrations[0].held_on, today)),
             verb=_("Open"),
             route=EventRoute(event_id),

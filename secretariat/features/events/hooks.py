@@ -198,8 +198,8 @@ def _format_recipients(mailing: MailingRow) -> str:
     from secretariat.features.events.letter_templates import THANKS
 
     if mailing.kind == THANKS.name:
-        return ngettext("To {count} who came", "To the {count} who came", mailing.reader_count)
-    return ngettext("To {count} guest", "To {count} guests", mailing.reader_count)
+        return ngettext("To {count} attendee", "To {count} attendees", mailing.reader_count)
+    return ngettext("To {count} participant", "To {count} participants", mailing.reader_count)
 
 
 MAILING_TOPICS.add(
@@ -248,7 +248,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             instructions=participant_steps,
         ),
         PaletteCommand(
-            title=N_("Certificates of a training"),
+            title=N_("Training certificates"),
             keywords=N_("attestation of attendance half-days trainees"),
             icon="sign",
             route=EventsRoute(),
@@ -274,13 +274,13 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=EventsRoute(),
         ),
         PaletteCommand(
-            title=N_("Door and badges of an event"),
+            title=N_("Event check-in and badges"),
             icon="door",
             route=EventsRoute(),
             keywords=N_("check in telephones registered participants certificate half-days"),
         ),
         PaletteCommand(
-            title=N_("Kinds of event"),
+            title=N_("Event types"),
             keywords=N_("sorts categories"),
             icon="settings",
             route=EventSettingsRoute(),

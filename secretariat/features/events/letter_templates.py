@@ -11,15 +11,15 @@ from secretariat.features.mail.text.template_engine import MergeField, MergeFiel
 LINK = Placeholder(mark="[lien]", label=N_("Video link"), origin=N_("taken from the event"))
 _FIELDS = add_common_fields(
     {
-        "event": MergeField(label=N_("Title of the event")),
-        "event_when": MergeField(label=N_("Day and hours of the event")),
-        "event_day": MergeField(label=N_("Day of the event")),
+        "event": MergeField(label=N_("Event title")),
+        "event_when": MergeField(label=N_("Event date and times")),
+        "event_day": MergeField(label=N_("Event date")),
         "event_place": MergeField(
-            label=N_("Place of the event"), if_so=N_("the event has a place"), if_not=N_("the event has no place")
+            label=N_("Event venue"), if_so=N_("the event has a venue"), if_not=N_("the event has no venue")
         ),
         "event_link": MergeField(if_so=N_("the event has a video link"), if_not=N_("the event has no video link")),
         "event_description": MergeField(
-            label=N_("Description of the event"),
+            label=N_("Event description"),
             if_so=N_("the event has a description"),
             if_not=N_("the event has no description"),
         ),
@@ -32,7 +32,7 @@ _FIELDS = add_common_fields(
             label=N_("Number of places"), if_so=N_("places are limited"), if_not=N_("places are not limited")
         ),
         "participant": MergeField(label=N_("Name of the participant"), is_personal=True),
-        "price_account": MergeField(label=N_("Price, received and left"), is_personal=True),
+        "price_account": MergeField(label=N_("Price, amount paid and balance"), is_personal=True),
         "how_to_pay": MergeField(label=N_("How to pay for the place")),
         "price_due": MergeField(
             label=N_("Price to pay"),
@@ -41,11 +41,11 @@ _FIELDS = add_common_fields(
             if_not=N_("there is nothing to pay"),
         ),
         "is_waiting": MergeField(
-            is_personal=True, if_so=N_("the reader is on the waiting list"), if_not=N_("the reader has a place")
+            is_personal=True, if_so=N_("the recipient is on the waiting list"), if_not=N_("the recipient has a place")
         ),
         "is_cancelled": MergeField(if_so=N_("the event is cancelled"), if_not=N_("the event is not cancelled")),
         "is_postponed": MergeField(
-            if_so=N_("the event is postponed without a date"), if_not=N_("the event has its date")
+            if_so=N_("the event is postponed without a date"), if_not=N_("the event has a date")
         ),
     },
     MergeFieldOrigin.EVENT,
@@ -57,19 +57,21 @@ INVITATION = TemplateType(
 )
 REGISTRATION = TemplateType(
     name="registration",
-    label=N_("Confirmation of the registration"),
+    label=N_("Registration confirmation"),
     fields=_FIELDS,
     placeholders=(LINK,),
     required_fields=_REQUIRED_FIELDS,
 )
 REMINDER = TemplateType(
     name="event_reminder",
-    label=N_("Reminder of the event"),
+    label=N_("Event reminder"),
     fields=_FIELDS,
     placeholders=(LINK,),
     required_fields=_REQUIRED_FIELDS,
 )
-CHANGE = TemplateType(name="event_change", label=N_("Change of the event"), fields=_FIELDS, placeholders=(LINK,))
+CHANGE = TemplateType(
+    name="event_change", label=N_("Event change or cancellation"), fields=_FIELDS, placeholders=(LINK,)
+)
 THANKS = TemplateType(name="thanks", label=N_("Thanks"), fields=_FIELDS, placeholders=(LINK,))
 TEMPLATES = (INVITATION, REGISTRATION, REMINDER, CHANGE, THANKS)
 
@@ -78,13 +80,13 @@ def format_wrong_event_warning(preview: ParticipantImportDetail) -> str:
     """Return a warning if an imported participant list seems to be for another event; else empty."""
     if preview.elsewhere:
         return _(
-            "Tickets of this list are registered for “{title}” already: is this the right event? "
-            "Their money would count twice.",
+            "Some of these tickets are already recorded for “{title}”. Check the event, or the payments will be "
+            "counted twice.",
             title=preview.elsewhere,
         )
     if preview.named_event:
         return _(
-            "This file seems to be that of “{title}”, on {day}: is this the right event?",
+            "This file seems to be for “{title}”, on {day}. Did you choose the right event?",
             title=preview.named_event.title,
             day=format_long_date(preview.named_event.starts_on),
         )

@@ -167,7 +167,7 @@ PERSONAL_DATA_SPECS = (
             kept_column(Registration.organisation_name, N_("Organisation")),
             erased_column(Registration.email, N_("E-mail"), is_identifier=True),
             kept_column(Registration.price, N_("Price")),
-            kept_column(Registration.tariff, N_("Tariff")),
+            kept_column(Registration.tariff, N_("Ticket type")),
             erased_column(Registration.ticket, N_("Ticket")),
             erased_column(Registration.options, N_("Answers")),
             erased_column(Registration.note, N_("Note")),

@@ -462,7 +462,9 @@ def _check_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
 
 def _check_date(day: date, today: date, field: str) -> None:
     if day > today:
-        raise ValidationError({field: UserError(N_("This day is still to come: note the money once it has moved."))})
+        raise ValidationError(
+            {field: UserError(N_("This date is in the future. Record the payment once it has been made."))}
+        )
     if day < add_months(today, -12 * _RETENTION_YEARS):
         raise ValidationError({field: UserError(N_("This day is more than ten years ago: check the year."))})
 

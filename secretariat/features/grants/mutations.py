@@ -234,7 +234,7 @@ def check_not_duplicate_payment(unit: WriteUnit, row: GrantRow, amount: Decimal,
         days = _AMBIGUOUS_PAYMENT_DAYS if is_tied or payment.subsidy_id is None else _SAME_PAYMENT_DAYS
         if payment.amount == amount and abs((payment.on - on).days) <= days:
             raise DuplicatePaymentError(
-                N_("{amount} from {name} are noted already, received on {date}."),
+                N_("A payment of {amount} from {name} is already recorded on {date}."),
                 amount=format_money(amount, row.currency),
                 name=row.funder if payment.subsidy_id else payment.name or payment.description or row.funder,
                 date=format_short_date(payment.on),

@@ -255,7 +255,7 @@ def _print_invoice(owner: QWidget, context: UiContext, invoice: InvoiceRow, *, i
         write,
         title=invoice.number,
         file_name=f"{invoice.number}.pdf",
-        progress_title=_("Writing the messages"),
+        progress_title=_("Preparing the messages"),
     )
 
 

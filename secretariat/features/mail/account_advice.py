@@ -27,8 +27,8 @@ def build_google_advice() -> AccountAdvice:
         ),
         steps=(
             _("Open the page “App passwords”."),
-            _("Type “Secrétariat”, then “Create”."),
-            _("Paste the 16 letters in the place of the password."),
+            _("Type “Secrétariat”, then click “Create”."),
+            _("Paste the 16 letters into the “App password” field."),
         ),
         url="https://myaccount.google.com/apppasswords",
         note=_("If that page does not exist, turn on the two-step verification of the account first."),
@@ -76,11 +76,11 @@ def build_relay_advice(relay: MailProvider) -> AccountAdvice:
                 _("Copy the login and the key shown there."),
             ),
             url="https://www.brevo.com/",
-            note=_("Brevo may show readers a sender address of its own. Undelivered e-mails are listed on its site."),
+            note=_("Brevo may show its own sender address. Undelivered e-mails are listed on its site."),
         )
     return AccountAdvice(
         title=_("Send through {name}", name=relay.name),
-        introduction=_("Your e-mails leave from an Infomaniak address, and replies arrive at your usual address."),
+        introduction=_("Your e-mails are sent from an Infomaniak address, and replies arrive at your usual address."),
         steps=(
             _("Create an e-mail address at Infomaniak. There is a free plan."),
             _("In the settings of that address, create a password for a mail program."),

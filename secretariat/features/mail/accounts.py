@@ -177,7 +177,7 @@ class AccountTestStep(TextChoices):
     SERVER = "server", N_("Server found")
     PASSWORD = "password", N_("Password accepted")
     SIGN_IN = "sign_in", N_("Signed in with Microsoft")
-    MAILBOX = "mailbox", N_("Refusals can be read")
+    MAILBOX = "mailbox", N_("Undelivered e-mails can be detected")
     TEST = "test", N_("Test sent")
 
 
@@ -313,7 +313,7 @@ def verify_microsoft_account(
 
 def _verify_mailbox(account: MailAccount, password: str | None) -> None:
     if not account.incoming:
-        message = N_("Nobody knows where this mailbox is read: your host gives it under the name “incoming server”.")
+        message = N_("The incoming server was not found. Ask your mail provider for its name.")
         raise _build_field_error("incoming", message)
     try:
         with account.create_mailbox(password) as box:
@@ -327,7 +327,8 @@ def build_mailbox_error(account: MailAccount, fault: MailConnectionError) -> Mai
     if fault.fault is MailConnectionFault.PASSWORD:
         host = find_provider_by_smtp_server(account.server)
         message = N_(
-            "{name} lets no program read this mailbox: allow “IMAP” in its settings on the web, or untick this."
+            "{name} does not allow this mailbox to be read. Turn on “IMAP” in your webmail settings, or untick this "
+            "box."
         )
         return _build_field_error("refusals", message, name=host.name if host else account.incoming)
     error = build_account_error(replace(account, port=PORT), fault)
@@ -342,8 +343,8 @@ def send_test(account: MailAccount, connection: SmtpConnection | GraphConnection
     except MailConnectionError as fault:
         raise build_account_error(account, fault) from None
     if result.outcome is not SmtpOutcome.ACCEPTED:
-        reply = result.reply or _("the line was cut")
-        raise _build_field_error("address", N_("The server does not take the test: {reply}"), reply=reply)
+        reply = result.reply or _("the connection was lost")
+        raise _build_field_error("address", N_("The server rejected the test e-mail: {reply}"), reply=reply)
 
 
 def _build_test_message(account: MailAccount) -> bytes:
@@ -386,26 +387,37 @@ def build_account_error(account: MailAccount, fault: MailConnectionError) -> Mai
             error.wants_sign_in = True
         case MailConnectionFault.PASSWORD if host and host.wants_app_password:
             error = _build_field_error(
-                "password", N_("{name} refuses it: it wants another one, see at the right."), name=name
+                "password",
+                N_("{name} rejected this password. Follow the steps on the right to get another one."),
+                name=name,
             )
             error.wants_app_password = True
         case MailConnectionFault.PASSWORD:
-            message = N_("Password refused by {name}. It is that of the mailbox, not that of the customer area.")
+            message = N_(
+                "{name} rejected this password. Enter the mailbox password, not the one for your customer account."
+            )
             error = _build_field_error("password", message, name=name)
         case MailConnectionFault.UNREACHABLE:
             port = 443 if account.client_id else account.port
-            message = N_("Check your Internet connection. If it works, a firewall may be closing port {port}.")
+            message = N_("Check your Internet connection. If it works, a firewall may be blocking port {port}.")
             error = _build_field_error("server", message, port=port)
             error.is_unreachable = True
         case MailConnectionFault.UNPROVEN:
-            message = N_("This server does not prove who it is. Nothing was sent. {reason}")
+            message = N_("The identity of this server could not be verified. Nothing was sent. {reason}")
             error = _build_field_error("server", message, reason=fault.reply)
         case MailConnectionFault.OPEN:
-            error = _build_field_error("server", N_("This server does not encrypt what it is told. Nothing was sent."))
+            error = _build_field_error(
+                "server", N_("The connection is not secure, so nothing was sent. Check the port.")
+            )
         case MailConnectionFault.SENDER:
-            error = _build_field_error("address", N_("This mailbox may not write in the name of this address."))
+            error = _build_field_error(
+                "address",
+                N_("This mailbox is not allowed to send from this address. Check the address and the user name."),
+            )
         case _:
-            error = _build_field_error("server", N_("{name} asks for patience. Try again in a few minutes."), name=name)
+            error = _build_field_error(
+                "server", N_("{name} is temporarily unavailable. Try again in a few minutes."), name=name
+            )
     return error
 
 

@@ -37,8 +37,8 @@ def build_mailing_notices(unit: WriteUnit) -> Iterator[str]:
         unit.session.flush()
         if messages:
             yield ngettext(
-                "{count} e-mail that had not left yet goes to {address}.",
-                "{count} e-mails that had not left yet go to {address}.",
+                "{count} pending e-mail will be sent to {address}.",
+                "{count} pending e-mails will be sent to {address}.",
                 len({message.number for message in messages}),
                 address=new,
             )

@@ -42,36 +42,36 @@ _MAX_REPORT_BYTES = 10_000_000
 
 def add_commands(commands: Any) -> None:
     """Register the ``mail`` subcommands."""
-    mail = add_command_group(commands, "mail", _("what is written to people"))
-    list_parser = add_command(mail, "list", list_mailings, _("what was written, the latest first"), has_json=True)
-    list_parser.add_argument("--search", default="", metavar="TEXT", help=_("a title or a reader"))
-    show_parser = add_command(mail, "show", show_mailing, _("who was written to, and what became of it"), has_json=True)
-    send_parser = add_command(mail, "send", send_queued_mail, _("send the e-mails that are due"), has_json=True)
-    send_parser.add_argument("--dry-run", action="store_true", help=_("only tell what would leave"))
-    post_parser = add_command(mail, "post", mark_as_sent, _("note that letters were posted, or drafts sent"))
-    post_parser.add_argument(
-        "--on", default="", metavar=_("DATE"), help=_("the day on which they left, instead of today")
+    mail = add_command_group(commands, "mail", _("e-mails and letters"))
+    list_parser = add_command(mail, "list", list_mailings, _("list the mailings, newest first"), has_json=True)
+    list_parser.add_argument("--search", default="", metavar="TEXT", help=_("a title or a recipient"))
+    show_parser = add_command(
+        mail, "show", show_mailing, _("the recipients of a mailing and the status of each message"), has_json=True
     )
-    resend_parser = add_command(mail, "again", send_again, _("send the refused messages again"), has_json=True)
-    resend_parser.add_argument("--dry-run", action="store_true", help=_("only tell to whom"))
-    resend_parser.add_argument("--letters", default="", metavar="TARGET.pdf", help=_("print those that go by post"))
-    forget_parser = add_command(mail, "forget", forget_refusals, _("forget the refusals of a mailing"))
+    send_parser = add_command(mail, "send", send_queued_mail, _("send the e-mails that are due"), has_json=True)
+    send_parser.add_argument("--dry-run", action="store_true", help=_("list the e-mails without sending them"))
+    post_parser = add_command(mail, "post", mark_as_sent, _("mark letters as posted, or drafts as sent"))
+    post_parser.add_argument("--on", default="", metavar=_("DATE"), help=_("the date of sending (default: today)"))
+    resend_parser = add_command(mail, "again", send_again, _("resend the undelivered messages"), has_json=True)
+    resend_parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
+    resend_parser.add_argument("--letters", default="", metavar="TARGET.pdf", help=_("print the letters to post"))
+    forget_parser = add_command(mail, "forget", forget_refusals, _("dismiss the bounces of a mailing"))
     for parser in (show_parser, post_parser, resend_parser, forget_parser):
         parser.add_argument("mailing", metavar=_("NUMBER"), type=parse_positive_int)
-    report = add_command(mail, "report", read_report, _("read a failure report, or who wants no more letters"))
+    report = add_command(mail, "report", read_report, _("read a bounce or a request to unsubscribe"))
     report.add_argument("file", metavar="REPORT.eml")
-    add_command(mail, "refusals", read_bounces, _("read the failure reports in the mailbox"), has_json=True)
-    account = add_command(mail, "account", set_up_mail_account, _("try an address to send from, and keep it"))
+    add_command(mail, "refusals", read_bounces, _("look for bounces in the mailbox"), has_json=True)
+    account = add_command(mail, "account", set_up_mail_account, _("test a sending address, then save it"))
     account.add_argument("address", metavar=_("ADDRESS"))
-    account.add_argument("--name", default="", help=_("the name that readers see"))
-    account.add_argument("--server", default="", help=_("the outgoing server, where it is not found"))
+    account.add_argument("--name", default="", help=_("the sender’s name"))
+    account.add_argument("--server", default="", help=_("the outgoing server, if it is not detected"))
     account.add_argument("--reply-to", default="", metavar=_("ADDRESS"), help=_("the address that replies go to"))
     account.add_argument(
         "--client-id", default="", metavar="ID", help=_("sign in with Microsoft, with this application ID")
     )
     account.add_argument("--relay", choices=RELAYS, help=_("send through this relay"))
     account.add_argument("--login", default="", help=_("the Brevo login, or the Infomaniak address"))
-    account.add_argument("--refusals", action="store_true", help=_("have the failure reports read in this mailbox"))
+    account.add_argument("--refusals", action="store_true", help=_("detect undelivered e-mails in this mailbox"))
 
 
 def list_mailings(context: CommandContext, arguments: Any) -> None:
@@ -84,7 +84,7 @@ def list_mailings(context: CommandContext, arguments: Any) -> None:
         return
     zone = context.app.zone
     echo_table(
-        ("n°", _("Date"), _("Title"), _("Readers"), _("State")),
+        ("n°", _("Date"), _("Title"), _("Recipients"), _("State")),
         [
             (
                 row.id,
@@ -121,7 +121,7 @@ def show_mailing(context: CommandContext, arguments: Any) -> None:
         return f"{format_short_date(local.date())} {format_time(local.time())}"
 
     echo_table(
-        (_("Reader"), _("Address"), _("State"), _("Since"), "", ""),
+        (_("Recipient"), _("Address"), _("State"), _("Since"), "", ""),
         [
             (
                 row.name,
@@ -151,8 +151,8 @@ def send_queued_mail(context: CommandContext, arguments: Any) -> None:
             count = row.emails[MessageState.WAITING]
             echo(
                 ngettext(
-                    "{title}: {count} e-mail would leave",
-                    "{title}: {count} e-mails would leave",
+                    "{title}: {count} e-mail would be sent",
+                    "{title}: {count} e-mails would be sent",
                     count,
                     title=row.title,
                 )
@@ -166,13 +166,13 @@ def send_queued_mail(context: CommandContext, arguments: Any) -> None:
     else:
         echo(ngettext("{count} e-mail sent", "{count} e-mails sent", result.sent))
         for email in result.undelivered:
-            reason = email.reply or _("The line was cut while it left")
+            reason = email.reply or _("Connection lost while sending")
             echo(_("{name}: {reason}", name=f"{email.name} <{email.address}>", reason=reason))
     if result.halt is SendingHaltReason.SIGN_IN:
         echo_error(_("To sign in with Microsoft again, run “mail account {address}”.", address=result.halt_detail))
     if result.halt is not None:
         raise InfrastructureError(
-            N_("The others wait here: {reason}"),
+            N_("The other e-mails remain in the outbox: {reason}"),
             reason=". ".join(filter(None, (_(result.halt.label), result.halt_detail))),
         )
     if result.undelivered:
@@ -191,7 +191,7 @@ def mark_as_sent(context: CommandContext, arguments: Any) -> None:
     app = context.app
     sent_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     count = app.outbox.mark_sent(arguments.mailing, on=sent_on)
-    echo(ngettext("{count} message noted as sent", "{count} messages noted as sent", count))
+    echo(ngettext("{count} message marked as sent", "{count} messages marked as sent", count))
 
 
 def send_again(context: CommandContext, arguments: Any) -> None:
@@ -212,13 +212,13 @@ def send_again(context: CommandContext, arguments: Any) -> None:
         echo(_("{name}: {address}", name=row.name, address=row.present_address))
     for row in outbox.messages(arguments.mailing):
         if row.state is MessageState.UNCERTAIN:
-            echo_error(_("Uncertain, not sent again by itself: {name}", name=row.name))
+            echo_error(_("The message to {name} may already have been sent, so it is not resent.", name=row.name))
 
 
 def forget_refusals(context: CommandContext, arguments: Any) -> None:
     """Forget the refusals of a mailing, so that their addresses are used again."""
     count = context.app.outbox.forget_refusals(arguments.mailing)
-    echo(ngettext("{count} refusal forgotten", "{count} refusals forgotten", count))
+    echo(ngettext("{count} bounce dismissed", "{count} bounces dismissed", count))
 
 
 def read_report(context: CommandContext, arguments: Any) -> None:
@@ -232,7 +232,7 @@ def read_report(context: CommandContext, arguments: Any) -> None:
         echo(notice)
         return
     if row is None:
-        raise UserError(N_("This report speaks of no message that was sent from here."))
+        raise UserError(N_("This report is not about an e-mail sent by Secrétariat."))
     _echo_bounce_reason(row)
 
 
@@ -244,7 +244,7 @@ def read_bounces(context: CommandContext, arguments: Any) -> None:
     """Fetch bounces and unsubscribe requests from the mailboxes and print them."""
     app = context.app
     if not any(account.incoming for account in app.accounts()):
-        raise UserError(N_("No mailbox may be read: “mail account ADDRESS --refusals” allows it."))
+        raise UserError(N_("Bounce detection is off. Turn it on with “mail account ADDRESS --refusals”."))
     _ask_passwords(app)
     result = app.mail_reader.read(ConsoleProgress())
     if arguments.json:
@@ -254,7 +254,7 @@ def read_bounces(context: CommandContext, arguments: Any) -> None:
             _echo_bounce_reason(row)
         for notice in result.opt_outs:
             echo(notice)
-        echo(ngettext("{count} e-mail came back", "{count} e-mails came back", len(result.messages)))
+        echo(ngettext("{count} e-mail bounced", "{count} e-mails bounced", len(result.messages)))
     for address, trouble in result.errors.items():
         raise InfrastructureError(N_("{name}: {reason}"), name=address, reason=trouble)
 
@@ -324,7 +324,7 @@ def _build_account(context: CommandContext, arguments: Any) -> MailAccount:
         )
     server = arguments.server or (provider.server if provider else "")
     if not server:
-        raise UserError(N_("Nobody knows the outgoing server of this address: give it after --server."))
+        raise UserError(N_("The outgoing server of this address was not found. Give it after --server."))
     if provider is not None and provider.server == server:
         common |= {
             "port": provider.port,

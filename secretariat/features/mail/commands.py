@@ -32,5 +32,5 @@ class QueueMailing:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_spaces("title")
-        check.require("title", N_("Give the mailing a title: it stands in the list of what was sent."))
+        check.require("title", N_("Enter a title for this mailing."))
         check.finish()

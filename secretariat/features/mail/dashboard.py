@@ -36,7 +36,7 @@ def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Ite
     count, titles, _mailings = summarize(*QUEUED_STATES)
     if count:
         is_late = summarize(MessageState.WAITING, created_before=now - _SENDING_GRACE_PERIOD)[0] > 0
-        title = ngettext("{count} e-mail has not left yet", "{count} e-mails have not left yet", count)
+        title = ngettext("{count} e-mail has not been sent yet", "{count} e-mails have not been sent yet", count)
         yield TodoItem(
             key="mail-waiting",
             urgency=Urgency.URGENT if is_late else Urgency.TODAY,
@@ -50,8 +50,10 @@ def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Ite
         )
     count, titles, mailings = summarize(*NEEDS_REVIEW_STATES)
     if count:
-        title = ngettext("{count} mailing to redo", "{count} mailings to redo", mailings)
-        detail = ngettext("{count} reader: {title}", "{count} readers: {title}", count, title=titles)
+        title = ngettext(
+            "{count} mailing has undelivered messages", "{count} mailings have undelivered messages", mailings
+        )
+        detail = ngettext("{count} recipient: {title}", "{count} recipients: {title}", count, title=titles)
         yield TodoItem(
             key="mail-redo",
             urgency=Urgency.TODAY,

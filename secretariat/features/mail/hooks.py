@@ -118,7 +118,7 @@ def _load_templates_page() -> Callable[[UiContext], Page]:
 
 PAGES.add(
     FEATURE,
-    PageSpec(key="templates", tab=Tab.MAIL, label=N_("Models"), routes=(TemplatesRoute,), load=_load_templates_page),
+    PageSpec(key="templates", tab=Tab.MAIL, label=N_("Templates"), routes=(TemplatesRoute,), load=_load_templates_page),
     order=20,
 )
 
@@ -198,7 +198,7 @@ def _get_sender(context: UiContext) -> BackgroundWorker:
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Models"), keywords=N_("model templates texts wording"), icon="edit", route=TemplatesRoute()
+            title=N_("Templates"), keywords=N_("model templates texts wording"), icon="edit", route=TemplatesRoute()
         ),
         PaletteCommand(
             title=N_("Mailings"), keywords=N_("outbox sent drafts begun letters"), icon="send", route=MailRoute()

@@ -41,7 +41,7 @@ def print_resent_letters(app: Application, mailing_id: int, target: Target, prog
     letters = [first for first, *_others in envelopes]
     with app.store.read() as unit:
         letter_stationery = load_stationery(unit.session, app.today, app.store.person)
-    explanation = _("This letter came back from another address. Here it is again, as it was written.")
+    explanation = _("This letter could not be delivered to another address. We are sending it again unchanged.")
 
     contents = {row.id: app.outbox.message_content(row.id) for row in letters}
 

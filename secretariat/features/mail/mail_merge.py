@@ -214,7 +214,7 @@ def send_test_email(
         [replace(recipient, channel=Channel.EMAIL) for recipient in group]
     )
     email = replace(email, files=replace(email, also_for=tuple(others)).all_files)
-    trial = replace(email, address=account.address, subject=_("Trial: {subject}", subject=email.subject))
+    trial = replace(email, address=account.address, subject=_("Test: {subject}", subject=email.subject))
     due = ClaimedEmail(number=generate_message_id(account.address), kind=text.mailing_kind, content=trial)
     with account.create_connection() as connection:
         send_test(account, connection, build_eml_bytes(build_outbox_mail(due, account, app.clock.now())))
@@ -232,5 +232,5 @@ def read_mail_attachment(path: Path) -> MailAttachment:
         name=path.name, content=content, media_type=guess_type(path.name)[0] or "application/octet-stream"
     )
     if file.is_pdf and not sanitize_pdf(content):
-        raise UserError(N_("“{name}” cannot be opened: it is damaged, or no PDF. Choose another copy."), name=path.name)
+        raise UserError(N_("“{name}” is damaged or is not a PDF. Choose another file."), name=path.name)
     return file

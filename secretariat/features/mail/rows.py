@@ -322,5 +322,5 @@ def find_already_sent_reason(
     if message is None:
         return None
     if message.sent_on is None:
-        return N_("has one still to leave"), {}
+        return N_("already has one waiting to be sent"), {}
     return N_("was sent it on {date}"), {"date": format_date(message.sent_on)}

@@ -137,7 +137,7 @@ def build_template_sample(app: Application, name: str, *, is_copy: bool = False)
         if sample.kind == name and recipients:
             return replace(sample, addressees=tuple(recipients[:MAX_SAMPLE_RECIPIENTS]), obstacle="")
     sample = (kind.build_fictional_sample or _build_fictional_sample)(app, kind.template)
-    return replace(sample, remark=_("An invented example: nobody can get this letter yet"))
+    return replace(sample, remark=_("Sample data, because this letter has no recipient yet"))
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -208,8 +208,8 @@ class PhoneActionHandler:
         try:
             result = self._app.events.undo_check_in(action.person, action.version)
         except StaleRecordError:
-            raise UserError(N_("Somebody else changed this person meanwhile: look at the list.")) from None
-        message = _("Check-in of {name} withdrawn", name=result.name)
+            raise UserError(N_("Somebody else changed this check-in in the meantime. Check the list.")) from None
+        message = _("Check-in of {name} cancelled", name=result.name)
         if not result.promoted:
             return PhoneActionResult("ok", message)
         self.promoted.extend(result.promoted)
@@ -235,7 +235,7 @@ class PhoneActionHandler:
                 result = self._check_in(ids[0], arrived_at)
             elif ids:
                 result = PhoneActionResult(
-                    "warn", bearer.name, _("Touch the name of who has come."), choices=ids, is_missed=True
+                    "warn", bearer.name, _("Tap the name of the person who has arrived."), choices=ids, is_missed=True
                 )
             elif is_one_person and action.act is PhoneActionType.ADD_BEARER:
                 result = self._add_walk_in(
@@ -243,17 +243,21 @@ class PhoneActionHandler:
                 )
             else:
                 message = _("{name} is not registered", name=bearer.name)
-                hint = bearer.organisation_name if is_one_person else _("Add who has come as a guest.")
+                hint = (
+                    bearer.organisation_name
+                    if is_one_person
+                    else _("Add the person who has arrived with “Add a guest”.")
+                )
                 result = PhoneActionResult("warn", message, hint, may_add=is_one_person, is_missed=True)
         except UserError as error:
             result = _build_error_result(error)
-        return replace(result, verdict=bearer.note or _("Genuine code"))
+        return replace(result, verdict=bearer.note or _("Valid code"))
 
 
 def _build_check_in_result(check_in: EventCheckInResult, currency: str) -> PhoneActionResult:
     warnings = (
         _("{amount} to pay", amount=format_money(check_in.left, currency)) if check_in.left else "",
-        _("Was on the waiting list: this is one place more. “Undo” if there is none.") if check_in.had_waited else "",
+        _("This person was on the waiting list. Click “Undo” if there is no room.") if check_in.had_waited else "",
     )
     details = (check_in.organisation_name, format_time(check_in.arrived_at.time()) if check_in.arrived_at else "")
     return PhoneActionResult(

@@ -47,7 +47,7 @@ class ConnectedPhone:
 
     @property
     def name(self) -> str:
-        return _("Telephone {number}", number=self.number)
+        return _("Phone {number}", number=self.number)
 
 
 class MobileCheckInServer:
@@ -61,9 +61,11 @@ class MobileCheckInServer:
     def __init__(self, app: Application, event_id: int, host: str, *, port: int = PORT) -> None:
         detail, now = app.events.detail(event_id), app.clock.now()
         if not app.store.can_write(Permission.SECRETARIAT):
-            raise CheckInUnavailableError(N_("This file is only looked at: nobody is checked in."))
+            raise CheckInUnavailableError(N_("Nobody can be checked in, because the association’s file is read-only."))
         if detail.row.state is EventState.CANCELLED:
-            raise CheckInUnavailableError(N_("“{title}” is cancelled: nobody is checked in."), title=detail.row.title)
+            raise CheckInUnavailableError(
+                N_("“{title}” is cancelled, so nobody can be checked in."), title=detail.row.title
+            )
         self.closes_at = min(max(detail.row.ends_at, now) + _GRACE_PERIOD, now + _MAX_DURATION)
         self._app, self._event_id, self._handler = app, event_id, PhoneActionHandler(app, detail)
         self._phones: dict[str, ConnectedPhone] = {}

@@ -92,7 +92,7 @@ def _build_html_labels() -> dict[str, str]:
         "search": pgettext("door", "Look for a name"),
         "scan": _("Scan"),
         "scan_how": _("Take a picture of the code of a badge or a card"),
-        "shown": _("Who is shown"),
+        "shown": _("People shown"),
         "everybody": pgettext("door", "All"),
         "expected": pgettext("door", "Expected"),
         "present": pgettext("events", "Present"),
@@ -102,11 +102,8 @@ def _build_html_labels() -> dict[str, str]:
         "guest_from": _("Comes from (optional)"),
         "add": _("Add and check in"),
         "close": _("Close"),
-        "about": _(
-            "“Scan” takes a picture: a browser films only for a site of the internet, and this page stays in the room."
-            " The picture does not leave the telephone."
-        ),
-        "no_script": _("This page needs JavaScript: allow it, or take another browser."),
+        "about": _("“Scan” takes a picture of the code. The picture stays on the phone."),
+        "no_script": _("This page needs JavaScript. Turn it on, or use another browser."),
     }
 
 
@@ -116,7 +113,9 @@ def _build_script_messages() -> dict[str, Any]:
     A pair holds the singular and the plural; ``#`` is the placeholder for a count or a name.
     """
     waiting = [
-        ngettext("{number} check-in waits here.", "{number} check-ins wait here.", count, number="#")
+        ngettext(
+            "{number} check-in is waiting to be sent.", "{number} check-ins are waiting to be sent.", count, number="#"
+        )
         for count in (1, 2)
     ]
     return {
@@ -124,23 +123,23 @@ def _build_script_messages() -> dict[str, Any]:
         "here": _("here"),
         "toSend": pgettext("door", "to be sent"),
         "undo": _("Undo"),
-        "takeBack": _("Withdraw the check-in"),
+        "takeBack": _("Cancel the check-in"),
         "add": _("Add and check in"),
         "understood": _("Understood"),
         "checkedIn": _("{name} checked in", name="#"),
-        "takenBack": _("Check-in of {name} withdrawn", name="#"),
-        "isHere": _("Checked in already"),
-        "kept": _("Kept on this telephone"),
+        "takenBack": _("Check-in of {name} cancelled", name="#"),
+        "isHere": _("Already checked in"),
+        "kept": _("Waiting to be sent to the computer"),
         "reading": _("Reading the code…"),
         "scanned": _("Scanned code"),
-        "toVerify": _("Not verified yet: only the computer can tell whether it is genuine."),
-        "unread": _("No code is seen on this picture"),
-        "unreadHow": _("Take it again, flat and sharp, at a hand’s length; or look for the name."),
-        "nobody": _("Nobody of this name is registered."),
+        "toVerify": _("This code will be checked when the computer can be reached again."),
+        "unread": _("No code was found in this picture"),
+        "unreadHow": _("Take a sharp picture, 20 cm from the code. You can also search by name."),
+        "nobody": _("Nobody with this name is registered."),
         "empty": _("Nobody is in this list."),
-        "away": _("No network, or the door was closed. Go on, and leave this page open."),
-        "closed": _("This link is no longer valid. If the door is open, scan the code that the computer shows."),
-        "crowded": _("Too many telephones have opened this link: close the door on the computer, and open it again."),
+        "away": _("The computer is not responding. Keep checking people in, and leave this page open."),
+        "closed": _("This link is no longer valid. Scan the code shown on the computer again."),
+        "crowded": _("Too many phones have opened this link. Stop check-in on the computer, then start it again."),
         "waiting": waiting,
         "missed": pgettext("door", "Not recorded"),
     }

@@ -21,25 +21,23 @@ if TYPE_CHECKING:
 
 def add_commands(commands: Any) -> None:
     """Register the ``letter`` subcommands under ``mail``."""
-    mail = add_command_group(commands, "mail", _("what is written to people"))
+    mail = add_command_group(commands, "mail", _("e-mails and letters"))
     letter = add_command_group(mail, "letter", _("the newsletter"))
     show_parser = add_command(
-        letter, "show", show_newsletter, _("what the letter says, and to how many"), has_json=True
+        letter, "show", show_newsletter, _("show the newsletter and its number of recipients"), has_json=True
     )
-    send_parser = add_command(
-        letter, "send", send_newsletter, _("give the letter of the week to the outbox"), has_json=True
-    )
-    send_parser.add_argument(
-        "target", metavar="TARGET.pdf", nargs="?", default="", help=_("print those that go by post")
-    )
-    send_parser.add_argument("--dry-run", action="store_true", help=_("only tell to whom"))
+    send_parser = add_command(letter, "send", send_newsletter, _("send this week’s newsletter"), has_json=True)
+    send_parser.add_argument("target", metavar="TARGET.pdf", nargs="?", default="", help=_("print the letters to post"))
+    send_parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
     for parser in (show_parser, send_parser):
         parser.add_argument("--week", default="", metavar=_("DATE"), help=_("any day of another week"))
-    tender = add_command_group(letter, "tender", _("the calls for tenders that it tells"))
-    add_parser = add_command(tender, "add", add_tender, _("tell one to the members of its domains"), has_json=True)
+    tender = add_command_group(letter, "tender", _("the calls for tenders announced"))
+    add_parser = add_command(
+        tender, "add", add_tender, _("announce a call for tenders to the members in its fields"), has_json=True
+    )
     add_parser.add_argument("title", metavar=_("TITLE"))
     add_parser.add_argument("--link", default="", metavar=_("ADDRESS"))
-    add_parser.add_argument("--until", default="", metavar=_("DATE"), help=_("the last day to answer"))
+    add_parser.add_argument("--until", default="", metavar=_("DATE"), help=_("the deadline for replies"))
     add_parser.add_argument("--domain", action="append", default=[], metavar=_("DOMAIN"))
 
 
@@ -50,8 +48,8 @@ def show_newsletter(context: CommandContext, arguments: Any) -> None:
         echo_json(issue)
         return
     echo(_("{title}: {state}", title=issue.subject, state=_(issue.state.label)))
-    readers = ngettext("{count} reader", "{count} readers", issue.reader_count)
-    opt_outs = ngettext("{count} no longer wants it", "{count} no longer want it", issue.refusing_count)
+    readers = ngettext("{count} recipient", "{count} recipients", issue.reader_count)
+    opt_outs = ngettext("{count} unsubscribed", "{count} unsubscribed", issue.refusing_count)
     echo(f"{readers}, {opt_outs}")
     if issue.chosen_dates:
         echo_table(
@@ -60,7 +58,7 @@ def show_newsletter(context: CommandContext, arguments: Any) -> None:
         )
     if issue.tenders:
         echo_table(
-            (_("Until"), _("Call for tenders"), _("Domains"), _("Readers")),
+            (_("Until"), _("Call for tenders"), _("Domains"), _("Recipients")),
             [
                 (
                     format_short_date(tender.answer_by) if tender.answer_by else "",
@@ -129,7 +127,7 @@ def add_tender(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         echo_json({"id": tender_id, "readers": [reader.name for reader in readers]})
     else:
-        echo(ngettext("{count} reader", "{count} readers", len(readers)))
+        echo(ngettext("{count} recipient", "{count} recipients", len(readers)))
 
 
 def _parse_week(context: CommandContext, arguments: Any) -> Any:

@@ -38,7 +38,7 @@ class AddBlock:
         check = FieldValidator(self)
         check.parse_choice("kind", BlockKind)
         if self.kind in STANDARD_BLOCKS:
-            check.add_error("kind", N_("Every letter has this part already: tick it."))
+            check.add_error("kind", N_("This section already exists. Tick it to include it."))
         check.finish()
 
 
@@ -59,8 +59,8 @@ class SaveTender:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_all_spaces()
-        check.require("title", N_("Give the call for tenders a title: readers see it first."))
+        check.require("title", N_("Enter a title for the call for tenders."))
         if self.link and (" " in self.link or "." not in self.link):
-            check.add_error("link", N_("This is no address of a page: copy it from the line above the page."))
+            check.add_error("link", N_("This link is not valid. Copy it from your browser’s address bar."))
         check.check_years()
         check.finish()

@@ -16,7 +16,7 @@ from secretariat.hookspecs.dashboard import (
 def iter_newsletter_todos(letter: IssueDetail | None) -> Iterator[TodoItem]:
     """Yield a to-do item for an issue that is ready and not sent."""
     if letter is not None:
-        readers = ngettext("{count} reader", "{count} readers", letter.reader_count)
+        readers = ngettext("{count} recipient", "{count} recipients", letter.reader_count)
         yield TodoItem(
             key="letter",
             urgency=Urgency.TODAY,
@@ -24,6 +24,6 @@ def iter_newsletter_todos(letter: IssueDetail | None) -> Iterator[TodoItem]:
             tone="info",
             title=_("The newsletter is ready"),
             detail=readers,
-            verb=_("Read again"),
+            verb=_("Proofread"),
             route=NewsletterRoute(),
         )

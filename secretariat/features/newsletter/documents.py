@@ -23,7 +23,7 @@ from secretariat.pdf.letter_content import Letter, LetterImage, LetterNews, Lett
 
 _GREETING_ID = standard_block_id(BlockKind.GREETING)
 _SPACE_BEFORE_PUNCTUATION = re.compile(r"\s+(?=[,.])")  # « Bonjour , » without a first name
-NOTHING_TO_READ: Reason = (N_("Nothing to read in this letter"), {})
+NOTHING_TO_READ: Reason = (N_("This newsletter is empty"), {})
 _NUMBER_NAMES = N_("One Two Three Four Five Six Seven Eight Nine")
 
 
@@ -223,7 +223,7 @@ class NewsletterLetters(LetterCorrespondence):
         actions = [(_("the letter"), self._build_mailto(_(UNSUBSCRIBE_SUBJECTS[Purpose.NEWSLETTER])))]
         if self.find_tenders(addressee):
             actions.append((_("the calls for tenders"), self._build_mailto(_(UNSUBSCRIBE_SUBJECTS[Purpose.TENDERS]))))
-        return LetterNews(items=(NewsItem(day=_("Receive no more:"), actions=tuple(actions)),))
+        return LetterNews(items=(NewsItem(day=_("Unsubscribe from:"), actions=tuple(actions)),))
 
     def _build_mailto(self, subject: str) -> str:
         """Return a ``mailto:`` link to the association with the given subject."""

@@ -35,8 +35,8 @@ REPORT_CONTRIBUTION = ReportContribution(
     indicators={
         "letters": Indicator(
             ReportCard.AUDIENCE,
-            N_("Weekly letters sent"),
-            N_("The issues of the letter of which one message at least left in the period."),
+            N_("Newsletters sent"),
+            N_("Newsletters sent to at least one recipient during the period."),
         ),
     },
     sources=(count_newsletters,),

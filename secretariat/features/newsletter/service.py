@@ -112,7 +112,9 @@ class NewsletterLettersActions(LetterServiceBase):
             on = min(answer.on or date.max, self._today(unit))
             parties = _find_readers_by_email(unit.session, answer.sender, self._today(unit))
             if not parties:
-                raise UnknownReaderError(N_("Nobody gets the letter at “{address}”."), address=answer.sender)
+                raise UnknownReaderError(
+                    N_("No newsletter recipient has the address “{address}”."), address=answer.sender
+                )
             ids, names = zip(*((party.id, party.name) for party in parties), strict=True)
             unit.label(UNSUBSCRIBED_MESSAGES[purpose], name=format_list(names))
             for party in parties:
@@ -275,7 +277,7 @@ class NewsletterService(NewsletterLettersActions):
         with self._edit_issue(week) as (unit, issue):
             block = _get_block(unit, issue, block_id)
             if block.kind in STANDARD_BLOCKS:
-                raise UserError(N_("Every letter has this part: untick it to leave it out."))
+                raise UserError(N_("This section cannot be deleted. Untick it to leave it out."))
             unit.delete(block)
 
     def choose_dates(self, week: date, keys: Collection[str]) -> None:
@@ -309,7 +311,7 @@ class NewsletterService(NewsletterLettersActions):
             id_by_name = {normalize(name): id_ for id_, name in queries.load_domain_names(unit.session).items()}
             unknown = next((domain for domain in command.domains if normalize(domain) not in id_by_name), None)
             if unknown is not None:
-                raise NotFoundError(N_("There is no domain of competence called “{name}”."), name=unknown)
+                raise NotFoundError(N_("There is no field of expertise called “{name}”."), name=unknown)
             domain_ids = [id_by_name[normalize(domain)] for domain in command.domains]
             return unit.save(Tender, command.id, command, domain_ids=domain_ids).id
 
@@ -350,7 +352,7 @@ def get_or_create_issue(unit: WriteUnit, week: date) -> Issue:
 def check_issue_not_sent(unit: WriteUnit, issue: Issue) -> None:
     """Raise ``IssueSentError`` if the issue was sent or is queued."""
     if queries.find_issue_mailing(unit.session, Issue.id == issue.id) is not None:
-        message = N_("The letter of week {week} has been sent already. Prepare the one of next week.")
+        message = N_("The newsletter for week {week} has already been sent. Prepare next week’s.")
         raise IssueSentError(message, week=issue.week.isocalendar().week)
 
 
@@ -370,7 +372,9 @@ def on_newsletter_queued(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
     unit.session.refresh(issue, with_for_update=True)  # another workstation may be sending it
     check_issue_not_sent(unit, issue)
     if queries.compute_issue_stamp(queries.load_issue_detail(unit.session, issue.week, unit.now)) != stamp:
-        raise IssueChangedError(N_("What the letter announces has changed meanwhile: look at it again, then send it."))
+        raise IssueChangedError(
+            N_("The newsletter’s content has changed in the meantime. Read it again, then send it.")
+        )
     mailing.about_table, mailing.about_id = Issue.__tablename__, issue.id
     issue.is_skipped = False
 

@@ -19,8 +19,8 @@ NEWSLETTER = TemplateType(
 UNSUBSCRIBE_SUBJECTS = {Purpose.NEWSLETTER: N_("No more letters"), Purpose.TENDERS: N_("No more calls for tenders")}
 """E-mail subjects with which a reader unsubscribes, by purpose."""
 UNSUBSCRIBED_MESSAGES = {
-    Purpose.NEWSLETTER: N_("{name} no longer wants the letter"),
-    Purpose.TENDERS: N_("{name} no longer wants calls for tenders"),
+    Purpose.NEWSLETTER: N_("{name} unsubscribed from the newsletter"),
+    Purpose.TENDERS: N_("{name} unsubscribed from calls for tenders"),
 }
 """Journal messages for an unsubscription, by purpose."""
 

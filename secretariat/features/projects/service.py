@@ -736,7 +736,7 @@ def _assess_notification(project: ProjectRow) -> LetterEligibility:
 
 def _build_already_sent_reason(sent_on: date | None) -> Reason:
     if sent_on is None:
-        return N_("has one still to leave"), {}
+        return N_("already has one waiting to be sent"), {}
     return N_("was sent it on {date}"), {"date": format_date(sent_on)}
 
 

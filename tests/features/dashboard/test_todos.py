@@ -386,12 +386,12 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
         )
         return [f"{line.urgency} {line.title}" for line in iter_mailing_todos(cast(Any, (mailing,)), NOON)]
 
-    assert lines(2) == ["today 48 e-mails ne sont pas encore partis"]
-    assert lines(20) == ["urgent 48 e-mails ne sont pas encore partis"]
+    assert lines(2) == ["today 48 e-mails ne sont pas encore envoyés"]
+    assert lines(20) == ["urgent 48 e-mails ne sont pas encore envoyés"]
 
 
 def test_the_letter_of_the_week_is_to_be_read_again_before_it_leaves() -> None:
     letter = IssueDetail(week=TODAY, subject="La lettre", state=IssueState.DRAFT, reader_count=171)
     (line,) = iter_newsletter_todos(letter)
-    assert (line.title, line.detail, line.verb) == ("La lettre d’information est prête", "171 lecteurs", "Relire")
+    assert (line.title, line.detail, line.verb) == ("La lettre d’information est prête", "171 destinataires", "Relire")
     assert line.route == NewsletterRoute()

@@ -90,8 +90,8 @@ def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) ->
     assert describe_steps(import_plan) == [
         ("Lucas Perrin", "Nouveau contact", "Inscrire"),  # his firm was not late yet on the day of the order
         ("Julien Marchand", "2 homonymes", "À choisir"),
-        ("Sophie Évrard", "E-mail", "Inscrire, rendre 45,00 €"),
-        ("Pauline Quéré", "E-mail", "Inscrire, reste 45,00 €"),
+        ("Sophie Évrard", "E-mail", "Inscrire, 45,00 € à rembourser"),
+        ("Pauline Quéré", "E-mail", "Inscrire, 45,00 € à payer"),
         ("Olivier Perrot", "Invité", "Inscrire"),
         ("Nadia Nasri", "E-mail", "Inscrire"),
         ("Céline Weber", "Nom", "Inscrire"),
@@ -224,7 +224,7 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
         "Mettre à jour",
         "Liste d’attente",
         "Déjà en attente",
-        "Retirer l’inscription",
+        "Désinscrire",
     ]
     assert [registration.name for registration in app.tickets.import_participants(later).promoted] == ["Yves Lebrun"]
     rows = registrations_by_name(app, event_id)
@@ -354,7 +354,7 @@ def test_a_ticket_for_guests_that_was_sold_below_their_price_leaves_the_rest_to_
     command = build_list_import(
         prepare_workshop(app), HELLOASSO, ticket(1, "Luc Roy", "", "40,00", tariff="Tarif non-adhérent")
     )
-    assert describe_steps(plan_list_import(app, command)) == [("Luc Roy", "Invité", "Inscrire, reste 50,00 €")]
+    assert describe_steps(plan_list_import(app, command)) == [("Luc Roy", "Invité", "Inscrire, 50,00 € à payer")]
 
 
 def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:

@@ -338,7 +338,7 @@ def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
     spend(app, id_, "Salaires", 150_000)
     assert cautions(app, id_).startswith("Ce qui reste à recevoir tombe à 112 500 €")
     pay(app, id_, 115_000)
-    assert cautions(app, id_).startswith("2 500 € seraient à rendre")
+    assert cautions(app, id_).startswith("2 500 € seraient à rembourser")
 
 
 def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: Application) -> None:
@@ -858,5 +858,5 @@ def test_a_running_action_tells_what_is_left_to_justify_then_what_the_accounts_e
     assert cautions(app, id_).startswith("Il reste 3 100 € de dépenses à justifier")
     assert (detail.expected_balance, grants_text.format_funder_share(detail)) == (2500, "")
     render(app, id_)
-    assert cautions(app, id_).startswith("600 € seraient à rendre")
+    assert cautions(app, id_).startswith("600 € seraient à rembourser")
     assert "Les comptes attendent toujours la totalité des 4 000 €" in cautions(app, id_)

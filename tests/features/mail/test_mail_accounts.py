@@ -51,7 +51,7 @@ def test_an_account_is_tried_step_by_step_to_a_real_message(server: MailServer) 
         AccountTestStep.PASSWORD,
         AccountTestStep.TEST,
     ]
-    assert server.message(USER)["Subject"] == "Essai de Secrétariat"
+    assert server.message(USER)["Subject"] == "Test de Secrétariat"
 
 
 @pytest.mark.parametrize(

@@ -71,8 +71,8 @@ def test_letters_to_the_same_organisation_share_one_envelope(app: Application, t
     rows = app.meetings.convocation_draft(meeting).recipients
     assert [len(envelope) for envelope in group_by_envelope(rows)] == [2]
     (file,) = issue(app, meeting, tmp_path / "lettres.pdf")
-    assert "Pli 1 : lettre 1 sur 2" in text_of(file)
-    assert "Pli 1 : lettre 2 sur 2" in text_of(file)
+    assert "Enveloppe 1 : lettre 1 sur 2" in text_of(file)
+    assert "Enveloppe 1 : lettre 2 sur 2" in text_of(file)
 
 
 def test_documents_follow_each_envelope(app: Application, tmp_path: Path) -> None:

@@ -162,7 +162,7 @@ def test_letters_are_printed_in_the_order_of_the_envelopes_with_the_documents_be
     plain, joined = BytesIO(), BytesIO()
     letters.write_pages(plain, chosen, ())
     letters.write_pages(joined, chosen, [enclosure.key for enclosure in letters.enclosures])
-    assert text_of(plain).index("Pli 1 : lettre 1 sur 2") < text_of(plain).index("Pli 1 : lettre 2 sur 2")
+    assert text_of(plain).index("Enveloppe 1 : lettre 1 sur 2") < text_of(plain).index("Enveloppe 1 : lettre 2 sur 2")
     assert page_count(joined) == page_count(plain) + 1
 
 

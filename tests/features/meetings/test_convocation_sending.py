@@ -114,7 +114,7 @@ def test_who_was_refused_is_convened_by_what_is_written_in_its_place(app: Applic
     refused = next(
         row for row in app.meetings.convocation_log(sample.meeting_id) if row.party_id == sample.members["Abeille"]
     )
-    with app.store.write("The server refuses") as unit:
+    with app.store.write("The server rejects the e-mails") as unit:
         unit.get(Message, refused.id).state = MessageState.REFUSED
     mark_convocations_sent(app, sample.meeting_id)
     assert state(app, sample) == (MeetingState.DRAFT, 1)

@@ -44,7 +44,7 @@ def test_what_was_listed_is_settled_in_one_step_and_the_firm_stays_a_member(app:
     had = app.merge.preview_death(he.contact)
     assert (had.is_representative, len(had.registrations), len(had.clubs), len(had.seats)) == (True, 3, 1, 1)
     assert_undoable(app, lambda: dies(app, he))
-    assert app.history(limit=1)[0].label == "Décès de Marc Fontanel noté"
+    assert app.history(limit=1)[0].label == "Décès de Marc Fontanel enregistré"
     assert "Marc Fontanel" not in present(app, firm)
     assert ContactRoleKind.REPRESENTATIVE in present(app, firm)["Lucas Perrin"]
     assert app.members.member(firm).membership.state is State.ACTIVE

@@ -193,7 +193,7 @@ def test_each_code_gets_its_verdict(
     card = build_card_code(key, number, date(2027, 12, 31))
     response = send_action(door, gesture("scan", text=card))
     assert (response["verdict"], response["may_add"], app.events.detail(event_id).row.counts.present) == (
-        "Code authentique",
+        "Code valide",
         True,
         0,
     )

@@ -78,8 +78,8 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
     letters = app.service(NewsletterService).letters()
     assert [(addressee.name, letters.format_variant_name(addressee)) for addressee in letters.addressees] == [
         (WOMAN, "1 offre"),
-        (MAN, "Sans offre"),
-        (PAPER, "Sans offre"),
+        (MAN, "Sans appel d’offres"),
+        (PAPER, "Sans appel d’offres"),
     ]
     woman, man = newsletter_text(letters, WOMAN), newsletter_text(letters, MAN)
     assert woman.startswith("Bonjour Claire, ")
@@ -120,9 +120,9 @@ def test_who_no_longer_wants_the_letter_gets_none(app: Application, reader_ids: 
     assert (ended.names, ended.purpose, ended.on) == ((WOMAN,), Purpose.TENDERS, date(2027, 5, 30))
     letters = app.service(NewsletterService).letters()
     assert [letters.format_variant_name(addressee) for addressee in letters.addressees] == [
-        "Sans offre",
+        "Sans appel d’offres",
         "1 offre",
-        "Sans offre",
+        "Sans appel d’offres",
     ]
     app.service(NewsletterService).process_unsubscribe_reply(
         answer("claire@abeille.example", "Ne plus recevoir la lettre")

@@ -362,7 +362,7 @@ def add_letter_commands(commands: Any) -> None:
     for parser in (calls, reminders, receipts):
         parser.add_argument("target", metavar="TARGET.pdf", nargs="?", default="")
         parser.add_argument("--member", action="append", default=[], metavar=_("NUMBER"), help=_("only this member"))
-        parser.add_argument("--dry-run", action="store_true", help=_("only tell to whom"))
+        parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
         parser.add_argument("--send", action="store_true", help=_("give the e-mails to the outbox, print the others"))
 
 

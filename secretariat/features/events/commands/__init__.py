@@ -105,7 +105,9 @@ class PostponeEvent:
         if all(value is None for value in values):
             return
         if self.starts_on is None or self.starts is None or self.ends_on is None or self.ends is None:
-            raise ValidationError({"starts_on": UserError(N_("Give the new date and hours, or none of them."))})
+            raise ValidationError(
+                {"starts_on": UserError(N_("Enter the new date with its times, or leave them all empty."))}
+            )
         check = FieldValidator(self)
         check.check_years()
         check.finish()
@@ -132,7 +134,7 @@ class RegisterParticipant:
             raise ValidationError({"name": UserError(N_("Give the name of the person."))})
         if self.person_id is None and not any(char.isalpha() for char in self.name):
             raise ValidationError(
-                {"name": UserError(N_("“{text}” is no name: type that of the person."), text=self.name)}
+                {"name": UserError(N_("“{text}” is not a name. Enter the person’s name."), text=self.name)}
             )
         if self.email.strip():
             try:
@@ -183,7 +185,7 @@ class SaveEventKind:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_spaces("name")
-        check.require("name", N_("Give the kind of event a name."))
+        check.require("name", N_("Enter a name for this event type."))
         check.parse_choice("family", EventGroup)
         check.finish()
 

@@ -140,10 +140,10 @@ class SetTicketTypes:
         names = [name_key(ticket_type.name) for ticket_type in self.ticket_types]
         for index, ticket_type in enumerate(self.ticket_types):
             if not names[index] and ticket_type.price:
-                check.add_error(f"name_{index}", N_("Say what this price is for."))
+                check.add_error(f"name_{index}", N_("Enter a name for this ticket type or option."))
             elif names[index] and names[index] in names[:index]:
                 check.add_error(
-                    f"name_{index}", N_("“{name}” is there already: choose another name."), name=ticket_type.name
+                    f"name_{index}", N_("“{name}” already exists. Choose another name."), name=ticket_type.name
                 )
             if ticket_type.price < 0:
                 check.add_error(f"price_{index}", _NEGATIVE)

@@ -123,7 +123,7 @@ def build_completion_certificates(
             " the documents from which this certificate was made for 3 years from the end of the year of the last"
             " payment. Where European funds have a part, they are kept as long as the agreements with them ask."
         ),
-        dated=_("Made at {city}, on {day}", city=association.city or _BLANK_LINE, day=day),
+        dated=_("Signed at {city}, on {day}", city=association.city or _BLANK_LINE, day=day),
         signatory=DocumentSignatory(role=signer.title, name=signer.name, image=signer.signature)
         if signer
         else DocumentSignatory(role=_("Name, capacity, stamp and signature"), name=""),
@@ -143,16 +143,16 @@ def _build_certificate(detail: HalfDaysDetail, row: RegistrationRow) -> TraineeC
     count = ngettext("{count} half-day", "{count} half-days", len(attended))
     facts = (
         (_("Trainee"), row.name),
-        (_("of the firm"), row.organisation_name),
-        (_("has followed the action"), detail.event.title),
-        (_("Nature of the action"), _("Action of training")),
+        (_("of the company"), row.organisation_name),
+        (_("attended the course"), detail.event.title),
+        (_("Type of skills development activity"), _("Training course")),
         (
             _("which took place"),
             _format_date_range(
                 detail.half_days[0].compute_date(first_day), detail.half_days[-1].compute_date(first_day)
             ),
         ),
-        (_("for a length of"), f"{length} ({count})"),
+        (_("for a duration of"), f"{length} ({count})"),
     )
     return TraineeCertificate(
         facts=[fact for fact in facts if fact[1]],

@@ -107,7 +107,7 @@ def load_event_row(session: Session, event_id: int, *, now: datetime) -> EventRo
     """Load one event with its registration counts; fail if it no longer exists."""
     record = session.execute(_select_events().where(Event.id == event_id)).first()
     if record is None:
-        raise NotFoundError(N_("This event no longer exists: it was deleted elsewhere."))
+        raise NotFoundError(N_("This event has been deleted in the meantime."))
     return _build_event_row(record, now)
 
 

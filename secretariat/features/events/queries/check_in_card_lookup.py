@@ -64,7 +64,7 @@ def _find_badge_holder(session: Session, event_id: int, registration_id: int) ->
     rows = queries.load_registration_rows(session, event_id)
     row = next((other for other in rows if other.id == registration_id), None)
     if row is None:
-        raise NotFoundError(N_("The registration of this badge was undone: look for the name."))
+        raise NotFoundError(N_("The registration for this badge was cancelled. Search by name."))
     active = [other for other in rows if other.state is not RegistrationState.CANCELLED]
     same = [other for other in active if (other.person_id, other.search_key) == (row.person_id, row.search_key)]
     ids = (row.id,) if row in active else tuple(other.id for other in same)

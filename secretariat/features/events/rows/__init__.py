@@ -391,4 +391,4 @@ def format_ticket_balance(registration: RegistrationBalanceRow) -> str:
     }
     if registration.left > 0:
         return _("{name} owes {amount} for “{title}”", **values)
-    return _("{amount} to give back to {name} for “{title}”", **values)
+    return _("{amount} to refund to {name} for “{title}”", **values)

@@ -144,7 +144,7 @@ def local_time_to_utc(on: date, local_time: time, zone: str) -> datetime:
     utc_time = local.astimezone(UTC)
     if utc_time.astimezone(local.tzinfo).replace(tzinfo=None) != local.replace(tzinfo=None):
         raise NonexistentTimeError(
-            N_("On that day the clocks go forward over this hour: choose an hour before or after."),
+            N_("This time does not exist on that day, because the clocks go forward. Choose another time."),
         )
     return utc_time
 

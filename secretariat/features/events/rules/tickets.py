@@ -21,7 +21,7 @@ _NEGATIVE_WORDS = frozenset(("non", "no", "not", "0", "faux", "false", "aucun", 
 
 
 class RegistrationChannel(TextChoices):
-    TYPED = "typed", N_("Typed here")
+    TYPED = "typed", N_("Entered by hand")
     PASTED = "pasted", N_("Pasted text")
     FILE = "file", N_("Imported file")
 

@@ -101,12 +101,12 @@ class EventKindActions(BaseService):
 
         Raises ``ValidationError`` if the name is in use.
         """
-        with self._store.write(N_("Kind of event “{name}” recorded"), name=command.name) as unit:
+        with self._store.write(N_("Event type “{name}” saved"), name=command.name) as unit:
             kinds = queries.load_event_kinds(unit.session)
             if command.key not in (None, *(kind.id for kind in kinds)):
                 raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
             if any(kind.id != command.key and group_key(kind.name) == group_key(command.name) for kind in kinds):
-                message = N_("There is already a kind of event named “{name}”: choose another name.")
+                message = N_("An event type named “{name}” already exists. Choose another name.")
                 raise ValidationError({"name": UserError(message, name=command.name)})
             kind_id = None if command.key is None else parse_custom_kind_id(command.key)
             if command.key is not None and kind_id is None:
@@ -122,10 +122,12 @@ class EventKindActions(BaseService):
         with self._store.write("") as unit:
             kind_id = parse_custom_kind_id(key)
             if kind_id is None:
-                raise EventKindInUseError(N_("This kind comes with the program: untick “offered” to see it no more."))
+                raise EventKindInUseError(
+                    N_("This built-in event type cannot be deleted. Untick “offered” to hide it.")
+                )
             row = unit.get(CustomEventKind, kind_id)
-            unit.label(N_("Kind of event “{name}” removed"), name=row.name)
-            message = N_("Events are of the kind “{name}”: untick “offered” to give it to no other.")
+            unit.label(N_("Event type “{name}” deleted"), name=row.name)
+            message = N_("Some events use the type “{name}”. Untick “offered” to hide it.")
             unit.delete(row, while_used=EventKindInUseError(message, name=row.name))
 
 
@@ -370,7 +372,7 @@ class EventsService(EventKindActions, RegistrationActions):
             events = [unit.get(Event, event_id) for event_id in event_ids]
             events = [event for event in events if getattr(event, name) != value]
             if not events:
-                raise InvalidEventTransitionError(N_("These events are so already: nothing was changed."))
+                raise InvalidEventTransitionError(N_("These events already have this status. Nothing was changed."))
             _set_journal_label(unit, events, *labels)
             for event in events:
                 setattr(event, name, value)
@@ -381,7 +383,7 @@ class EventsService(EventKindActions, RegistrationActions):
             event = unit.load(Event, event_id, version)
             unit.label(label, title=event.title)
             if event.state is state:
-                raise InvalidEventTransitionError(N_("“{title}” is in this state already."), title=event.title)
+                raise InvalidEventTransitionError(N_("“{title}” already has this status."), title=event.title)
             event.state = state
             _bump_sequence(unit, event)
 
@@ -430,16 +432,16 @@ def _delete_event(unit: WriteUnit, event: Event) -> None:
     """Delete an event with its dependent rows; its copies are kept and unlinked."""
     if queries.load_registration_states(unit.session, event.id):
         raise EventHasRegistrationsError(
-            N_("“{title}” has registrations and is not deleted: cancel it instead."), title=event.title
+            N_("“{title}” has registrations and cannot be deleted. Cancel it instead."), title=event.title
         )
     if any(unit.session.scalar(select(kind.id).filter_by(event_id=event.id).limit(1)) for kind in (Split, Receivable)):
-        message = N_("“{title}” has income or expenses and is not deleted: cancel it instead.")
+        message = N_("“{title}” has income or expenses and cannot be deleted. Cancel it instead.")
         raise EventInUseError(message, title=event.title)
     for copy in unit.session.scalars(select(Event).where(Event.copied_from_id == event.id)):
         copy.copied_from_id = None
     for part in _load_event_parts(unit, event.id):
         unit.delete(part)
-    message = N_("Time was given to “{title}”: it is kept for the record. Cancel it instead.")
+    message = N_("“{title}” has volunteer hours and cannot be deleted. Cancel it instead.")
     unit.delete(event, while_used=EventInUseError(message, title=event.title))
 
 

@@ -26,8 +26,8 @@ from secretariat.features.events.rules import EventState, RegistrationState
 from secretariat.features.events.rules.half_days import HalfDayHours, count_event_days
 from secretariat.features.events.service.registration_and_check_in import persist_half_days
 
-_HALF_DAY_GONE_MESSAGE = N_("This half-day was changed or removed meanwhile: look at the list again.")
-_OUTSIDE_EVENT_MESSAGE = N_("{day} is not a day of the event: change the half-day, or the dates of the event.")
+_HALF_DAY_GONE_MESSAGE = N_("This half-day was changed or deleted in the meantime. Check the list.")
+_OUTSIDE_EVENT_MESSAGE = N_("The event does not take place on {day}. Change the half-day or the event’s dates.")
 _CALLED_OFF_STATES = frozenset({EventState.CANCELLED, EventState.POSTPONED})
 
 
@@ -75,7 +75,7 @@ class AttendanceService(BaseService):
             if other := next(
                 (existing for existing in rows if existing != command.replaces and existing.overlaps(hours)), None
             ):
-                message = N_("Another half-day has these hours ({hours}): change that one first.")
+                message = N_("Another half-day overlaps these times ({hours}). Change that one first.")
                 raise ValidationError({"starts": UserError(message, hours=format_time_range(other.starts, other.ends))})
             row = HalfDay(event_id=event.id) if command.replaces is None else rows[command.replaces]
             row.days_after, row.starts, row.ends = hours.day, hours.starts, hours.ends
@@ -89,7 +89,7 @@ class AttendanceService(BaseService):
             if hours not in rows:
                 raise NotFoundError(_HALF_DAY_GONE_MESSAGE)
             if len(rows) == 1:
-                raise HalfDayNotRemovableError(N_("This is the only half-day: change its hours instead."))
+                raise HalfDayNotRemovableError(N_("The only half-day cannot be deleted. You can change its times."))
             if any(hours in attended for attended in detail.attended.values()):
                 raise HalfDayNotRemovableError(N_("Somebody attended this half-day: untick them first."))
             unit.delete(rows[hours])
@@ -105,11 +105,13 @@ class AttendanceService(BaseService):
         with self._store.write("") as unit:
             detail, rows = persist_half_days(unit, event_id)
             if not rows.keys() >= set(half_days) or not detail.attended.keys() >= set(registration_ids):
-                raise NotFoundError(N_("The list was changed meanwhile: look at it again."))
+                raise NotFoundError(N_("The list has changed in the meantime. Check it, then try again."))
             if is_present and (
                 detail.event.state in _CALLED_OFF_STATES or not half_days or not set(detail.begun) >= set(half_days)
             ):
-                raise HalfDayNotStartedError(N_("This half-day has not taken place yet: nobody attended it."))
+                raise HalfDayNotStartedError(
+                    N_("This half-day has not taken place yet. Tick the attendees on the day.")
+                )
             existing = {
                 (presence.registration_id, presence.half_day_id): presence
                 for presence in load_half_day_attendances(unit.session, event_id)
@@ -128,10 +130,12 @@ class AttendanceService(BaseService):
                 elif person.state is RegistrationState.PRESENT and not other_half_days and not was_checked_in:
                     person.state, person.arrived_at = RegistrationState.REGISTERED, None
             if len(registration_ids) == 1:
-                message = N_("Attendance of {name} noted") if is_present else N_("Attendance of {name} withdrawn")
+                message = N_("Attendance of {name} recorded") if is_present else N_("Attendance of {name} removed")
                 unit.label(message, name=person.name)
             else:
-                message = N_("Attendance at “{title}” noted") if is_present else N_("Attendance at “{title}” withdrawn")
+                message = (
+                    N_("Attendance at “{title}” recorded") if is_present else N_("Attendance at “{title}” removed")
+                )
                 unit.label(message, title=detail.event.title)
 
     def write_certificates(
@@ -151,12 +155,10 @@ class AttendanceService(BaseService):
                 _OUTSIDE_EVENT_MESSAGE, day=format_date(last.compute_date(event.starts_on))
             )
         if event.state in _CALLED_OFF_STATES or last not in detail.begun:
-            raise CertificateUnavailableError(N_("Certificates are made once the last half-day has taken place."))
+            raise CertificateUnavailableError(N_("Certificates can be printed after the last half-day."))
         people = [row for row in detail.people if detail.attended[row.id] and only in (None, row.id)]
         if not people:
-            raise CertificateUnavailableError(
-                N_("No half-day is ticked: a certificate tells the hours that were attended.")
-            )
+            raise CertificateUnavailableError(N_("Tick the attendance first. A certificate states the hours attended."))
         write_certificates(target, build_completion_certificates(stationery, detail, people), progress=progress)
         return len(people)
 

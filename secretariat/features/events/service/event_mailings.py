@@ -62,7 +62,7 @@ class EventLettersService(LetterServiceBase):
                 registered = {row.organisation_id or row.person_id for row in detail.registrations}
                 recipients = load_addressees(session, on, (ContactRoleKind.COMMUNICATION, *LETTER_RECIPIENT_ROLES))
                 exclusions = {
-                    party_id: (N_("is registered already"), {}) for party_id in recipients if party_id in registered
+                    party_id: (N_("is already registered"), {}) for party_id in recipients if party_id in registered
                 }
             else:
                 states = _RECIPIENT_STATES.get(chosen.name, EXPECTED)

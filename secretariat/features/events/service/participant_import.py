@@ -167,7 +167,7 @@ class ParticipantImportActions(BaseService):
             event = _check_not_cancelled(lock_event(unit, command.event_id))
             context = load_participant_import_context(unit.session, event, command, unit.now)
             if unknown := [question for question in context.questions if question.key not in command.values]:
-                message = N_("Nothing was imported. Say first what “{value}” means in the column “{column}”.")
+                message = N_("Nothing was imported. First choose what “{value}” means in the column “{column}”.")
                 raise InvalidParticipantListError(message, value=unknown[0].value, column=unknown[0].header)
             planned = plan_participant_import(context, command.answers)
             ids = _write_registrations(unit, event, planned.ticked, context.today)
@@ -277,7 +277,7 @@ def _write_payments(
 def _set_journal_label(unit: WriteUnit, event: Event, planned: ParticipantImportPlan) -> None:
     added = [step for step in planned.ticked if step.action in ADDING_ACTIONS]
     if not added:
-        unit.label(N_("List of “{title}” brought up to date"), title=event.title)
+        unit.label(N_("Participants of “{title}” updated"), title=event.title)
     elif len(added) == 1:
         messages = {
             ParticipantImportAction.REGISTER: N_("{name} registered for “{title}”"),
@@ -286,8 +286,8 @@ def _set_journal_label(unit: WriteUnit, event: Event, planned: ParticipantImport
         }
         unit.label(messages[added[0].action], name=added[0].name, title=event.title)
     elif planned.count(ParticipantImportAction.PRESENT) == len(added):
-        unit.label(N_("{count} people noted as present at “{title}”"), count=len(added), title=event.title)
+        unit.label(N_("{count} people marked as present at “{title}”"), count=len(added), title=event.title)
     elif planned.count(ParticipantImportAction.REGISTER) == len(added):
         unit.label(N_("{count} people registered for “{title}”"), count=len(added), title=event.title)
     else:
-        unit.label(N_("{count} people put on the list of “{title}”"), count=len(added), title=event.title)
+        unit.label(N_("{count} people added to the list of “{title}”"), count=len(added), title=event.title)

@@ -184,7 +184,7 @@ class RegistrationActions(BaseService):
             half_day = start_half_day_check_in(unit, event, at)
             is_here = half_day.has_attended(row) if half_day else row.state is RegistrationState.PRESENT
             if is_here and row.arrived_at is None:
-                raise ParticipantAlreadyPresentError(N_("{name} is noted as present already."), name=row.name)
+                raise ParticipantAlreadyPresentError(N_("{name} is already marked as present."), name=row.name)
             if is_here and row.arrived_at is not None:
                 raise ParticipantAlreadyPresentError(
                     N_("{name} is already here, checked in at {time}."),
@@ -200,9 +200,9 @@ class RegistrationActions(BaseService):
 
     def undo_check_in(self, registration_id: int, version: int | None = None) -> RegistrationResult:
         """Cancel a participant's check-in; a walk-in's registration is cancelled too."""
-        with self._store.write(N_("Check-in of {name} withdrawn")) as unit:
+        with self._store.write(N_("Check-in of {name} cancelled")) as unit:
             row, event = _load_registration_and_event(unit, registration_id, version)
-            unit.label(N_("Check-in of {name} withdrawn"), name=row.name)
+            unit.label(N_("Check-in of {name} cancelled"), name=row.name)
             half_day = start_half_day_check_in(unit, event)
             attended_other = half_day is not None and half_day.has_attended_another(row)
             if row.state is not RegistrationState.PRESENT or (
@@ -238,7 +238,7 @@ class RegistrationActions(BaseService):
         """
         with self._store.write("") as unit:
             event = lock_event(unit, event_id)
-            unit.label(N_("Attendance at “{title}” noted"), title=event.title)
+            unit.label(N_("Attendance at “{title}” recorded"), title=event.title)
             _check_not_cancelled(event)
             zone = ZoneInfo(event.time_zone)
             if event.starts_at.astimezone(zone).date() > unit.now.astimezone(zone).date():
@@ -262,12 +262,12 @@ class RegistrationActions(BaseService):
 
     def cancel_registration(self, registration_id: int, version: int | None = None) -> RegistrationResult:
         """Withdraw a registration; the first person waiting takes the place."""
-        with self._store.write(N_("Registration of {name} withdrawn")) as unit:
+        with self._store.write(N_("Registration of {name} cancelled")) as unit:
             row, event = _load_registration_and_event(unit, registration_id, version)
-            unit.label(N_("Registration of {name} withdrawn"), name=row.name)
+            unit.label(N_("Registration of {name} cancelled"), name=row.name)
             if row.state is RegistrationState.CANCELLED:
                 raise InvalidRegistrationStateError(
-                    N_("The registration of {name} is withdrawn already."), name=row.name
+                    N_("The registration of {name} is already cancelled."), name=row.name
                 )
             row.state = RegistrationState.CANCELLED
             row.arrived_at = None
@@ -285,14 +285,17 @@ class RegistrationActions(BaseService):
             unit.label(N_("Registration of {name} changed"), name=row.name)
             if state not in _SETTABLE_STATES:
                 raise InvalidRegistrationStateError(
-                    N_("A registration is marked registered, confirmed, excused or absent.")
+                    N_("Choose one of these statuses: registered, confirmed, excused or absent.")
                 )
             if state is row.state:
-                raise InvalidRegistrationStateError(N_("{name} is in this state already."), name=row.name)
+                raise InvalidRegistrationStateError(N_("{name} already has this status."), name=row.name)
             had_a_place = row.state is not RegistrationState.WAITING and unit.now >= event.starts_at
             if state is RegistrationState.ABSENT and not had_a_place:
                 raise InvalidRegistrationStateError(
-                    N_("Only who has a place when the event begins can be absent: “Mark as excused”.")
+                    N_(
+                        "Only a registered person can be marked absent, once the event has begun. Choose “Mark as"
+                        " excused”."
+                    )
                 )
             needs_place = state in {RegistrationState.REGISTERED, RegistrationState.CONFIRMED}
             row.state, row.arrived_at = RegistrationState.WAITING if needs_place else state, None
@@ -356,7 +359,7 @@ def lock_event(unit: WriteUnit, event_id: int) -> Event:
     """Load and lock an event until the unit ends, so that the last place is never given twice."""
     event = unit.session.get(Event, event_id, with_for_update=True)
     if event is None:
-        raise NotFoundError(N_("This event no longer exists: it was deleted elsewhere."))
+        raise NotFoundError(N_("This event has been deleted in the meantime."))
     return event
 
 
@@ -370,13 +373,13 @@ def _load_registration_and_event(
 def _check_registrations_open(event: Event) -> None:
     if event.state not in TAKES_REGISTRATIONS:
         raise RegistrationsClosedError(
-            N_("“{title}” takes no more registrations: reopen it, or add the person at the door."), title=event.title
+            N_("Registrations for “{title}” are closed. Reopen them, or add the person at check-in."), title=event.title
         )
 
 
 def _check_not_cancelled(event: Event) -> None:
     if event.state is EventState.CANCELLED:
-        raise RegistrationsClosedError(N_("“{title}” is cancelled: nobody is checked in."), title=event.title)
+        raise RegistrationsClosedError(N_("“{title}” is cancelled, so nobody can be checked in."), title=event.title)
 
 
 def _build_registration(unit: WriteUnit, event: Event, command: RegisterParticipant) -> Registration:

@@ -109,15 +109,19 @@ class TicketsService(ParticipantImportActions):
             code = queries.load_zone_and_currency(unit.session)[1]
             if command.paid_on > self._today(unit):
                 raise ValidationError(
-                    {"paid_on": UserError(N_("This day is still to come: note the money once it has moved."))}
+                    {"paid_on": UserError(N_("This date is in the future. Record the payment once it has been made."))}
                 )
             if command.is_refund and amount > row.paid:
-                message = N_("Only {amount} was paid: no more is given back.")
+                message = N_("The refund cannot exceed the amount paid ({amount}).")
                 raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, code))})
             signed = -amount if command.is_refund else amount
             if not command.is_another:
                 _check_not_duplicate(row, signed, command, code)
-            message = N_("{amount} given back to {name}") if command.is_refund else N_("{amount} received from {name}")
+            message = (
+                N_("Refund of {amount} to {name} recorded")
+                if command.is_refund
+                else N_("{amount} received from {name}")
+            )
             unit.label(message, amount=format_money(amount, code), name=row.name)
             ledger, registration = TicketLedger(unit), unit.get(Registration, row.id)
             ledger.create_receivables([registration])
@@ -163,7 +167,7 @@ class TicketsService(ParticipantImportActions):
         with self._store.write("") as unit:
             row = _lock_registration(unit, registration_id)
             if row.left >= 0:
-                raise NoOverpaymentError(N_("Nothing is to be given back to {name}."), name=row.name)
+                raise NoOverpaymentError(N_("There is nothing to refund to {name}."), name=row.name)
             amount_text = format_money(-row.left, queries.load_zone_and_currency(unit.session)[1])
             unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
             debt = unit.get(TicketReceivable, row.receivable_id or 0)
@@ -180,7 +184,7 @@ class TicketsService(ParticipantImportActions):
                 command.previous,
                 (load_event_prices(unit.session, event).ticket_types, late_pay_as_guests(unit.session)),
             )
-            unit.label(N_("Tariffs and options of “{title}” changed"), title=event.title)
+            unit.label(N_("Ticket types and options of “{title}” changed"), title=event.title)
             ticket_types = [
                 ticket_type._replace(
                     name=collapse_spaces(ticket_type.name),
@@ -214,8 +218,8 @@ def _check_not_duplicate(row: RegistrationRow, amount: Decimal, command: RecordT
     is_beyond = not min(ZERO, row.left) <= amount <= max(ZERO, row.left)
     for payment in row.payments:
         if payment.amount == amount and (payment.on == command.paid_on or is_beyond):
-            message = N_("{amount} from {name} are noted already, received on {date}.")
-            refund_message = N_("{amount} were given back to {name} already, on {date}.")
+            message = N_("A payment of {amount} from {name} is already recorded on {date}.")
+            refund_message = N_("A refund of {amount} to {name} is already recorded on {date}.")
             raise DuplicatePaymentError(
                 message if amount > 0 else refund_message,
                 amount=format_money(abs(amount), code),
@@ -224,7 +228,7 @@ def _check_not_duplicate(row: RegistrationRow, amount: Decimal, command: RecordT
             )
     if command.paid not in (None, row.paid):
         raise DuplicatePaymentError(
-            N_("What {name} has paid changed meanwhile: it is {amount} now."),
+            N_("The amount paid by {name} has changed in the meantime. It is now {amount}."),
             name=row.name,
             amount=format_money(row.paid, code),
         )
@@ -244,7 +248,9 @@ def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegist
     """
     is_renamed, email = name_key(command.name) != row.folded_name, command.email
     if row.person_id is not None and is_renamed and command.renaming is None:
-        raise ValidationError({"renaming": UserError(N_("Say whether the name was misspelt, or somebody else comes."))})
+        raise ValidationError(
+            {"renaming": UserError(N_("Choose whether the name was misspelt or somebody else is coming instead."))}
+        )
     index = load_directory_index(unit.session)
     person_id, firm = row.person_id, index.find_firm(command.organisation_name)
     firm_id = row.organisation_id if command.organisation_name == row.organisation_name else firm and firm.id

@@ -50,7 +50,7 @@ class BadgesDialog(LabelSheetDialog):
     def add_options(self, form: FormWidget) -> None:
         """Add the fields that choose whose badges to print and how many blank ones."""
         people = [(row.id, row.name) for row in list_badge_holders(self._detail)]
-        form.add("only", _("For whom"), ComboField([(None, _("Everybody who has a place")), *people]), 12)
+        form.add("only", _("For whom"), ComboField([(None, _("Everybody registered")), *people]), 12)
         form.add("blank", _("Blank badges"), CountEdit(minimum=0, max_digits=2), 12)
 
     def on_option_changed(self, key: str) -> None:
@@ -75,14 +75,16 @@ class BadgesDialog(LabelSheetDialog):
         count, waiting = len(badges.badges), event.counts.waiting if self.form.value("only") is None else 0
         summary = ngettext("{count} badge", "{count} badges", count)
         left_out = ngettext(
-            "{count} person of the waiting list gets none.", "{count} people of the waiting list get none.", waiting
+            "{count} person on the waiting list gets no badge.",
+            "{count} people on the waiting list get no badge.",
+            waiting,
         )
         self.set_ready(
             count,
             today=f"{event.title} {event.starts_on.isoformat()}",
             left_out=left_out,
             missing=("",) * waiting,
-            summary=summary if count else _("Nobody has a place yet: type how many blank badges you want."),
+            summary=summary if count else _("Nobody is registered yet. Enter the number of blank badges to print."),
         )
 
     def write_sheets(

@@ -61,7 +61,9 @@ class EventCheckInPanel(QWidget):
         self.field = ScanField()
         restrict(Permission.SECRETARIAT, self.field)
         self.namesake_hint = label(
-            _("Registered already, below. Enter: somebody else of this name."), "small", wrap=True
+            _("This name is already listed. Press Enter to register somebody else with the same name."),
+            "small",
+            wrap=True,
         )
         self.namesake_hint.hide()
         self.result = CheckInResultBanner()
@@ -125,9 +127,9 @@ class EventCheckInPanel(QWidget):
         self.field.setPlaceholderText(
             _("Scan the badge or type a name") if is_check_in else _("Type a name to register")
         )
-        self.field.setAccessibleName(_("Check in: badge or name") if is_check_in else _("Register: name"))
+        self.field.setAccessibleName(_("Badge or name to check in") if is_check_in else _("Name to register"))
         if self._context.member_kind.has_organisations:
-            self.field.setToolTip(_("Somebody unknown: “Name, organisation”, then Enter."))
+            self.field.setToolTip(_("For a new person, type “Name, organisation” and press Enter."))
         elif is_check_in:
             self.title.setText(_("Attendance"))
             self.field.setPlaceholderText(_("Type a name to add one person"))
@@ -164,12 +166,12 @@ class EventCheckInPanel(QWidget):
         )
         message = _("Nobody has registered yet.")
         if self.can_import:
-            hint = _("Paste a list or an e-mail in the field, or drop the file of HelloAsso or Eventbrite here.")
+            hint = _("Type a name above. You can also paste a list, or drop a HelloAsso or Eventbrite file here.")
             message = f"{message}\n{hint}"
         if self.is_check_in and not self._context.member_kind.has_organisations:
             message = _("Nobody is ticked as present yet.")
         if self.model.rows:
-            message = _("Nobody of this name is registered. Enter: add them.")
+            message = _("Nobody with this name is registered. Press Enter to add them.")
         near = find_similar_names(self.field.text(), (row.name for row in self.model.rows)) if not has_any else ()
         self.empty.setText("\n".join((message, " ".join((_("Nearby names:"), ", ".join(near))))) if near else message)
 
@@ -183,7 +185,7 @@ class EventCheckInPanel(QWidget):
         if self.is_check_in and since is not None and detail.row.status is EventStatus.RUNNING:
             return _("running since {time}", time=locale_formatting.format_time(since.time()))
         if self._is_over() and detail.registrations and self._context.member_kind.has_organisations:
-            return _("↓ passes, Space: has signed")
+            return _("Tick the people who were present")
         free = detail.row.free_count
         if free is None or self.is_check_in:
             return ""

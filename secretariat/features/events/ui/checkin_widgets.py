@@ -134,7 +134,7 @@ def build_participant_menu(
     menu = create_checkin_menu(panel)
     is_here = registration.state is RegistrationState.PRESENT
     if toggle is not None:
-        toggle_text = _("Withdraw the check-in") if is_here else _("Check in")
+        toggle_text = _("Cancel the check-in") if is_here else _("Check in")
         menu.addAction(toggle_text, lambda: toggle(registration), needs=Permission.SECRETARIAT)
     marks = (
         (RegistrationState.CONFIRMED, _("Confirm")),
@@ -150,7 +150,7 @@ def build_participant_menu(
         menu.addAction(text, call)
     if registration.state is not RegistrationState.CANCELLED:
         menu.addSeparator()
-        menu.addAction(_("Withdraw the registration"), lambda: withdraw(registration), needs=Permission.SECRETARIAT)
+        menu.addAction(_("Unregister"), lambda: withdraw(registration), needs=Permission.SECRETARIAT)
     return menu
 
 

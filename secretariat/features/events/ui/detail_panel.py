@@ -115,7 +115,7 @@ class EventPanel(SidePanel):
         self._book_row = wrap_layout(row(18, self.transactions, self.add_income, self.add_expense, None, spacing=6))
         self._is_unfolded = False
         self._summary = label("", "small", wrap=True)
-        self.details = button("", "link", compact=True, on=self._toggle_details, tip=_("Place, prices and figures"))
+        self.details = button("", "link", compact=True, on=self._toggle_details, tip=_("Venue, prices and attendance"))
         self._build_body()
         self.check_in = EventCheckInPanel(context)
         self.check_in.field.textEdited.connect(lambda _text: self._set_expanded(False))
@@ -132,7 +132,7 @@ class EventPanel(SidePanel):
             icon="printer",
             on=self.attendance_sheet_requested.emit,
             compact=True,
-            tip=_("Print the sheet to sign"),
+            tip=_("Print the attendance sheet"),
         )
         self.write = button(pgettext("mail", "Write"), icon="mail", on=self._write_to_participants, compact=True)
         self.badges = button(_("Badges"), icon="card", on=lambda: open_badges(self, context, self.detail), compact=True)
@@ -190,7 +190,7 @@ class EventPanel(SidePanel):
         for part in self._folding:
             part.setVisible(is_unfolded or not is_low)
         self._summary.setVisible(is_low and not is_unfolded)
-        self.details.setText(pgettext("event", "Fold") if is_unfolded else pgettext("event", "Details"))
+        self.details.setText(pgettext("event", "Hide") if is_unfolded else pgettext("event", "Details"))
         self.details.setVisible(is_low)
         set_prop(self.check_in.field, large=not is_low)
 

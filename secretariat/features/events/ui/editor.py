@@ -129,7 +129,7 @@ class EventForm(FormWidget):
         self._other_slots: set[EventSlot] = set()
         description = QPlainTextEdit()
         description.setMaximumHeight(80)
-        self.is_draft = QCheckBox(_("Draft: not announced, counted nowhere"))
+        self.is_draft = QCheckBox(_("Draft (not announced, left out of statistics)"))
         self.add("title", _("Title"), QLineEdit(), required=True)
         required_message = _("This field is required: fill it in.")
         self.kind, self.group = ComboField(), ComboField(parent=self)
@@ -137,12 +137,12 @@ class EventForm(FormWidget):
         self.add("kind", pgettext("event", "Kind"), self.kind, 4 if has_groups else 6, missing=required_message)
         if has_groups:
             self.add("body_id", _("Club or commission"), self.group, 4)
-        self.add("mode", _("Way of taking part"), EnumField(EventMode, event_text.MODES), 4 if has_groups else 6)
+        self.add("mode", _("Attendance mode"), EnumField(EventMode, event_text.MODES), 4 if has_groups else 6)
         first, last = (DateEdit(DateTense.COMING, today=self._today) for _field in range(2))
         self.add("starts_on", _("Start"), first, 4, required=True, check=self._check_first_day)
         self.add("starts", _("Start time"), TimeEdit(), 2, missing=required_message)
         self.add("ends_on", _("End"), last, 4, required=True, check=self._check_last_day)
-        self.add("ends", _("End hour"), TimeEdit(), 2, check=self._check_end, missing=required_message)
+        self.add("ends", _("End time"), TimeEdit(), 2, check=self._check_end, missing=required_message)
         self.frequency, self.series = ComboField(), DatesSummary()
         self.add("frequency", _("Repeat"), self.frequency, 6)
         self.add(
@@ -277,7 +277,9 @@ class EventForm(FormWidget):
             first, last = (moment.replace(tzinfo=None) for moment in (other.starts_at, other.ends_at))
             if first < end and start < last and not other.is_cancelled and name_key(other.place) == name_key(place):
                 hours = locale_formatting.format_time_range(first.time(), last.time())
-                return "warning", _("Taken by “{title}”, {hours}", title=other.title, hours=hours)
+                return "warning", _(
+                    "This venue is already booked for “{title}”, {hours}", title=other.title, hours=hours
+                )
         return None
 
     def _check_last_day(self, _value: object) -> tuple[str, str] | None:
@@ -298,7 +300,7 @@ class EventEditor(RecordEditor):
         self._kinds: dict[str, EventKindRow] = {}
         self._is_club = not context.member_kind.has_organisations
         self._form = EventForm(has_groups=bool(EVENT_ORGANISERS.enabled(context.features)))
-        kinds = button(_("Name the kinds"), "link", compact=True, on=lambda: context.go_to(EventSettingsRoute()))
+        kinds = button(_("Edit types"), "link", compact=True, on=lambda: context.go_to(EventSettingsRoute()))
         # keyboard users reach the same page through the settings
         kinds.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self._form.fields["kind"].add_link(kinds)

@@ -58,7 +58,7 @@ class EventActions(QObject):
 
         keywords = {  # extra search terms for these actions
             _("Import participants…"): _("list tickets HelloAsso Eventbrite file registrations"),
-            _("Export the people…"): _("registered Excel meals"),
+            _("Export participants…"): _("registered Excel meals"),
             _("Half-days and attendance…"): _("attestation of attendance half-days trainees"),
         }
 
@@ -170,7 +170,7 @@ class EventActions(QObject):
             self._context,
             self,
             lambda target, progress: app.events.write_attendance_sheet(event_id, target, progress),
-            title=_("Print the sheet to sign"),
+            title=_("Print the attendance sheet"),
             file_name=f"{name}.pdf",
-            progress_title=_("Writing the attendance sheet"),
+            progress_title=_("Preparing the attendance sheet"),
         )

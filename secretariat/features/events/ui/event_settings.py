@@ -34,12 +34,14 @@ class EventsSection(SettingsSection):
         self.kinds = CardList(
             context.drafts, "event_kind", partial(EventKindCard, self), empty=_("None yet."), spacing=8
         )
-        self.add_kind = button(_("Add a kind"), icon="plus", on=self.kinds.add)
-        hint = _("Name them as you do. The family gives the colour and the filter.")
+        self.add_kind = button(_("Add a type"), icon="plus", on=self.kinds.add)
+        hint = _("You can rename event types. Their family sets the colour and the filter in the calendar.")
         self.body.add(
-            row(label(_("Kinds of event"), "sub"), None, self.add_kind),
+            row(label(_("Event types"), "sub"), None, self.add_kind),
             label(
-                hint if context.member_kind.has_organisations else _("Rename them, or untick those you do not use."),
+                hint
+                if context.member_kind.has_organisations
+                else _("Rename the event types, or untick those you do not use."),
                 "muted",
                 wrap=True,
             ),

@@ -188,7 +188,7 @@ class PresenceGrid(QTableView):
         self._last_click_x = 0.0
         self.setModel(self.presences)
         self.setItemDelegate(_PresenceDelegate(self))
-        self.setAccessibleName(_("Who attended which half-day"))
+        self.setAccessibleName(_("Attendance by half-day"))
         self.setSelectionMode(QTableView.SelectionMode.NoSelection)
         self.setHorizontalScrollMode(QTableView.ScrollMode.ScrollPerPixel)
         self.setTabKeyNavigation(False)
@@ -256,9 +256,9 @@ class HalfDaysDialog(ModalDialog):
         self.add = button(
             _("Add a half-day…"), icon="plus", on=lambda: self._edit(None), compact=True, needs=Permission.SECRETARIAT
         )
-        self.change = button(_("Change its hours…"), icon="edit", on=self._change, compact=True)
-        self.remove = button(_("Remove it"), icon="trash", on=self._remove, compact=True)
-        self.hint = label(_("Space ticks who signed."), "small")
+        self.change = button(_("Change the times…"), icon="edit", on=self._change, compact=True)
+        self.remove = button(_("Delete"), icon="trash", on=self._remove, compact=True)
+        self.hint = label(_("Tick the people who signed."), "small")
         self.body.setContentsMargins(26, 0, 26, 10)
         self.body.setSpacing(8)
         self.body.addLayout(row(self.add, self.change, self.remove, None, self.hint))
@@ -280,7 +280,7 @@ class HalfDaysDialog(ModalDialog):
     def _show(self, detail: HalfDaysDetail) -> None:
         self.grid.show_detail(detail)
         count = ngettext("{count} half-day", "{count} half-days", len(detail.half_days))
-        guess_hint = "" if detail.is_recorded else _("proposed from the hours of the event: check them")
+        guess_hint = "" if detail.is_recorded else _("half-days suggested from the event’s times, to be checked")
         self.set_subtitle(
             " · ".join(filter(None, (detail.event.title, count, format_total_duration(detail.half_days), guess_hint)))
         )
@@ -337,8 +337,8 @@ class HalfDaysDialog(ModalDialog):
             return
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        first = menu.addAction(_("Of all {count} who attended", count=count), lambda: self.print_certificates(None))
-        menu.addAction(_("Of {name} only", name=person.name), lambda: self.print_certificates(person))
+        first = menu.addAction(_("For all {count} trainees", count=count), lambda: self.print_certificates(None))
+        menu.addAction(_("For {name} only", name=person.name), lambda: self.print_certificates(person))
         menu.popup(self.certify.mapToGlobal(QPoint(0, -menu.sizeHint().height() - 2)))
         menu.setActiveAction(first)
 
@@ -376,7 +376,7 @@ def open_half_day_form(
     dialog = FormDialog(
         page,
         form,
-        title=_("Hours of the half-day") if hours else _("New half-day"),
+        title=_("Half-day times") if hours else _("New half-day"),
         subtitle=event.title,
         verb=_("Save"),
         make=build_command,

@@ -422,7 +422,7 @@ class MonthWithLegend(Panel):
         self._legend = Legend(
             [BarPart(value=1, token=_get_colour_token(key), text=text) for key, text in event_text.list_legend_items()]
         )
-        self._hint = label(_("Double click or Enter on a day: create"), "small")
+        self._hint = label(_("Double-click a day to create an event"), "small")
         self.add((month, 1), row(self._legend, None, self._hint))
         if not has_families:
             self._legend.hide()
@@ -489,18 +489,20 @@ class EventViewSwitcher(QStackedWidget):
             self._empty.suggest_similar_names(
                 text, (entry.title for entry in self.model.filtered_rows()), self.near_chosen.emit
             )
-            self._empty.set_actions([button(_("Empty the search"), icon="x", on=self.search_left.emit)])
+            self._empty.set_actions([button(_("Clear the search"), icon="x", on=self.search_left.emit)])
             return
         if family:
             active = _("One filter is active: {name}.", name=family)
-            title = _("No event of this kind this year") if is_season else _("No event of this kind this month")
+            title = _("No event of this type this year") if is_season else _("No event of this type this month")
             self._empty.set_texts(title, active)
         elif has_any and is_season:
-            self._empty.set_texts(_("No event this year"), _("Look at another year, or create one."))
+            self._empty.set_texts(_("No event this year"), _("Choose another year or create an event."))
         elif has_any:
-            self._empty.set_texts(_("No event this month"), _("Look at another month, or create one."))
+            self._empty.set_texts(_("No event this month"), _("Choose another month or create an event."))
         else:
-            self._empty.set_texts(_("No event yet"), _("Create the first one: it appears in the month and here."))
+            self._empty.set_texts(
+                _("No event yet"), _("Create your first event, such as a workshop, an outing or a meal.")
+            )
         create = button(_("New event"), icon="plus", on=self.create_requested.emit, needs=Permission.SECRETARIAT)
         remove = button(_("Remove the filter"), icon="x", on=self.all_requested.emit)
         self._empty.set_actions([remove, create] if family else [create])

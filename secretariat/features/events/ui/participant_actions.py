@@ -48,7 +48,7 @@ def build_participant_list(detail: EventDetail, *, has_organisations: bool = Tru
     form_questions = list_form_questions(detail.ticket_types, (dict(row.options) for row in detail.registrations))
     is_over = detail.row.status is EventStatus.HELD
     money = (
-        TableColumn(key="tariff", title=lambda: _("Tariff")),
+        TableColumn(key="tariff", title=lambda: _("Ticket type")),
         TableColumn(key="paid", title=lambda: pgettext("place", "Paid"), value=lambda row: row.paid),
         TableColumn(key="left", title=lambda: _("Left to pay"), value=lambda row: row.left),
     )
@@ -141,13 +141,13 @@ class ParticipantActions(QObject):
                 ),
             )
             yield _("Import participants…"), "upload", partial(self._choose_file, detail)
-            yield _("Tariffs and options…"), "euro", partial(self.edit_ticket_types, detail)
+            yield _("Ticket types and options…"), "euro", partial(self.edit_ticket_types, detail)
         if detail.registrations:
-            yield _("Export the people…"), "download", partial(self._export, detail)
+            yield _("Export participants…"), "download", partial(self._export, detail)
         if detail.row.counts.taken:
             yield _("List for the caterer…"), "printer", partial(self._print_for_caterer, detail)
         if emails := [row.email for row in detail.registrations if row.email and row.state in OCCUPYING_STATES]:
-            yield _("Copy the addresses"), "mail", partial(self._copy, list(dict.fromkeys(emails)))
+            yield _("Copy the e-mail addresses"), "mail", partial(self._copy, list(dict.fromkeys(emails)))
 
     def iter_money_actions(self, detail: EventDetail) -> Iterator[ParticipantMenuEntry]:
         """Yield the entries of an event's menu that concern its income and expenses."""
@@ -155,7 +155,7 @@ class ParticipantActions(QObject):
             open_book = partial(open_event_transactions, self._context, detail)
             yield _("See the income and expenses"), "list", open_book
             yield (
-                _("Add an income…"),
+                _("Add income…"),
                 "plus",
                 with_permission(Permission.MONEY, partial(open_book, CategoryKind.INCOME)),
             )
@@ -187,12 +187,12 @@ class ParticipantActions(QObject):
         tickets = self._context.opened.tickets
         yield _("Edit the registration…"), "edit", partial(self.edit, detail, row)
         if row.left > 0 or (row.state not in CHARGED_STATES and row.price > row.paid):
-            yield _("Note a payment…"), "euro", partial(self.record_payment, detail, row)
+            yield _("Record a payment…"), "euro", partial(self.record_payment, detail, row)
         if row.paid > 0:
-            yield _("Note a refund…"), "euro", partial(self.record_payment, detail, row, is_refund=True)
+            yield _("Record a refund…"), "euro", partial(self.record_payment, detail, row, is_refund=True)
         if row.left < 0:
             keep_text = _(
-                "Keep the {amount}: nothing is given back",
+                "Do not refund the {amount}",
                 amount=locale_formatting.format_money(-row.left, detail.currency),
             )
             yield keep_text, "check", partial(self._run, tickets.keep_overpaid, row.id)
@@ -200,7 +200,7 @@ class ParticipantActions(QObject):
         for payment in row.payments:
             if payment.is_editable:
                 text = _(
-                    "Noted by mistake: {amount} on {day}",
+                    "Delete the {amount} of {day}, entered by mistake",
                     amount=locale_formatting.format_money(payment.amount, detail.currency),
                     day=locale_formatting.format_short_day_month(payment.on),
                 )

@@ -73,9 +73,9 @@ class _RegistrationForm:
         self._add_options(detail)
         tariffs = {tariff.name: _format_with_price(tariff, detail) for tariff in self._prices.tariffs}
         if tariffs := ({row.tariff: row.tariff} if row.tariff else {}) | tariffs:
-            form.add("tariff", _("Tariff"), ComboField([("", _("Member or guest")), *tariffs.items()]), 6)
+            form.add("tariff", _("Ticket type"), ComboField([("", _("Member or guest")), *tariffs.items()]), 6)
         price = MoneyEdit(currency=get_currency(detail.currency))
-        price.setPlaceholderText(_("That of a member, or of a guest"))
+        price.setPlaceholderText(_("Member or guest price, as applicable"))
         paid = _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency)) if row.paid else ""
         form.add("price", _("Price"), price, 6, help=paid)
         form.changed.connect(self._on_field_changed)
@@ -177,7 +177,7 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
     form.add("amount", _("Amount"), MoneyEdit(currency=get_currency(detail.currency)), 4, required=True)
     means = [(None, _("To choose")), *((method, _(PAYMENT_METHOD_LABELS[method])) for method in _PAYMENT_METHODS)]
     method = ComboField(means)
-    form.add("method", _("Means of payment"), method, 4, missing=_("Say how it was paid."))
+    form.add("method", _("Means of payment"), method, 4, missing=_("Choose the payment method."))
     form.add("paid_on", _("Date"), DateEdit(DateTense.PAST, today=context.today), 4, required=True)
     cheque_fields = (
         ()
@@ -190,7 +190,7 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
             field.setVisible(method.currentData() == PaymentMethod.CHEQUE)
 
     method.currentIndexChanged.connect(show_cheque_fields)
-    title = _("Refund to {name}", name=row.name) if is_refund else _("Payment of {name}", name=row.name)
+    title = _("Refund to {name}", name=row.name) if is_refund else _("Payment from {name}", name=row.name)
     price, paid = (locale_formatting.format_money(amount, detail.currency) for amount in (row.price, row.paid))
     balance_text = _("price {price}, paid {paid}", price=price, paid=paid)
     FormDialog(
@@ -198,7 +198,7 @@ def open_ticket_payment_form(page: Page, detail: EventDetail, row: RegistrationR
         form,
         title=title,
         subtitle=f"{detail.row.title} · {balance_text}",
-        verb=pgettext("place", "Note the refund") if is_refund else _("Note the payment"),
+        verb=pgettext("place", "Note the refund") if is_refund else _("Record the payment"),
         make=lambda values: RecordTicketPayment(registration_id=row.id, is_refund=is_refund, paid=row.paid, **values),
         send=context.opened.tickets.record_payment,
         size=QSize(640, 300),
@@ -217,7 +217,7 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
         name = QLineEdit()
         name.setPlaceholderText(_("Lunch, Student…") if line_key == "0" else "")
         form.add(f"name_{line_key}", _("Name"), name, 4)
-        kinds = ComboField([(False, _("Option, added to the price")), (True, _("Tariff, instead of the price"))])
+        kinds = ComboField([(False, _("Option, added to the price")), (True, _("Ticket type, instead of the price"))])
         form.add(f"is_tariff_{line_key}", _("What it is"), kinds, 5)
         form.add(f"price_{line_key}", _("Price"), MoneyEdit(currency=get_currency(detail.currency)), 3)
         values |= {
@@ -250,11 +250,11 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
     FormDialog(
         page,
         form,
-        title=_("Tariffs and options"),
+        title=_("Ticket types and options"),
         verb=_("Save"),
         make=build_command,
         size=_compute_dialog_size(form, 3),
-        subtitle=_("Beside the prices for members and guests. Those who are registered keep their price."),
+        subtitle=_("Add prices other than those for members and guests. People already registered keep their price."),
         send=page.context.opened.tickets.set_ticket_types,
         draft_name=f"offers:{detail.row.id}",
     ).begin(values)

@@ -9,17 +9,17 @@ class MessageState(TextChoices):
     """Delivery state of an e-mail or letter."""
 
     WAITING = "waiting", N_("Waiting")  # a queued e-mail
-    SENDING = "sending", N_("On its way")  # may be in transmission right now
+    SENDING = "sending", N_("Sending")  # may be in transmission right now
     ACCEPTED = "accepted", N_("Delivered")  # the server answered 250: « Remis », which is not « lu »
-    LATER = "later", N_("Tried again later")  # the server reported a temporary failure
+    LATER = "later", N_("Will be retried")  # the server reported a temporary failure
     REFUSED = "refused", N_("Refused by the server")  # immediately, or by a bounce report
-    UNCERTAIN = "uncertain", N_("Uncertain")  # interrupted before the reply: never resent automatically
+    UNCERTAIN = "uncertain", N_("Possibly sent")  # interrupted before the reply: never resent automatically
     DRAFTED = "drafted", N_("Draft to send")  # a file for the mail client, until a user confirms sending
     PRINTED = "printed", N_("To post")
     POSTED = "posted", N_("Posted")
     HANDED = "handed", N_("Handed over")
     RETURNED = "returned", N_("Returned")
-    WITHDRAWN = "withdrawn", N_("Taken back")  # before it was sent
+    WITHDRAWN = "withdrawn", N_("Sending cancelled")  # before it was sent
 
 
 COPY_MAILING_KIND = "copy"
@@ -73,29 +73,29 @@ class StaleReason(TextChoices):
 
     OWED = "owed", N_("Not sent: what is owed has changed since")
     PAYMENT = "payment", N_("Not sent: a payment was cancelled since")
-    TAX_RECEIPT = "tax_receipt", N_("Not sent: the tax receipt no longer holds")
-    CONSENT = "consent", N_("Not sent: no longer wants the letter")
-    MEETING = "meeting", N_("Not sent: the meeting has changed since, or is off")
-    EVENT = "event", N_("Not sent: the event has changed since, or is off")
+    TAX_RECEIPT = "tax_receipt", N_("Not sent: the tax receipt is no longer valid")
+    CONSENT = "consent", N_("Not sent: unsubscribed from the newsletter")
+    MEETING = "meeting", N_("Not sent: the meeting was changed or cancelled")
+    EVENT = "event", N_("Not sent: the event was changed or cancelled")
     PROJECT = "project", N_("Not sent: the project was ended, or its label withdrawn")
     PLACE = "place", N_("Not sent: the registration was cancelled since")
-    ANSWERED = "answered", N_("Not sent: the answer has come since")
+    ANSWERED = "answered", N_("Not sent: the answer has been received")
     LEFT = "left", N_("Not sent: the membership has ended since")
     DECEASED = "deceased", N_("Not sent: the recipient has died")
     FAMILY = "family", N_("Not sent: the household or the legal guardian has changed since")
     TEXT = "text", N_("Not sent: the text has changed since")
-    SIGNATURE = "signature", N_("Not sent: the signature no longer holds")
+    SIGNATURE = "signature", N_("Not sent: the signature is no longer valid")
     RELEASE = "release", N_("Not sent: no longer accepts such releases")
     MERGED = "merged", N_("Not sent: this record was merged with another")
-    GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was given up")
-    KEPT = "kept", N_("Not posted: it was taken out")
+    GIVEN_UP = "given_up", N_("Not sent: the rest of the mailing was cancelled")
+    KEPT = "kept", N_("Not posted: removed from the mailing")
 
 
 class ReturnReason(TextChoices):
     """Reason given by the postal service for a returned letter."""
 
     GONE = "gone", N_("Moved without an address")
-    REFUSED = "refused", N_("Refused by its reader")
+    REFUSED = "refused", N_("Refused by the recipient")
     UNCLAIMED = "unclaimed", N_("Not claimed")
 
 
@@ -107,9 +107,9 @@ class SendingHaltReason(TextChoices):
     # this computer cannot store the password between runs
     UNTYPED = "untyped", N_("Password to type again")
     SIGN_IN = "sign_in", N_("Microsoft sign-in to renew")
-    LIMIT = "limit", N_("The provider asks for patience")
+    LIMIT = "limit", N_("The provider asks to try again later")
     ACCOUNT = "account", N_("No address to send from on this computer")
-    SERVER = "server", N_("The server refuses")
+    SERVER = "server", N_("The server rejects the e-mails")
 
 
 ACCESS_ANSWER_KIND = "data_answer"

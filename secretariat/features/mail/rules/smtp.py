@@ -18,8 +18,8 @@ _RETRY_DELAYS = (timedelta(minutes=15), timedelta(hours=1), timedelta(hours=4), 
 class Encryption(TextChoices):
     """Encryption of the SMTP connection, which always starts before the password is sent."""
 
-    TLS = "tls", N_("From the first word (TLS)")
-    STARTTLS = "starttls", N_("After the greeting (STARTTLS)")
+    TLS = "tls", N_("SSL/TLS")
+    STARTTLS = "starttls", N_("STARTTLS")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

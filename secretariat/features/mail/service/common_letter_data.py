@@ -95,7 +95,11 @@ def build_previous_documents_enclosure(
                 )
             )
 
-    return (Enclosure(key="sent", label=label, detail=_("The one that each was sent"), make=make),) if messages else ()
+    return (
+        (Enclosure(key="sent", label=label, detail=_("The document already sent to each recipient"), make=make),)
+        if messages
+        else ()
+    )
 
 
 class LetterServiceBase(BaseService):

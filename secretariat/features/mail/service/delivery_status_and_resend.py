@@ -67,7 +67,7 @@ class DeliveryTrackingActions(OutboxBase):
         with self._store.read() as unit:
             for row in queries.load_mailings(unit.session, mailing_id=mailing_id):
                 return row
-        raise NotFoundError(N_("There is no such mailing, or it was held back."))
+        raise NotFoundError(N_("This mailing does not exist or was cancelled."))
 
     def messages(self, mailing_id: int) -> tuple[MessageRow, ...]:
         """Return a mailing's messages sorted by recipient; of resent messages, only the latest."""
@@ -127,12 +127,13 @@ class DeliveryTrackingActions(OutboxBase):
                 query = query.where(Message.id.in_(message_ids), Message.state.in_(states))
             messages = unit.session.scalars(query).all()
             if not messages:
-                raise MessageStateError(N_("All of this mailing has left already."))
+                raise MessageStateError(N_("All the messages of this mailing have already been sent."))
             zone = ZoneInfo(load_time_zone(unit.session))
             created_on = max(message.state_at.astimezone(zone).date() for message in messages)
             if day < created_on:
                 raise InvalidMailDateError(
-                    N_("These messages were made on {day}: they cannot have left before."), day=format_date(created_on)
+                    N_("These messages were prepared on {day}. The date of sending cannot be earlier."),
+                    day=format_date(created_on),
                 )
             for message in messages:
                 message.state, message.state_at, message.sent_on = (
@@ -181,7 +182,7 @@ class DeliveryTrackingActions(OutboxBase):
             message = unit.get(Message, message_id)
             unit.label(N_("Letter to {name} returned"), name=message.name)
             if message.state not in SENT_STATES:
-                raise MessageStateError(N_("Only what was sent can come back."))
+                raise MessageStateError(N_("Only a message that was sent can be marked as returned."))
             for returned in (message, *queries.load_companion_messages(unit.session, message)):
                 returned.state = MessageState.REFUSED if message.channel is Channel.EMAIL else MessageState.RETURNED
                 returned.state_at, returned.returned_on = unit.now, self._resolve_past_date(unit, on)
@@ -209,30 +210,30 @@ class DeliveryTrackingActions(OutboxBase):
         Returns the number of addresses. Raises ``MessageStateError`` if there is none.
         """
         with self._store.write(N_("Mail sent")) as unit:
-            unit.label(N_("Refusals of “{title}” forgotten"), title=unit.get(Mailing, mailing_id).title)
+            unit.label(N_("Bounces of “{title}” dismissed"), title=unit.get(Mailing, mailing_id).title)
             refused = select(Message).where(
                 Message.mailing_id == mailing_id,
                 Message.state == MessageState.REFUSED,
                 Message.reply.not_in(("", TOO_LARGE_REPLY)),
             )
             if not (messages := unit.session.scalars(refused.with_for_update()).all()):
-                raise MessageStateError(N_("This mailing has no refusal to forget."))
+                raise MessageStateError(N_("This mailing has no bounces to dismiss."))
             for message in messages:
                 message.reply = ""
             return len({message.address for message in messages})
 
     def record_tracking(self, message_id: int, number: str) -> None:
         """Record the tracking number of a registered letter. Raises ``MessageStateError`` for other messages."""
-        with self._store.write(N_("Number of a registered letter noted")) as unit:
+        with self._store.write(N_("Tracking number saved")) as unit:
             message = unit.get(Message, message_id)
             if message.channel is not Channel.REGISTERED or message.state is MessageState.WITHDRAWN:
-                raise MessageStateError(N_("Only a registered letter has such a number."))
+                raise MessageStateError(N_("Only a registered letter has a tracking number."))
             message.reply = collapse_spaces(number).upper()
 
     def _resolve_past_date(self, unit: WriteUnit, on: date | None) -> date:
         today = self._today(unit)
         if on is not None and on > today:
-            raise InvalidMailDateError(N_("This day is still to come: say it once it has happened."))
+            raise InvalidMailDateError(N_("This date is in the future. Choose today or an earlier date."))
         return on or today
 
     def withdrawn_mailing_ids(self) -> frozenset[int]:
@@ -296,7 +297,7 @@ class DeliveryTrackingActions(OutboxBase):
             is_deferred = (Message.id.in_(message_ids), Message.state == MessageState.LATER)
             deferred = () if by_post else session.scalars(select(Message).where(*is_deferred).with_for_update()).all()
             if not (resent := [*remaining, *deferred]):
-                raise MessageStateError(N_("Nobody is left to write to again."))
+                raise MessageStateError(N_("There is nobody left to resend this message to."))
             for message in deferred:
                 message.next_at = unit.now + timedelta(seconds=held_s)
             mailings = [unit.get(Mailing, message.mailing_id) for message in remaining]
@@ -326,9 +327,13 @@ class DeliveryTrackingActions(OutboxBase):
         if stale_reason := self._find_stale_reason(unit, mailing, [message]):
             raise MessageStateError(stale_reason.label)
         if queries.is_superseded(unit.session, message, mailing):
-            raise MessageStateError(N_("{name} was written to again since: this one is not sent."), name=message.name)
+            raise MessageStateError(
+                N_("This message is not resent, because {name} has a more recent one."), name=message.name
+            )
         if queries.has_combined_attachments(unit.session, message):
-            raise MessageStateError(N_("This e-mail holds the papers of several members: write to this one anew."))
+            raise MessageStateError(
+                N_("This e-mail contains documents for several members. Write a new message to this member.")
+            )
 
 
 def _add_replacement(

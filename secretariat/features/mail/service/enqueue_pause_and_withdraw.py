@@ -77,7 +77,7 @@ class EnqueueActions(OutboxBase):
         by_microsoft = isinstance(options, dict) and bool(options.get("client_id"))
         spool = _spool_messages(command, progress, by_microsoft=by_microsoft)
         count = len(spool)
-        with self._store.write(N_("“{title}” given to the outbox"), title=command.title) as unit:
+        with self._store.write(N_("“{title}” added to the outbox"), title=command.title) as unit:
             held_until = unit.now + timedelta(seconds=command.held_s)
             mailing = Mailing(**Mailing.column_values(command), created_at=unit.now, held_until=held_until)
             mailing.created_by, mailing.seat, mailing.written_in = (
@@ -118,15 +118,15 @@ class EnqueueActions(OutboxBase):
 
     def resume(self, mailing_id: int) -> None:
         """Resume sending a paused mailing (« Reprendre »)."""
-        self._set_paused(mailing_id, N_("“{title}” goes on leaving"), is_paused=False)
+        self._set_paused(mailing_id, N_("“{title}” resumed"), is_paused=False)
 
     def cancel_remaining(self, mailing_id: int) -> None:
         """Permanently withdraw a mailing's unsent e-mails and letters. Raises ``NothingToSendError``."""
-        with self._store.write(N_("Mailing given up")) as unit:
+        with self._store.write(N_("Mailing abandoned")) as unit:
             mailing = unit.get(Mailing, mailing_id)
             waiting = select(Message).where(Message.mailing_id == mailing_id, Message.state.in_(UNSENT_STATES))
             if not (rest := unit.session.scalars(waiting.with_for_update()).all()):
-                raise NothingToSendError(N_("Nothing of this mailing is waiting any more."))
+                raise NothingToSendError(N_("This mailing has no pending messages."))
             unit.label(N_("The rest of “{title}” will not be sent"), title=mailing.title)
             for message in rest:
                 message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, StaleReason.GIVEN_UP
@@ -166,7 +166,7 @@ def undo_mailing(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     )
     if unit.session.scalar(select(func.count()).where(in_mailing, Message.state != MessageState.WITHDRAWN)):
         raise AlreadySentError(
-            N_("“{title}” has begun to leave: what was sent cannot be called back. “Suspend” keeps the rest here."),
+            N_("“{title}” is already being sent and cannot be undone. Click “Suspend” to stop the remaining messages."),
             title=mailing.title,
         )
     _restore_superseded(unit, mailing)
@@ -219,11 +219,11 @@ def guard_sent_messages(unit: WriteUnit, images: Sequence[RowChange]) -> None:
     query = select(Message).where(Message.id.in_(inserted | corrected)).order_by(Message.id).with_for_update()
     messages = unit.session.scalars(query).all() if inserted or corrected else []
     if any(not change.first_id for change in message_changes) or not inserted <= {message.id for message in messages}:
-        raise UserError(N_("What was held back does not leave by “Redo”. Open it again, then send it."))
+        raise UserError(N_("A cancelled mailing cannot be redone. Open the message again, then send it."))
     if sent := [message for message in messages if message.state not in UNSENT_STATES | {MessageState.WITHDRAWN}]:
         sent_at = min(message.state_at for message in sent).astimezone(ZoneInfo(load_time_zone(unit.session)))
         raise AlreadySentError(
-            N_("Sent to {name} on {date} at {time} already: what has left cannot be called back."),
+            N_("A message was already sent to {name} on {date} at {time}. It cannot be recalled."),
             name=format_recipient_names(sent),
             date=format_date(sent_at.date()),
             time=format_time(sent_at.time()),
@@ -246,12 +246,12 @@ def _spool_messages(command: QueueMailing, progress: Progress | None, *, by_micr
         ]
         spool[len(spool)] = _build_rows(message, command.sender, reply), files, new_pieces
         if progress is not None:
-            progress.update(len(spool), 0, _("Writing the messages"))
+            progress.update(len(spool), 0, _("Preparing the messages"))
     if not spool:
         raise NothingToSendError(N_("Choose at least one person."))
     if not can_send:
         raise NothingToSendError(
-            N_("Nothing can leave: {reason}."), reason=_(classify_reply(reply).reason.label).lower()
+            N_("Nothing can be sent: {reason}."), reason=_(classify_reply(reply).reason.label).lower()
         )
     return spool
 

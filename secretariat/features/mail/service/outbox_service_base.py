@@ -61,7 +61,7 @@ class OutboxBase(BaseService):
             kind.on_sent(unit, mailing)
         unit.session.flush()
         if len(unit.row_changes) > change_count and not unit.message:
-            unit.label(N_("“{title}” has left entirely"), title=mailing.title)
+            unit.label(N_("“{title}” has been sent in full"), title=mailing.title)
 
 
 def format_recipient_names(messages: Collection[Message]) -> str:

@@ -13,7 +13,7 @@ from secretariat.features.mail.text.template_engine import MergeField, MergeFiel
 _FIELDS = add_common_fields(
     {
         "joined_on": MergeField(
-            label=N_("Day of joining"),
+            label=N_("Joining date"),
             is_personal=True,
             if_so=N_("the day of joining is known"),
             if_not=N_("the day of joining is not known"),
@@ -23,7 +23,7 @@ _FIELDS = add_common_fields(
     MergeFieldOrigin.MEMBER,
 )
 
-LETTER = TemplateType(name="letter", label=N_("Free letter"), fields=_FIELDS, hint="Écrivez ici votre message")
+LETTER = TemplateType(name="letter", label=N_("Blank letter"), fields=_FIELDS, hint="Écrivez ici votre message")
 WELCOME = TemplateType(name="welcome", label=N_("Welcome"), fields=_FIELDS)
 CERTIFICATE = TemplateType(
     name="membership_certificate", label=N_("Certificate of membership"), fields=_FIELDS, required_fields=(("member",),)
@@ -34,7 +34,7 @@ COPYABLE_TEMPLATES = (LETTER, WELCOME, CERTIFICATE)
 """Templates from which a custom template may start, because they suit any member unchanged."""
 CUSTOM_TEMPLATE_PREFIX = f"{LETTER.name}:"
 """Prefix of a custom template's name; the template's title follows it."""
-NEW_TEMPLATE = TemplateType(name=CUSTOM_TEMPLATE_PREFIX, label=N_("New model"), fields=_FIELDS, hint=LETTER.hint)
+NEW_TEMPLATE = TemplateType(name=CUSTOM_TEMPLATE_PREFIX, label=N_("New template"), fields=_FIELDS, hint=LETTER.hint)
 
 
 @cache

@@ -82,7 +82,7 @@ ASSOCIATION_FIELDS: Mapping[str, MergeField] = {
 }
 
 _DATE_FIELDS: Mapping[str, MergeField] = {
-    "today": MergeField(label=N_("Day of the letter")),
+    "today": MergeField(label=N_("Date of the letter")),
     "in_two_weeks": MergeField(label=N_("Date in 15 days")),
 }
 

@@ -187,7 +187,7 @@ class CompiledTemplate:
         ]
         if missing_labels:
             raise InvalidTemplateError(
-                N_("Put back into the text what it must say: {fields}."),
+                N_("The text must contain these fields: {fields}. Insert them again."),
                 line=1,
                 fields=format_list([label[:1].lower() + label[1:] for label in missing_labels]),
             )
@@ -262,7 +262,7 @@ def _render_cached(passage: _Passage, values: tuple[tuple[str, Any], ...]) -> tu
         text = passage.template.render(values)
     except UndefinedError as error:
         raise InvalidTemplateError(
-            N_("“{field}” is not a field of letters. Take it out, or bring the original text back."),
+            N_("The field “{field}” does not exist. Remove it, or restore the original text."),
             line=_find_error_line(error),
             field=_extract_quoted_name(str(error)),
         ) from error
@@ -290,7 +290,7 @@ def _split_at_placeholders(kind: TemplateType, text: str) -> list[tuple[Placehol
             del expected[:1]
     if expected:
         raise InvalidTemplateError(
-            N_("The place “{mark}” is missing from the text. Bring the original text back."),
+            N_("The placeholder “{mark}” is missing from the text. Restore the original text."),
             mark=expected[0].mark,
             line=len(lines),
         )
@@ -344,7 +344,7 @@ def _compile_passage(source: str) -> _Passage:
 
 def _build_syntax_error(line: int) -> InvalidTemplateError:
     return InvalidTemplateError(
-        N_("A passage of the text is not complete: a brace or a condition is missing. Bring the original text back."),
+        N_("Part of the text is incomplete: a brace or a condition is missing. Restore the original text."),
         line=line,
     )
 

@@ -90,7 +90,7 @@ class AccountTestPanel(Panel):
         super().__init__("window", margins=(24, 18, 24, 18), spacing=14, parent=parent)
         self.title = label("", "sub")
         self._lines = column(spacing=14)
-        self.progress_label = label(_("Trying…"), "muted")
+        self.progress_label = label(_("Testing…"), "muted")
         self.add(self.title, self._lines, self.progress_label, None)
         self.show_intro()
 
@@ -110,7 +110,7 @@ class AccountTestPanel(Panel):
         self._set_page(
             _("Check"),
             label(
-                _("The program finds the server, tries the password, then sends a test to the address itself."),
+                _("Secrétariat checks your password, then sends you a test e-mail."),
                 "muted",
                 wrap=True,
             ),
@@ -145,8 +145,8 @@ class AccountTestPanel(Panel):
         self.progress_label.hide()
         card = CardPanel(margins=(16, 12, 16, 12), spacing=2)
         card.add(
-            label(_("Look into your mailbox"), "strong"),
-            label(_("The message is called “Secrétariat test”. Look among the unwanted ones too."), wrap=True),
+            label(_("Check your inbox"), "strong"),
+            label(_("Look for the message “Secrétariat test”. Check your spam folder too."), wrap=True),
         )
         self._add(card)
 
@@ -224,24 +224,24 @@ class AccountTestPanel(Panel):
         """List the remedies for a test e-mail that did not arrive, the most likely first."""
         self._set_page(
             _("Nothing received?"),
-            _build_numbered_step(1, _("Look among the unwanted messages, then wait for two minutes.")),
+            _build_numbered_step(1, _("Wait two minutes, then check your spam folder.")),
+            _build_numbered_step(2, _("Send the test e-mail again."), button(_("Send again"), on=again, compact=True)),
             _build_numbered_step(
-                2, _("Have the test sent once more."), button(_("Send again"), on=again, compact=True)
+                3, _("Check the settings with your mail provider."), button(_("Settings"), on=settings, compact=True)
             ),
             _build_numbered_step(
-                3, _("Compare with what your host tells."), button(_("Settings"), on=settings, compact=True)
+                4, _("Or send with your own mail program."), button(_("Drafts"), on=drafts, compact=True)
             ),
-            _build_numbered_step(4, _("Or let your mail program send."), button(_("Drafts"), on=drafts, compact=True)),
         )
 
     def explain_drafts(self) -> None:
         """Explain how to send draft files with a mail client."""
         self._set_page(
             _("How it works"),
-            _build_numbered_step(1, _("The messages are ready, each with its attachments and one address.")),
-            _build_numbered_step(2, _("A double click opens each of them: read it again, send it.")),
-            _build_numbered_step(3, _("In Courrier, tick those that have left.")),
-            ResultStrip("warn", _("Nothing counts as sent"), _("Until you say that it has left.")),
+            _build_numbered_step(1, _("Secrétariat prepares one draft per recipient, with its attachments.")),
+            _build_numbered_step(2, _("Double-click each draft to open it, then send it.")),
+            _build_numbered_step(3, _("In the Mail tab, click “Mark all as sent”.")),
+            ResultStrip("warn", _("Remember to confirm sending"), _("Until you do, the messages remain unsent.")),
         )
 
 
@@ -271,7 +271,9 @@ class DraftsFolderForm(FormWidget):
         super().__init__()
         self._senders = senders
         self._path = QLineEdit(readOnly=True)
-        field = self.add("folder", _("Folder"), self._path, help=_("One .eml file for each person, by name."))
+        field = self.add(
+            "folder", _("Folder"), self._path, help=_("This folder will contain one .eml file per recipient.")
+        )
         self.choose = button(_("Choose…"), "link", on=self._choose, compact=True)
         field.add_link(self.choose)
         self.finish()
@@ -322,7 +324,7 @@ class MailAccountButton(QPushButton):
         if not accounts and (waiting := self._context.opened.mail_accounts.list_all()):
             address, is_blocked = waiting[0].address, True
         self.setText(_("{address}: to check", address=address) if is_blocked else address)
-        self.setToolTip(problem or _("The address that e-mails leave from"))
+        self.setToolTip(problem or _("The address that e-mails are sent from"))
         set_icon(self, "dot", "ok_fill" if accounts and not problem and not is_blocked else "warn_fill")
 
 
@@ -334,7 +336,9 @@ class MailAccountDialog(ModalDialog):
     browser_requested = Signal(str)  # likewise
 
     def __init__(self, parent: QWidget, context: UiContext, account: MailAccount | None) -> None:
-        super().__init__(parent, _("Which address to send from?"), _("Once only on this computer."), size=_SIZE)
+        super().__init__(
+            parent, _("Which address to send from?"), _("You only need to do this once on this computer."), size=_SIZE
+        )
         self._context = context
         self._provider: MailProvider | None = None
         self._lookup_address = ""
@@ -345,9 +349,9 @@ class MailAccountDialog(ModalDialog):
         self._shows_methods = self._shows_server = self._is_method_chosen = False
         self._is_relay_proposed = False  # by the dialog, so that another address may change the method
         self.checks = AccountTestPanel()
-        modes = [("here", _("Send from here")), ("drafts", _("Prepare drafts"))]
-        self.mode = SegmentedControl(modes, name=_("How"), stretch=True)
-        self.read_bounces = QCheckBox(_("Read the refusals in this mailbox"))
+        modes = [("here", _("Send directly")), ("drafts", _("Prepare drafts"))]
+        self.mode = SegmentedControl(modes, name=_("Sending mode"), stretch=True)
+        self.read_bounces = QCheckBox(_("Detect undelivered e-mails"))
         is_confirmed = account is None or context.opened.mail_accounts.is_confirmed(account)
         self._unconfirmed = None if is_confirmed else account  # somebody else named its servers
         has_password = (
@@ -361,7 +365,10 @@ class MailAccountDialog(ModalDialog):
         self.drafts = DraftsFolderForm(SenderSettings(context))
         drafts = Panel("surface", margins=(0,), spacing=12)
         drafts.add(
-            label(_("Without a password: Secrétariat writes the messages, your mail program sends them."), wrap=True),
+            label(
+                _("Secrétariat prepares the messages and you send them with your mail program. No password is needed."),
+                wrap=True,
+            ),
             self.drafts,
             None,
         )
@@ -374,7 +381,7 @@ class MailAccountDialog(ModalDialog):
         self._fill(account)
 
     def _build_form(self, *, has_password: bool) -> FormWidget:
-        form, missing = FormWidget(), _("Fill it in: nothing leaves without it.")
+        form, missing = FormWidget(), _("This field is required to send e-mails.")
         form.add("address", _("E-mail address"), QLineEdit(), missing=missing, check=self._check_address)
         methods = [
             (_BY_PASSWORD, _("The password of this mailbox")),
@@ -391,11 +398,13 @@ class MailAccountDialog(ModalDialog):
             "password",
             _("Password of this mailbox"),
             self.password,
-            help=_("Leave it empty: it is known.") if has_password else self._describe_password_storage(),
+            help=_("Already saved. You can leave this field empty.")
+            if has_password
+            else self._describe_password_storage(),
         )
         self.reveal = button(_("Show"), "link", compact=True)
         field.add_link(self.reveal)
-        form.add("name", _("Name that readers see"), QLineEdit(), missing=missing)
+        form.add("name", _("Sender name"), QLineEdit(), missing=missing)
         form.add(
             "reply_to",
             _("Address for replies"),
@@ -415,18 +424,14 @@ class MailAccountDialog(ModalDialog):
         )
         form.add("username", _("User name"), QLineEdit(), 6)
         bounces_hint = _(
-            "Only the reports of e-mails that did not arrive are opened, and the "
-            "answers of who wants no more letters. "
-            "Of the others, who wrote and about what is looked at. Nothing is "
-            "deleted, moved or marked as read."
+            "Secrétariat looks at the sender and subject of incoming messages. It opens only bounces and requests to "
+            "unsubscribe. Nothing is deleted, moved or marked as read."
         )
         self._bounces_option = wrap_layout(
             column(self.read_bounces, label(bounces_hint, "small", wrap=True), spacing=2)
         )
         form.add_widget(self._bounces_option)
-        form.add(
-            "incoming", _("Incoming server"), QLineEdit(), help=_("To read the refusals; empty: it is looked for.")
-        )
+        form.add("incoming", _("Incoming server"), QLineEdit(), help=_("Optional. Used to detect undelivered e-mails."))
         form.finish()
         return form
 
@@ -441,11 +446,11 @@ class MailAccountDialog(ModalDialog):
         """Return the help text on whether the system stores the password, or on where it goes."""
         if (account := self._unconfirmed) is not None:
             servers = ", ".join(dict.fromkeys(filter(None, (account.server, account.incoming))))
-            return _("It will only be sent to {servers}.", servers=servers)
+            return _("The password will only be sent to {servers}.", servers=servers)
         name = get_keyring_label()
         if not name:
-            return _("Asked again at each start, never written down.")
-        return _("Kept by {name}, never in your file.", name=_(name))
+            return _("The password will be asked for at each start.")
+        return _("Stored by {name}, not in the association’s file.", name=_(name))
 
     def _build(self) -> None:
         left = Panel("surface", margins=(26, 18, 24, 12), spacing=14)
@@ -460,11 +465,11 @@ class MailAccountDialog(ModalDialog):
         self.footer.insertWidget(1, self.methods_button)
         self.cancel = self.add_button(_("Cancel"), on=self.reject)
         self.not_received_button = self.add_button(_("Nothing received"), on=self._on_not_received)
-        self.test = self.add_button(_("Try it"), "primary", icon="refresh", on=self.run_account_test)
+        self.test = self.add_button(_("Test"), "primary", icon="refresh", on=self.run_account_test)
         self.use_button = self.add_button(
             _("Received, use this address"), "primary", icon="check", on=self._save_account
         )
-        self.drafts_button = self.add_button(_("Work with drafts"), "primary", icon="file", on=self._use_drafts)
+        self.drafts_button = self.add_button(_("Use drafts"), "primary", icon="file", on=self._use_drafts)
         self._show_fields()
 
     def _connect(self) -> None:
@@ -602,7 +607,7 @@ class MailAccountDialog(ModalDialog):
         for key, is_shown in shown.items():
             set_shown(fields[key], is_shown)
         set_shown(self._bounces_option, by_password)
-        missing = _("Fill it in: nothing leaves without it.")
+        missing = _("This field is required to send e-mails.")
         self.form.set_required("client_id", by_microsoft, missing)
         self.form.set_required("login", method in RELAYS, missing)
         self.form.set_required("password", not by_microsoft and not self._is_password_known, missing)
@@ -615,7 +620,7 @@ class MailAccountDialog(ModalDialog):
             fields[key].title.setText(title)
             fields[key].control.setAccessibleName(title)
         self.form.set_check("login", make_field_validator(str if is_brevo else check_email))
-        self.test.setText(_("Sign in with Microsoft") if by_microsoft else _("Try it"))
+        self.test.setText(_("Sign in with Microsoft") if by_microsoft else _("Test"))
         set_icon(self.test, "globe" if by_microsoft else "refresh")
         self._show_buttons()
 
@@ -677,7 +682,9 @@ class MailAccountDialog(ModalDialog):
             if self._method != _BY_PASSWORD:
                 return
             self._reveal_server_fields()
-            self.form.fields["server"].set_state("help", _("Your host gives it under the name “outgoing server”."))
+            self.form.fields["server"].set_state(
+                "help", _("Ask your mail provider for the name of the “outgoing server”.")
+            )
             if self._line_edit("address").isModified():  # show no error for an address that was only prefilled
                 self.checks.start_progress()
                 self.checks.add_failure(self._format_lookup_failure())
@@ -729,7 +736,7 @@ class MailAccountDialog(ModalDialog):
             self._is_test_pending = self._is_looking_up  # the test starts once the provider is known
             if not self._is_looking_up:
                 self._reveal_server_fields()
-                self.form.set_error("server", _("Your host gives it under the name “outgoing server”."))
+                self.form.set_error("server", _("Ask your mail provider for the name of the “outgoing server”."))
                 self.form.focus("server")
                 self.checks.add_failure(self._format_lookup_failure())
             return
@@ -740,7 +747,7 @@ class MailAccountDialog(ModalDialog):
             if not account.has_credentials:
                 self._new_sign_ins.add(account)
         elif password is None and not account.has_credentials:
-            self.form.set_error("password", _("Fill it in: nothing leaves without it."))
+            self.form.set_error("password", _("This field is required to send e-mails."))
             self.form.focus("password")
             self._show_method_advice()
             return

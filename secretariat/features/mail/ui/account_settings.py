@@ -24,10 +24,10 @@ class AccountSection(SettingsSection):
         super().__init__(
             context,
             _("Sending account"),
-            _("The association’s e-mails leave from these addresses. Passwords stay on each computer."),
+            _("The association’s e-mails are sent from these addresses. The password is entered on each computer."),
         )
         self._lines = column(spacing=4)
-        self.new = button(_("Another address"), icon="plus", on=partial(self._open, None))
+        self.new = button(_("Add an address"), icon="plus", on=partial(self._open, None))
         self.body.add(self._lines, row(self.new, None), None)
         context.shared(BackgroundMailSender).changed.connect(self.load)
 
@@ -41,11 +41,13 @@ class AccountSection(SettingsSection):
             self._lines.addWidget(self._build_account_row(confirmed.get(account.address, account)))
         if not accounts:
             self._lines.addWidget(label(_("No address yet: messages are prepared as drafts."), "muted", wrap=True))
-        self.new.setText(_("Another address") if accounts else _("Choose an address to send from"))
+        self.new.setText(_("Add an address") if accounts else _("Choose an address to send from"))
 
     def _build_account_row(self, account: MailAccount) -> Any:
         trouble = self.context.shared(BackgroundMailSender).bounce_watcher.errors.get(account.address)
-        status = trouble or " · ".join([account.name, *([_("refusals are read")] if account.incoming else [])])
+        status = trouble or " · ".join(
+            [account.name, *([_("undelivered e-mails are detected")] if account.incoming else [])]
+        )
         is_confirmed = self.app.mail_accounts.is_confirmed(account)
         if not is_confirmed:
             status = _("To use it on this computer, click “Change…” and type its password.")

@@ -80,8 +80,8 @@ class BounceWatcher(QObject):
         if result.messages:
             first, *others = result.messages
             message = ngettext(
-                "The e-mail to {name} came back",
-                "{count} e-mails came back, the first from {name}",
+                "The e-mail to {name} bounced",
+                "{count} e-mails bounced, including the one to {name}",
                 1 + len(others),
                 name=first.name,
             )
@@ -110,8 +110,8 @@ def import_dropped_email(context: UiContext, file: Path) -> None:
         if file.suffix.casefold() != ".eml":
             raise UserError(
                 N_(
-                    "Outlook kept this message in a form of its own: forward it to yourself as an attachment, "
-                    "then drop the attachment here."
+                    "This Outlook format cannot be read. Forward the message to yourself as an attachment, then drop "
+                    "the attachment here."
                 )
             )
         try:
@@ -126,7 +126,7 @@ def import_dropped_email(context: UiContext, file: Path) -> None:
         if isinstance(result, MessageRow):
             context.go_to(MailingRoute(result.mailing_id))
         elif not result:
-            message = _("“{name}” tells of no message that was sent from here.", name=file.name)
+            message = _("“{name}” is not about an e-mail sent by Secrétariat.", name=file.name)
             context.notify(message, kind="refused")
 
     act(context, read, on_done=on_done)

@@ -71,7 +71,7 @@ def _open_uncertain_menu(anchor: QWidget, actions: MailingActions, messages: Seq
     """Ask whether the uncertain messages of one mailing arrived or should be resent."""
     menu, ids = PlainMenu(anchor), [message.id for message in messages]
     menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-    again = ngettext("It did not arrive: send it again", "They did not arrive: send them again", len(ids))
+    again = ngettext("Not received: send it again", "Not received: send them again", len(ids))
     menu.addAction(again, lambda: actions.resend(messages), needs=Permission.COMMON)
     arrived = ngettext("It arrived", "They arrived", len(ids))
     menu.addAction(arrived, lambda: actions.mark_sent(messages[0].mailing_id, message_ids=ids), needs=Permission.COMMON)
@@ -95,7 +95,7 @@ class FailedDeliveryRow(QWidget):
         self.fix_button = button("", "link", on=self._on_fix_clicked, compact=True)
         self.fix_button.setAccessibleDescription(message.name)
         set_shown(self.fix_button, message.party_id > 0 and message.state not in mailing_text.OUTGOING_STATES)
-        verbs = {MessageState.UNCERTAIN: _("Decide"), MessageState.LATER: _("Stop trying")}
+        verbs = {MessageState.UNCERTAIN: _("Received or not?"), MessageState.LATER: _("Stop trying")}
         self.fix_button.setText(verbs.get(message.state, _("Correct")))
         sign = ThemedIcon(mailing_text.get_channel_icon(message), "warn" if is_deferred else "bad")
         self.by_post = button(
@@ -239,7 +239,7 @@ class FailedDeliveriesSection(SidePanelSection):
             "", on=lambda: _open_uncertain_menu(self.decide, actions, self._list_uncertain()), needs=Permission.COMMON
         )
         self.decide.hide()
-        self.forget_button = button(_("Forget these refusals"), "link", on=self._forget_refusals, compact=True)
+        self.forget_button = button(_("Dismiss these bounces"), "link", on=self._forget_refusals, compact=True)
         self.forget_button.setToolTip(_("These addresses will get your next e-mails again."))
         buttons = (row(action_button, None) for action_button in (self.forget_button, self.decide, self.returned))
         self.add(self._title, row(self.resend_button, None), self._ready_names, self._lines, *buttons)
@@ -253,12 +253,12 @@ class FailedDeliveriesSection(SidePanelSection):
         self.resend_button.setVisible(bool(ready))
         self.forget_button.setVisible(any(message.is_resendable_refusal and message.reply for message in messages))
         self.returned.setVisible(has_letters)
-        self.returned.setText(_("Letter returned") if messages else _("Note a letter that came back…"))
+        self.returned.setText(_("Letter returned") if messages else _("Record a returned letter…"))
         self._title.setVisible(bool(messages))  # the title alone would suggest a failure
         if tuple(messages) == self._messages:
             return
         self._messages = tuple(messages)
-        self.decide.setText(_("Decide of the {count} uncertain ones", count=len(self._list_uncertain())))
+        self.decide.setText(_("Resolve the {count} uncertain messages", count=len(self._list_uncertain())))
         self.decide.setVisible(len(self._list_uncertain()) > 1)
         had_focus = (focus := QApplication.focusWidget()) is not None and self.isAncestorOf(focus)
         clear_layout(self._lines)
@@ -312,7 +312,7 @@ class MailingPanel(SidePanel):
         self.more = icon_button("more", _("More actions"), on=self._open_more)
         self.set_head(4, self.family, self.state, None, self.more)
         self._build_figures()
-        self.failed_deliveries = FailedDeliveriesSection(context, actions, _("To redo"))
+        self.failed_deliveries = FailedDeliveriesSection(context, actions, _("Undelivered"))
         self.failed_deliveries.record_return_requested.connect(lambda: open_returned_letter_dialog(self, context))
         self._failed_section = self._add_part(self.failed_deliveries)
         self.waiting_emails = FailedDeliveriesSection(context, actions, _("Waiting"))
@@ -350,7 +350,7 @@ class MailingPanel(SidePanel):
 
     def _build_letters(self) -> None:
         self._printed, self._drafted = label("", "medium"), label("", "medium")
-        self.posted_all, self.sent_all = MarkSentButton(_("They are posted")), MarkSentButton(_("Everything has left"))
+        self.posted_all, self.sent_all = MarkSentButton(_("Mark as posted")), MarkSentButton(_("Mark all as sent"))
         self.print_all = button(_("Print…"), "link", on=self._print_letters, compact=True)
         self.moved = label("", "small", tone="warn", wrap=True)
         self.stale_warning = label("", "small", tone="warn", wrap=True)
@@ -426,10 +426,10 @@ class MailingPanel(SidePanel):
         waiting = mailing.count((*IN_PROGRESS_STATES, MessageState.DRAFTED, MessageState.PRINTED))
         failed = mailing.count(NEEDS_REVIEW_STATES)
         figures = (
-            (self.delivered, emails, "ok_fill", ngettext("e-mail delivered", "e-mails delivered", emails)),
+            (self.delivered, emails, "ok_fill", ngettext("e-mail sent", "e-mails sent", emails)),
             (self.posted, letters, "plum_fill", ngettext("letter posted", "letters posted", letters)),
-            (self.waiting, waiting, "neutral_fill", _("to leave")),
-            (self.failed, failed, "bad_fill", _("to redo")),
+            (self.waiting, waiting, "neutral_fill", _("to be sent")),
+            (self.failed, failed, "bad_fill", _("to resend")),
         )
         for figure, number, _token, text in figures:
             figure.set_count(number, text)
@@ -439,11 +439,13 @@ class MailingPanel(SidePanel):
         self._printed.setText(ngettext("{count} letter to post", "{count} letters to post", printed))
         self._drafted.setText(ngettext("{count} draft to send", "{count} drafts to send", drafted))
         moved = [message.name for message in self._messages if mailing_text.has_outdated_address(message)]
-        self.moved.setText(_("The address has changed since: {names}. Correct the envelope.", names=", ".join(moved)))
+        self.moved.setText(
+            _("Correct the envelope for {names}: the address has changed since printing.", names=", ".join(moved))
+        )
         self.moved.setVisible(bool(moved))
         stale_names = [message.name for message in self._messages if message.id in self._stale_ids]
         names = ", ".join(stale_names[:_MAX_LISTED]) + ("…" if len(stale_names) > _MAX_LISTED else "")
-        self.stale_warning.setText(_("What the letter says has changed since: {names}.", names=names))
+        self.stale_warning.setText(_("The letter is out of date for {names}.", names=names))
         self.stale_warning.setVisible(bool(stale_names))
         self.withdraw_button.setText(
             ngettext("Do not post this letter", "Do not post these {count} letters", len(stale_names))
@@ -500,7 +502,7 @@ class MailingPanel(SidePanel):
                 entry.setProperty("answers", True)
                 entry.clicked.connect(partial(self._open_message, index))
         total = len(self._messages)
-        self.all_recipients.setText(_("All {count}", count=locale_formatting.format_number(total)))
+        self.all_recipients.setText(_("See all {count}", count=locale_formatting.format_number(total)))
         self.all_recipients.setVisible(total > len(self._listed))
 
     def _build_entry(self, message: MessageRow) -> ListEntry:
@@ -558,7 +560,7 @@ class MailingPanel(SidePanel):
         menu.addAction(_("All recipients…"), lambda: open_mailing_recipients(self, self._context, mailing))
         if any(state in mailing.letters for state in (MessageState.POSTED, MessageState.RETURNED)):
             menu.addAction(
-                _("A letter came back…"),
+                _("Record a returned letter…"),
                 lambda: open_returned_letter_dialog(self, self._context),
                 needs=Permission.COMMON,
             )
@@ -569,4 +571,4 @@ class MailingPanel(SidePanel):
             text, call = (_("Resume"), actions.resume) if mailing.is_paused else (_("Suspend"), actions.pause)
             menu.addAction(text, lambda: call(mailing.id), needs=Permission.COMMON)
         if mailing.count(mailing_text.OUTGOING_STATES) and not mailing.count(SENT_STATES):
-            menu.addAction(_("Hold it back"), lambda: self._actions.withdraw(mailing.id), needs=Permission.COMMON)
+            menu.addAction(_("Cancel sending"), lambda: self._actions.withdraw(mailing.id), needs=Permission.COMMON)

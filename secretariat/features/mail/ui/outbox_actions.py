@@ -75,9 +75,10 @@ class MailingActions(QObject):
         """Cancel a mailing's unsent messages, asking first if letters may already have been posted."""
         letters = mailing.letters.get(MessageState.PRINTED, 0)
         warning = ngettext(
-            "{count} letter is not noted as posted: it is given up too. If it is in the letter box, note that first.",
-            "{count} letters are not noted as posted: they are given up too. If they are in the letter box, note that"
-            " first.",
+            "{count} letter to post will also be cancelled. If you have already posted it, click “Mark as posted” "
+            "first.",
+            "{count} letters to post will also be cancelled. If you have already posted them, click “Mark as posted” "
+            "first.",
             letters,
         )
         title = _("Do not send the rest of “{title}”?", title=mailing.title)
@@ -169,7 +170,7 @@ class MailingActions(QObject):
         self._preview(mailing.title, lambda target, progress: print_letters(app, mailing.id, target, progress))
 
     def _preview(self, title: str, work: PdfWriteFunction) -> None:
-        waiting = _("Writing the letters")
+        waiting = _("Preparing the letters")
         preview_print(self._context, self, work, title=title, file_name=f"{title}.pdf", progress_title=waiting)
 
 
@@ -211,7 +212,12 @@ class MarkSentDialog(ModalDialog):
     """Ask which letters and drafts were sent, and when; all are ticked initially."""
 
     def __init__(self, parent: QWidget, context: UiContext, mailing_id: int) -> None:
-        super().__init__(parent, _("What has left?"), _("Untick what is still here."), size=_MARK_SENT_SIZE)
+        super().__init__(
+            parent,
+            _("Which messages have you sent?"),
+            _("Untick those that are not sent or posted yet."),
+            size=_MARK_SENT_SIZE,
+        )
         self._context, self._mailing_id = context, mailing_id
         self.day = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.search = SearchField(_("Name"), widths=(200, 280))
@@ -239,7 +245,7 @@ class MarkSentDialog(ModalDialog):
         self._update_button(len(self.table.selected_rows()))
 
     def _update_button(self, count: int) -> None:
-        self.record.setText(ngettext("Note {count} as gone", "Note {count} as gone", count))
+        self.record.setText(ngettext("Mark {count} message as sent", "Mark {count} messages as sent", count))
         self.record.setEnabled(bool(count))
 
     def _record(self) -> None:
@@ -274,7 +280,7 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
     """Record returned letters. The dialog stays open because several usually arrive together."""
 
     def __init__(self, parent: QWidget, context: UiContext) -> None:
-        hint = _("Type a name, or scan the code of a paper inside.")
+        hint = _("Type the recipient’s name, or scan the code on a document in the envelope.")
         super().__init__(parent, _("Letter returned"), hint, size=_RETURNED_LETTER_SIZE)
         self._context = context
         self.search = SearchField(_("Name or code"), delay=_SEARCH_DELAY_MS)
@@ -282,17 +288,17 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
         self.table = RowTableView(self.model, row_height=44, lead=12, name=_("Letters posted"))
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.reason = SegmentedControl(
-            [(reason.value, _(reason.label)) for reason in ReturnReason], name=_("Why"), stretch=True
+            [(reason.value, _(reason.label)) for reason in ReturnReason], name=_("Reason"), stretch=True
         )
         self.status_label = label("", "small", wrap=True)
         self._field = FieldRow(_("Letter"), self.search)
         self.body.addWidget(self._field)
         self.body.addWidget(wrap_in_card(self.table), 1)
-        self.body.addWidget(FieldRow(_("Why it came back"), self.reason))
+        self.body.addWidget(FieldRow(_("Reason for the return"), self.reason))
         self.body.addWidget(self.status_label)
         self.add_button(_("Close"), on=self.accept)
         self.record_button = self.add_button(
-            _("Note the return"), "primary", icon="check", on=self._record_return, is_default=True
+            _("Record the return"), "primary", icon="check", on=self._record_return, is_default=True
         )
         self._live = LiveQuery(self, context, self._load_letters, self._show_letters)
         self.search.searched.connect(lambda _text: self._live.reload())
@@ -344,7 +350,9 @@ class ReturnedLetterDialog(ModalDialog, ScanHandler):
         app, reason = self._context.opened, ReturnReason(self.reason.current())
 
         def on_done(_none: object) -> None:
-            self.status_label.setText(_("{name}: return noted. The next one?", name=letter.name))
+            self.status_label.setText(
+                _("The return from {name} is recorded. You can enter the next one.", name=letter.name)
+            )
             self.search.clear()
             self.search.setFocus()
 

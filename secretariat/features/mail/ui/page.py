@@ -71,11 +71,11 @@ class MailPage(Page):
         self._connect()
 
     def _build_bar(self) -> None:
-        self.search = SearchField(_("Person, subject…"), key="Ctrl+F", delay=_DEBOUNCE_MS, widths=(248, 248))
+        self.search = SearchField(_("Recipient, subject…"), key="Ctrl+F", delay=_DEBOUNCE_MS, widths=(248, 248))
         self.chips = ChipBar()
         for key, text in (
             ("all", pgettext("mailings", "All")),
-            ("redo", _("To redo")),
+            ("redo", _("Undelivered")),
             ("send", _("To send")),
             ("post", _("To post")),
         ):
@@ -201,9 +201,9 @@ class MailPage(Page):
             return
         text, is_filtered = self.search.text().strip(), self.chips.current() != "all"
         if text:
-            self.empty.set_texts(_("Nobody and nothing matches “{text}”", text=text))
+            self.empty.set_texts(_("No mailing matches “{text}”", text=text))
         else:
-            self.empty.set_texts(_("The list is empty") if is_filtered else _("Nothing has left yet."))
+            self.empty.set_texts(_("The list is empty") if is_filtered else _("You have not sent anything yet."))
         everything = button(_("Show everything"), icon="x", on=self._show_all)
         write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
         self.empty.set_actions([everything if text or is_filtered else write])

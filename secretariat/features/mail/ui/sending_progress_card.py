@@ -48,14 +48,14 @@ class MarkSentButton(QWidget):
     def __init__(self, text: str, kind: str = "link", parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.all = button(text, kind, on=self.all_requested.emit, compact=True)
-        self.more = icon_button("down", _("Another day, or only some"), on=self._open_menu, compact=True)
+        self.more = icon_button("down", _("Choose the date or the messages sent"), on=self._open_menu, compact=True)
         self.setLayout(row(self.all, self.more, spacing=0))
 
     @needs(Permission.COMMON)
     def _open_menu(self) -> None:
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        menu.addAction(_("Another day, or only some…"), self.some_requested.emit)
+        menu.addAction(_("Choose the date or the messages sent…"), self.some_requested.emit)
         menu.popup(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
 
 
@@ -86,12 +86,12 @@ class SendingProgressCard(CardPanel):
             compact=True,
             needs=Permission.COMMON,
         )
-        self.sent = MarkSentButton(_("Everything has left"), "secondary")
+        self.sent = MarkSentButton(_("Mark all as sent"), "secondary")
         self.bar = StackBar(thickness=12)
         self.done = label("", "strong")
         self.details = label("", "small")
         self.printed = label("", "medium")
-        self.posted = MarkSentButton(_("They are posted"))
+        self.posted = MarkSentButton(_("Mark as posted"))
         print_button = button(_("Print…"), "link", on=lambda: self.print_requested.emit(self._row), compact=True)
         self._letters = wrap_layout(row(ThemedIcon("printer"), self.printed, print_button, self.posted, spacing=8))
         self.strip = ResultStrip()
@@ -155,7 +155,7 @@ class SendingProgressCard(CardPanel):
             text = ngettext("{count} draft to send", "{count} drafts to send", drafted)
             self.pill.set_state(text, "warn", "part")
         elif held_s:
-            self.pill.set_state(_("Leaves in {count} s", count=held_s), "info", "wait")
+            self.pill.set_state(_("Sending in {count} s", count=held_s), "info", "wait")
         elif not mailing.is_paused and is_mine and self._mail_sender.halt is SendingHaltReason.NETWORK:
             self.pill.set_state(_("Waiting for the network"), "warn", "part")
         elif not mailing.is_paused and ((is_mine and self._mail_sender.halt is not None) or _is_deferred(mailing)):
@@ -167,9 +167,7 @@ class SendingProgressCard(CardPanel):
     def _update_progress(self, mailing: MailingRow, is_mine: bool) -> None:
         total = mailing_text.count_not_withdrawn(mailing.emails)
         done = sum(mailing.emails.get(state, 0) for state in SENT_STATES)
-        text = ngettext(
-            "{count} e-mail delivered of {total}", "{count} e-mails delivered of {total}", done, total=total
-        )
+        text = ngettext("{count} e-mail sent of {total}", "{count} e-mails sent of {total}", done, total=total)
         self.bar.set_parts([BarPart(value=done, token="info_fill", text=text)], total=total, sentence=text)
         self.done.setText(text)
         waiting, refused = mailing.count(mailing_text.OUTGOING_STATES), mailing.emails.get(MessageState.REFUSED, 0)
@@ -192,31 +190,35 @@ class SendingProgressCard(CardPanel):
         count = ngettext("{count} e-mail is waiting.", "{count} e-mails are waiting.", waiting)
         verb, can_retry = "", False
         if halt is SendingHaltReason.PASSWORD:
-            remedy = _("Nothing is lost: the messages leave once it is corrected.")
+            remedy = _("Correct the password. The pending e-mails will then be sent.")
             self.strip.set_result("bad", _("{name} refuses the password", name=name), f"{count} {remedy}")
             verb = _("Correct")
         elif halt is SendingHaltReason.UNTYPED:
-            remedy = _("This computer does not keep it. Nothing is lost: the messages leave then.")
+            remedy = _("This computer does not store the password. The pending e-mails will be sent once you enter it.")
             self.strip.set_result("warn", _("Type the password of {address} again", address=name), f"{remedy} {count}")
-            verb = _("Type it")
+            verb = _("Enter the password")
         elif halt is SendingHaltReason.SIGN_IN:
-            remedy = _("Nothing is lost: the messages leave once you are signed in.")
+            remedy = _("The pending e-mails will be sent once you are signed in.")
             text = _("Sign in with Microsoft again for {address}", address=name)
             self.strip.set_result("warn", text, f"{count} {remedy}")
             verb = _("Sign in again")
         elif halt is SendingHaltReason.ACCOUNT:
-            remedy = _("Nothing is lost: the messages leave once there is one.")
+            remedy = _("Choose a sending address. The pending e-mails will then be sent.")
             self.strip.set_result("warn", _("No address to send from on this computer"), f"{count} {remedy}")
             verb = _("Choose it")
         elif waiting and not mailing.is_paused and (halt is not None or _is_deferred(mailing)):
             self._show_wait(halt, count)
             can_retry = True
         elif uncertain:
-            text = ngettext("{count} uncertain message", "{count} uncertain messages", uncertain)
-            self.strip.set_result("warn", text, _("The line was cut while it left: it is not sent again by itself."))
+            text = ngettext(
+                "{count} e-mail may not have been sent", "{count} e-mails may not have been sent", uncertain
+            )
+            self.strip.set_result(
+                "warn", text, _("The connection was lost while sending. Nothing is resent unless you ask.")
+            )
             verb = _("See")
         elif is_mine and mail_sender.resumed is not None and mailing.created_at < mail_sender.resumed[0]:
-            self.strip.set_result("info", self._format_resumed(mail_sender.resumed), _("Nobody was written to twice."))
+            self.strip.set_result("info", self._format_resumed(mail_sender.resumed), _("No e-mail was sent twice."))
         else:
             self.strip.set_result("info", "")
         self._fix_button.setText(verb)
@@ -234,7 +236,7 @@ class SendingProgressCard(CardPanel):
         elif halt is SendingHaltReason.NETWORK:
             text, until, reply = _("Check your Internet connection"), None, ""
         else:  # the side panel gives each recipient's time and reply
-            text, until, reply = _("Sending is put off until later"), None, ""
+            text, until, reply = _("Sending is postponed"), None, ""
         if until is not None:
             advice = _("Leave the program open: it tries again {at}.", at=self._format_time(until))
         self.strip.set_result("warn", text, f"{count} {advice}\n{reply}".strip())
@@ -242,11 +244,11 @@ class SendingProgressCard(CardPanel):
     def _format_resumed(self, resumed: tuple[datetime, timedelta | None]) -> str:
         resumed_at, outage = resumed
         if outage is None:
-            return _("Gone on {at}, where the program had been closed", at=self._format_time(resumed_at))
+            return _("Sending resumed {at}, when the program was reopened", at=self._format_time(resumed_at))
         minutes = max(1, round(outage.total_seconds() / 60))
         return ngettext(
-            "Gone on {at}, after {count} minute without a network",
-            "Gone on {at}, after {count} minutes without a network",
+            "Sending resumed {at}, after {count} minute offline",
+            "Sending resumed {at}, after {count} minutes offline",
             minutes,
             at=self._format_time(resumed_at),
         )

@@ -47,21 +47,19 @@ class TemplateList(Page):
         super().__init__()
         self.context = context
         self.model = RowTableModel(_build_columns(), search=lambda row: row.label)
-        self.table = RowTableView(self.model, name=_("Models"))
+        self.table = RowTableView(self.model, name=_("Templates"))
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.table.activated_row.connect(lambda _row: self._open_template())
         self.table.remove_requested.connect(lambda _rows: self._delete())
         self.table.current_changed.connect(lambda _row: self._update_delete_button())
         self.model.shown_changed.connect(self._update_delete_button)
         is_read_only = context.opened.store.is_read_only
-        change = button(
-            _("See the text") if is_read_only else _("Change the text"), icon="edit", on=self._open_template
-        )
+        change = button(_("See the text") if is_read_only else _("Edit the text"), icon="edit", on=self._open_template)
         self.new = button(
-            _("New model"), icon="plus", on=lambda: self._open_template(is_copy=True), needs=Permission.COMMON
+            _("New template"), icon="plus", on=lambda: self._open_template(is_copy=True), needs=Permission.COMMON
         )
-        self.new.setToolTip(_("Begins with the chosen letter to members, else with the free letter"))
-        self.delete = button(_("Delete this model"), "quiet", icon="trash", on=self._delete)
+        self.new.setToolTip(_("Creates a template from the selected letter to members, or from a blank letter"))
+        self.delete = button(_("Delete this template"), "quiet", icon="trash", on=self._delete)
         hint = label(_("One text serves the e-mail and the letter."), "muted")
         buttons = row(hint, None, self.delete, self.new, change)
         self.setLayout(column(buttons, (wrap_in_card(self.table), 1), spacing=12, margins=(16, 12, 16, 16)))
@@ -138,7 +136,7 @@ class TemplateList(Page):
 
 def _build_columns() -> tuple[TableColumn, ...]:
     return (
-        TableColumn(key="label", title=lambda: _("Model"), width=300, stretch=1),
+        TableColumn(key="label", title=lambda: _("Template"), width=300, stretch=1),
         TableColumn(key="used_for", title=lambda: _("Used for"), width=160, kind="muted"),
         TableColumn(
             key="last_on",
@@ -153,6 +151,6 @@ def _build_columns() -> tuple[TableColumn, ...]:
             title=lambda: _("Text"),
             width=160,
             kind="muted",
-            text=lambda row: _("Your own text") if row.is_changed else _("As delivered"),
+            text=lambda row: _("Customised") if row.is_changed else _("Original text"),
         ),
     )

@@ -76,7 +76,7 @@ class MeetingForm(FormWidget):
         held_on = DateEdit(DateTense.MEETING, today=self._today)
         self.add("held_on", _("Day"), held_on, 4, required=True, check=self._check_date)
         self.add("starts", _("Start time"), TimeEdit(), 3)
-        self.add("ends", _("End hour"), TimeEdit(), 3)
+        self.add("ends", _("End time"), TimeEdit(), 3)
         rank = self.add("rank", _("Convocation"), ComboField([(1, _("First")), (2, _("Second"))]), 2)
         if not is_short:
             self.add_section(_("Where"))

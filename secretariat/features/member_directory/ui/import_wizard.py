@@ -314,7 +314,11 @@ class MemberImportWizard(ModalDialog):
         """Return the warning that undecided lines are not imported, or "" if there are none."""
         count = len(self.review_step.list_undecided_lines())
         return (
-            ngettext("{count} line to choose is not imported.", "{count} lines to choose are not imported.", count)
+            ngettext(
+                "{count} line that needs a choice is not imported.",
+                "{count} lines that need a choice are not imported.",
+                count,
+            )
             if count
             else ""
         )

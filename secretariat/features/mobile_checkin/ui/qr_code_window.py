@@ -73,7 +73,7 @@ class LinkQrCode(QWidget):
         super().__init__()
         self.link = ""
         self.setFixedSize(_SIDE, _SIDE)
-        self.setAccessibleName(_("QR code of the link of the door"))
+        self.setAccessibleName(_("QR code of the check-in link"))
 
     def set_link(self, link: str) -> None:
         """Show the QR code of a link, or nothing for an empty link."""
@@ -131,7 +131,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         super().__init__()
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
-        self.setWindowTitle(_("The door: {title}", title=event.title))
+        self.setWindowTitle(_("Check-in on phones: {title}", title=event.title))
         self._context, self._event = context, event
         self._handle, self._error_text = _ServerHandle(), ""
         self._promoted: list[PromotedParticipant] = []
@@ -154,8 +154,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.phones = label("", "strong", wrap=True)
         self.silent = label("", "small", tone="warn", wrap=True)
         instructions = (
-            ("", _("1. Put the telephones on the same Wi-Fi as this computer.")),
-            ("", _("2. Point their camera at this code, then touch the link.")),
+            ("", _("1. Connect the phones to the same Wi-Fi as this computer.")),
+            ("", _("2. Point their camera at this code, then tap the link.")),
             (
                 "small",
                 _(
@@ -167,8 +167,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             (
                 "small",
                 _(
-                    "Whoever has this link sees the list and checks people in: show it to colleagues only. It travels"
-                    " unencrypted: avoid a Wi-Fi without a password."
+                    "Anyone with this link can see the list and check people in, so show it to your team only. The "
+                    "connection is not encrypted: avoid Wi-Fi without a password."
                 ),
             ),
         )
@@ -184,9 +184,9 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             )
         text_panel.add(None)
         self.copy = button(_("Copy the link"), "quiet", icon="link", on=self._copy)
-        self.reopen_button = button(_("Open the door"), icon="refresh", on=self._start_server)
+        self.reopen_button = button(_("Check in on phones"), icon="refresh", on=self._start_server)
         self.close_button = button("", on=self.close)
-        self.back = button(_("Back to the list"), "primary", on=self.back_requested.emit, tip=_("The door stays open"))
+        self.back = button(_("Back to the list"), "primary", on=self.back_requested.emit, tip=_("Check-in stays on"))
         content = Panel("surface", margins=(24, 16, 24, 14), spacing=10)
         content.add(
             column(self.title, self.until, spacing=2),
@@ -270,13 +270,13 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         server, count = self.server, self.network.count()
         is_reached = server is not None and self.network.value() == self._handle.host
         trouble = self._describe_problem(is_reached)
-        self.title.setText(_("The door is closed") if trouble and not server else _("The door is open"))
+        self.title.setText(_("Check-in on phones is off") if trouble and not server else _("Check-in on phones is on"))
         closes = server and format_time(self._context.to_local_time(server.closes_at).time())
-        until = _("until “Close the door”, at {time} at the latest", time=closes) if server else ""
+        until = _("until {time}, unless you stop it earlier", time=closes) if server else ""
         self.until.setText(" · ".join(filter(None, (self._event.title, until))))
         self.code.set_link(server.link if server and is_reached else "")
         self.trouble.setText(trouble)
-        self.close_button.setText(_("Close the door") if server else _("Close"))
+        self.close_button.setText(_("Stop check-in") if server else _("Close"))
         visibility = (
             (self.trouble, trouble),
             (self.code, not trouble),
@@ -294,16 +294,16 @@ class MobileCheckInWindow(QWidget, ScanHandler):
 
     def _describe_problem(self, is_reached: bool) -> str:
         if self._handle.server is not None and self.server is None:
-            return _("The door closed by itself: its link is worth nothing any more.")
+            return _("Check-in on phones stopped automatically. Its link is no longer valid.")
         if self.server is not None and not is_reached:
             return _(
-                "This computer has left the network: telephones keep their check-ins until it is back. On another"
-                " network the door has another link, and what waits on them has to be typed here."
+                "This computer has left the network. Reconnect it to the same one to receive the check-ins pending on"
+                " the phones. On another network the link changes, and they must be entered here."
             )
         if not self.network.count():
             return _(
-                "This computer is on no local network. Connect it to the Wi-Fi of the room, or to the shared connection"
-                " of a telephone: the code then shows by itself. Without one, check people in on this computer."
+                "This computer is not on a local network. Connect it to the venue’s Wi-Fi or to a phone’s hotspot to "
+                "show the code. Otherwise, check people in on this computer."
             )
         return self._error_text
 
@@ -311,12 +311,12 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         now, phones = self._context.opened.clock.now(), server.phones
         silent = [phone.name for phone in phones if now - phone.last_seen_at > _SILENT_AFTER]
         count = len(phones) - len(silent)
-        connected = ngettext("{count} telephone connected", "{count} telephones connected", count)
-        self.phones.setText(connected if count else _("No telephone is connected"))
+        connected = ngettext("{count} phone connected", "{count} phones connected", count)
+        self.phones.setText(connected if count else _("No phone is connected"))
         self.silent.setText(
             ngettext(
-                "{names} does not answer. Check-ins may wait on it: show its page before you close the door.",
-                "{names} do not answer. Check-ins may wait on them: show their page before you close the door.",
+                "{names} is not responding. Reopen its page before you stop, to receive its last check-ins.",
+                "{names} are not responding. Reopen their pages before you stop, to receive their last check-ins.",
                 len(silent),
                 names=format_list(silent),
             )

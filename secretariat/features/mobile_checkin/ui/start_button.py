@@ -36,7 +36,7 @@ class MobileCheckInButton(CheckInTool):
         self._event: EventRow | None = None
         self.windows: dict[int, MobileCheckInWindow] = {}
         self.button = button("", icon="phone", on=self.open_mobile_checkin, compact=True, needs=Permission.SECRETARIAT)
-        self.button.setToolTip(_("Colleagues check people in on their telephones, on the same Wi-Fi"))
+        self.button.setToolTip(_("Your team checks people in with phones on the same Wi-Fi"))
         self.setLayout(row(self.button))
         self.hide()
         self.destroyed.connect(partial(_close_all, self.windows))
@@ -45,7 +45,7 @@ class MobileCheckInButton(CheckInTool):
         """Update the button's text and visibility for the displayed event."""
         self._event = event
         window = self.windows.get(event.id)
-        self.button.setText(_("The door is open") if window and window.server else _("Open the door"))
+        self.button.setText(_("Check-in on phones is on") if window and window.server else _("Check in on phones"))
         is_today = event.starts_on <= self._context.today() <= event.ends_on
         set_shown(self, window is not None or (is_today and _can_start(self._context, event)))
 
@@ -53,7 +53,7 @@ class MobileCheckInButton(CheckInTool):
         """Offer mobile check-in before the event's date too, so that it can be tried."""
         if self._event is None or self._event.status is EventStatus.HELD or not _can_start(self._context, self._event):
             return []
-        return [(_("Open the door to telephones…"), "phone", self.open_mobile_checkin)]
+        return [(_("Check in on phones…"), "phone", self.open_mobile_checkin)]
 
     def open_mobile_checkin(self) -> None:
         """Start mobile check-in for the event, or raise its window if it is already open."""

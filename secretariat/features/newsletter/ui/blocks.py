@@ -70,7 +70,7 @@ class BlockDragHandle(ThemedIcon):
     def __init__(self) -> None:
         super().__init__("grip", "text3")
         self.setCursor(Qt.CursorShape.SizeVerCursor)
-        self.setToolTip(_("Drag it, or press Alt+↑ ↓, to move this part"))
+        self.setToolTip(_("Drag this section to move it (or Alt+↑ and Alt+↓)"))
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         event.accept()  # needed to receive the move and release events
@@ -132,7 +132,7 @@ class BlockFrame(Panel):
         self.box.setChecked(block.is_on)
         self.box.blockSignals(False)
         self.box.setEnabled(not is_read_only)
-        self.typed_by.setText(_("{name} is writing here", name=block.typed_by) if block.typed_by else "")
+        self.typed_by.setText(_("{name} is editing this section", name=block.typed_by) if block.typed_by else "")
         set_shown(self.typed_by, bool(block.typed_by))
         set_shown(self.grip, not is_read_only)
         set_shown(self.remove, block.kind not in STANDARD_BLOCKS and not is_read_only)
@@ -402,7 +402,7 @@ class UpcomingDatesBlock(QWidget):
             self._grid.addWidget(label(format_time(date_line.at), "small"), index, 2, Qt.AlignmentFlag.AlignRight)
             self._grid.setRowMinimumHeight(index, _LINE_HEIGHT)
         if self._dropped:
-            dropped_text = _("Taken out: {titles}", titles=", ".join(self._dropped))
+            dropped_text = _("Removed: {titles}", titles=", ".join(self._dropped))
             self._grid.addWidget(label(dropped_text, "small", tone="warn", wrap=True), len(visible_dates), 0, 1, 3)
 
     def _emit_selection(self) -> None:
@@ -442,7 +442,7 @@ def format_newcomer_count(issue: IssueDetail) -> str:
     return (
         ngettext("{count} since the last letter", "{count} since the last letter", count)
         if count
-        else _("nobody since the last letter")
+        else _("no new member since the last newsletter")
     )
 
 
@@ -466,14 +466,14 @@ class TenderForm(QWidget):
         self.form = form = FormWidget()
         form.add("title", _("Title"), QLineEdit(), required=True)
         self._link = QLineEdit()
-        form.add("link", _("Address of the page"), self._link, 7)
+        form.add("link", _("Link to the notice"), self._link, 7)
         form.add("answer_by", _("Answer before"), DateEdit(DateTense.COMING, today=context.today), 5)
         self._domains = TagsEdit(suggestions=domains)
         form.add(
             "domains",
             _("Domains of competence"),
             self._domains,
-            help=_("Leave it empty to tell every reader."),
+            help=_("Leave it empty to announce it to all recipients."),
         )
         form.set_values(_build_form_values(tender))
         form.submitted.connect(self.save)
@@ -578,7 +578,7 @@ class TenderLinkField(QLineEdit):
 
     def __init__(self) -> None:
         super().__init__()
-        with_accessible_name(self, _("Paste the address of a call for tenders…"))
+        with_accessible_name(self, _("Paste the link to a call for tenders…"))
         self.setPlaceholderText(self.accessibleName())
         self._icon_action = self.addAction(icon("link", "text2"), QLineEdit.ActionPosition.LeadingPosition)
         self.returnPressed.connect(self._submit)
@@ -647,7 +647,7 @@ class TendersBlock(QWidget):
             )
             entry.setEnabled(not is_read_only)
             entry.clicked.connect(lambda _checked=False, tender=tender: self.edit(tender))
-            count = ngettext("{count} reader", "{count} readers", tender.reader_count)
+            count = ngettext("{count} recipient", "{count} recipients", tender.reader_count)
             readers = button(count, "link", compact=True, on=lambda tender=tender: self.readers_requested.emit(tender))
             readers.setAccessibleDescription(tender.title)
             self._lines.addWidget(wrap_layout(row((entry, 1), readers, spacing=8)))

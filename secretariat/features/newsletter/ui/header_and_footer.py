@@ -22,20 +22,20 @@ _HEIGHT, _WEEK = 63, timedelta(weeks=1)
 
 def format_reader_counts(issue: IssueDetail, left_out_count: int) -> str:
     """Format the numbers of readers and opt-outs: « 171 lecteurs, 13 ne la veulent plus »."""
-    parts = [ngettext("{count} reader", "{count} readers", issue.reader_count - left_out_count)]
+    parts = [ngettext("{count} recipient", "{count} recipients", issue.reader_count - left_out_count)]
     if left_out_count:
-        parts.append(ngettext("{count} has nothing to read", "{count} have nothing to read", left_out_count))
+        parts.append(
+            ngettext("{count} left out (empty newsletter)", "{count} left out (empty newsletter)", left_out_count)
+        )
     if issue.refusing_count:
-        parts.append(ngettext("{count} wants it no more", "{count} want it no more", issue.refusing_count))
+        parts.append(ngettext("{count} unsubscribed", "{count} unsubscribed", issue.refusing_count))
     return ", ".join(parts)
 
 
 def format_issue_sent_time(issue: IssueDetail) -> str:
     """Format the time at which an issue was sent: « Partie vendredi à 10 h 04 »."""
     assert issue.sent_at is not None
-    return _(
-        "Left on {day} at {time}", day=format_weekday(issue.sent_at.date()), time=format_time(issue.sent_at.time())
-    )
+    return _("Sent {day} at {time}", day=format_weekday(issue.sent_at.date()), time=format_time(issue.sent_at.time()))
 
 
 class NewsletterIssueHeader(QFrame):
@@ -59,7 +59,7 @@ class NewsletterIssueHeader(QFrame):
         )
         text, tone, sign = {
             IssueState.DRAFT: (pgettext("letter", "Ready"), "ok", "done"),
-            IssueState.SENT: (pgettext("letter", "Left"), "neutral", "done"),
+            IssueState.SENT: (pgettext("letter", "Sent"), "neutral", "done"),
             IssueState.SKIPPED: (pgettext("letter", "Skipped"), "neutral", "none"),
         }[issue.state]
         if issue.state is IssueState.DRAFT and not has_recipients:

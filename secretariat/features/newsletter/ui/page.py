@@ -292,7 +292,7 @@ class NewsletterPage(BaseComposerPage):
         if any(exclusion.reason == NOTHING_TO_READ for exclusion in self.recipients.exclusions()):
             hint = _("Write a few words, or tick a date.")
         else:
-            hint = _("Members get it unless they want it no more.")
+            hint = _("All members receive it, except those who have unsubscribed.")
         self.message.set_empty_state(_("Nobody gets the newsletter yet"), hint)
 
     def pick_sample_recipient(self, readers: list[ComposerRecipient]) -> ComposerRecipient:
@@ -522,11 +522,11 @@ class NewsletterBlockEditor(QObject):
                 link_label = pgettext("dates", "Done") if self.programme.is_choosing else _("Choose")
                 return format_programme_summary(issue), link_label if is_draft and issue.dates else ""
             case BlockKind.TENDERS:
-                return _("by the domains of each"), ""
+                return _("according to each recipient’s fields"), ""
             case BlockKind.NEWCOMERS:
                 return format_newcomer_count(issue), ""
             case BlockKind.POLL:
-                return _("a question, then one answer to a line"), ""
+                return _("write the question, then one answer per line"), ""
         return "", ""
 
     def _get_or_create_frame(self, block: BlockRow) -> BlockFrame:
@@ -585,7 +585,7 @@ class NewsletterBlockEditor(QObject):
         NewsletterReadersDialog(
             self._page,
             self._context,
-            _("Who reads it"),
+            _("Recipients"),
             tender.title,
             _("See the letter"),
             lambda app: app.service(NewsletterService).list_tender_readers(tender.id),
@@ -598,7 +598,7 @@ class NewsletterBlockEditor(QObject):
             self._page,
             self._context,
             _("Members without a domain"),
-            _("No call for tenders reaches them."),
+            _("These members receive no calls for tenders."),
             _("Complete"),
             lambda app: app.service(NewsletterService).list_readers_without_domains(),
             lambda party_id: self._context.go_to(MemberRoute(party_id)),
@@ -719,7 +719,7 @@ class NewsletterTextDrafts:
             self._base_texts[str(command.block_id)] = str(command.text)
             if had_conflict:
                 self._page.cancel_send_with_error(
-                    _("A colleague wrote here meanwhile: both texts are kept. Read them again.")
+                    _("Somebody else edited this section in the meantime. Both texts were kept: read them again.")
                 )
             if self.texts.get(command.block_id) == command.text:
                 del self.texts[command.block_id]

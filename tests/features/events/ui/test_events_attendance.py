@@ -82,12 +82,12 @@ def test_the_door_listens_as_long_as_its_window_is_open(
     for looked_at in (assert_accessible, assert_no_cut_text, assert_within_reach):
         looked_at(window)
     hands.press("Esc")
-    assert (door.is_open, panel.check_in.tools[0].button.text()) == (True, "La porte est ouverte")
+    assert (door.is_open, panel.check_in.tools[0].button.text()) == (True, "Pointage sur téléphone actif")
     assert panel.check_in.field.hasFocus()
     assert open_door(screen, hands) is window
     hands.click(window.close_button)
     assert_nothing_listens(door)
-    assert panel.check_in.tools[0].button.text() == "Ouvrir la porte"
+    assert panel.check_in.tools[0].button.text() == "Pointer sur téléphone"
 
 
 def test_a_place_that_a_telephone_frees_is_said_there_and_once_on_the_computer(

@@ -116,7 +116,7 @@ def test_a_card_that_is_not_on_the_list_never_opens_a_menu_that_the_next_one_wou
     scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
     assert result_text(door) == "Hugo Delmas n’est pas sur la liste / Abeille IA"
     scan(hands, build_card_code(key, "0043", date(2027, 12, 31)))
-    assert result_text(door) == "Personne n’est inscrit pour Abeille IA / Entrée : choisir qui vient."
+    assert result_text(door) == "Personne n’est inscrit pour Abeille IA / Appuyez sur Entrée pour choisir la personne."
     scan(hands, build_card_code(key, "0042", date(2027, 12, 31)))
     assert result_text(door).startswith("Yasmine Toumi est présente")
     scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
@@ -173,7 +173,7 @@ def test_the_place_that_passes_on_is_told_with_the_way_to_say_so(
     door = screen.page.panel.check_in
     hands.click(door.field)
     hands.press("Down", "Delete")  # from the field into the list, then « Suppr »
-    assert result_text(door) == "La place revient à Hugo Delmas / 05 45 00 00 00 · hugo@abeille.example"
+    assert result_text(door) == "La place libérée est attribuée à Hugo Delmas / 05 45 00 00 00 · hugo@abeille.example"
     assert_no_cut_text(screen.page)
     hands.click(door.result.next)
     (hugo,) = (row.id for row in door.model.rows if row.name == "Hugo Delmas")
@@ -188,7 +188,7 @@ def test_who_received_a_place_is_no_longer_named_once_that_was_undone(
     door = screen.page.panel.check_in
     hands.click(door.field)
     hands.press("Down", "Delete")
-    assert result_text(door).startswith("La place revient à Hugo Delmas")
+    assert result_text(door).startswith("La place libérée est attribuée à Hugo Delmas")
     assert door.result.isVisible()
     app.undo()
     hands.wait()

@@ -133,7 +133,7 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
     hands.press("Tab", "Space")
     assert dialog.record.text() == "Inscrire 1 personne"
     table = dialog.findChild(ParticipantPreviewTable)
-    assert sorted(map(table._format_action, table.shown_rows())) == ["Inscrire", "Rien\u00a0: non coché"]
+    assert sorted(map(table._format_action, table.shown_rows())) == ["Inscrire", "Ignoré (non coché)"]
     dialog.pasted.edit.clear()
     hands.wait(200)
     assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)

@@ -96,9 +96,9 @@ def test_an_address_and_a_password_are_enough_and_nothing_is_green_before_a_mess
     dialog = open_account_dialog(opened, hands)
     assert dialog.form.fields["server"].isHidden()
     fill_in(dialog, hands)
-    assert dialog.form.fields["address"].message == "Hébergée par OVHcloud"
+    assert dialog.form.fields["address"].message == "Messagerie OVHcloud"
     assert server.readers == [USER]
-    assert "Essai parti" in checks_text(dialog)
+    assert "E-mail de test envoyé" in checks_text(dialog)
     assert get_app(opened).accounts() == ()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
@@ -359,7 +359,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         dialog = open_account_dialog(opened, hands)
         hands.click(dialog.read_bounces)
         hands.click(dialog.test)  # the password is known
-        assert "Refus lisibles" in checks_text(dialog)
+        assert "Suivi des e-mails non distribués activé" in checks_text(dialog)
         assert_accessible(dialog)
         assert_no_cut_text(dialog)
         hands.click(dialog.use_button)
@@ -411,7 +411,7 @@ def test_a_colleagues_account_only_needs_its_password_and_a_stored_one_is_not_of
     save_mail_account(app.mail_accounts, account(server), PASSWORD)
     opened.settings.mail.clear()  # as on another computer
     dialog = open_account_dialog(opened, hands)
-    assert dialog.form.fields["password"].message == "Il ne sera transmis qu’à localhost."
+    assert dialog.form.fields["password"].message == "Le mot de passe sera transmis uniquement à localhost."
     hands.click(dialog.test)
     assert server.connection_count == 0
     hands.type(PASSWORD)

@@ -73,7 +73,7 @@ def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done
     page = driver.open()
     assert [row.title for row in page.model.shown_rows()] == ["Cartes de membre 2027", "Appel de cotisations 2027"]
     shown = {row.id: [column.text(row) for column in page.model.columns[2:]] for row in page.model.shown_rows()}
-    assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 à reprendre"]}
+    assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 non distribué"]}
     assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["À reprendre 1", "À poster 2"]
     assert len(names) == 3
     assert_accessible(page)
@@ -176,7 +176,7 @@ def test_what_was_cut_is_decided_by_a_person(driver: MailPageDriver) -> None:
     page = driver.open(MailingRoute(calls))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     driver.hands.click(line.fix_button)
-    driver.choose("Bien arrivé")
+    driver.choose("Bien reçu")
     assert list(states(driver.app.outbox.messages(calls)).values()) == ["accepted"]
 
 
@@ -184,10 +184,10 @@ def test_letters_are_posted_by_one_click_or_only_some_of_them(driver: MailPageDr
     letters = write_to(driver.app, PAPER, PAPER, PAPER)
     page = driver.open(LettersToPostRoute())
     driver.hands.click(page.panel.posted_all.more)
-    driver.choose("Un autre jour, ou seulement certains…")
+    driver.choose("Choisir la date ou les messages envoyés…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
-    assert dialog.record.text() == "Noter 3 départs"
+    assert dialog.record.text() == "Marquer 3 messages comme envoyés"
     driver.hands.press("Space")
     driver.hands.click(dialog.record)
     rows = driver.app.outbox.messages(letters)
@@ -204,7 +204,7 @@ def test_letters_have_left_neither_on_a_day_to_come_nor_before_they_were_made(
     letters = write_to(driver.app, PAPER)
     page = driver.open(LettersToPostRoute())
     driver.hands.click(page.panel.posted_all.more)
-    driver.choose("Un autre jour, ou seulement certains…")
+    driver.choose("Choisir la date ou les messages envoyés…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
     driver.hands.click(dialog.day)
@@ -257,8 +257,8 @@ def test_a_reason_that_was_noted_in_other_words_is_said_in_them(driver: MailPage
         driver.app.outbox.record_return(message.id, reason)
     reason_texts = [mailing_text.format_failure_reason(message) for message in driver.app.outbox.messages(letters)]
     assert [reason.replace("\u00a0", " ") for reason in reason_texts] == [
-        "Lettre revenue : n’habite plus à l’adresse",
-        "Lettre revenue : parti sans adresse",
+        "Lettre non distribuée : n’habite plus à l’adresse",
+        "Lettre non distribuée : parti sans adresse",
     ]
 
 
@@ -324,7 +324,7 @@ def test_the_first_page_counts_what_is_to_be_redone_and_posted(driver: MailPageD
     page.refresh()
     driver.hands.wait()
     lines = {line.title: line.route for line in page.today.visible_items()}  # type: ignore[attr-defined]
-    assert lines["1 envoi à reprendre"] == FailedDeliveriesRoute()
+    assert lines["1 envoi a des messages non distribués"] == FailedDeliveriesRoute()
     assert lines["1 lettre à poster"] == LettersToPostRoute()
 
 
@@ -381,7 +381,7 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     driver.window.show_tab("home")
     driver.hands.wait()
     lines = driver.window.current_page().today.visible_items()  # type: ignore[attr-defined]
-    assert "2 e-mails ne sont pas encore partis" in [line.title for line in lines]
+    assert "2 e-mails ne sont pas encore envoyés" in [line.title for line in lines]
     asked: list[str] = []
     driver.window.context.ask = lambda _parent, _title, text, **_options: asked.append(text) or len(asked) > 1
     driver.hands.click(driver.open().card.cancel_button)
@@ -392,7 +392,7 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     assert not page.card.isVisible()
     assert driver.app.outbox.claim_next_email(SENDER) is None
     assert [row.reply for row in driver.app.outbox.messages(calls)] == ["250 ok", *[StaleReason.GIVEN_UP] * 3]
-    assert mailing_text.build_status_pill(driver.app.outbox.mailings()[0]).text == "1 parti sur 4"
+    assert mailing_text.build_status_pill(driver.app.outbox.mailings()[0]).text == "1 envoyé sur 4"
     assert driver.app.undo_log.next_undo() is None, "its readers may be written to anew: they would get two"
 
 
@@ -415,7 +415,7 @@ def test_one_decision_serves_all_that_are_uncertain(driver: MailPageDriver) -> N
     driver.app.outbox.mark_queued_uncertain()
     driver.app.outbox.finish_delivery_run()
     driver.hands.click(driver.open(MailingRoute(calls)).panel.failed_deliveries.decide)
-    driver.choose("Pas arrivés\u00a0: renvoyer")
+    driver.choose("Non reçus : les renvoyer")
     assert [row.state for row in driver.app.outbox.messages(calls)] == [MessageState.WAITING] * 3
 
 
@@ -482,7 +482,7 @@ def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(driver: Mai
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, street="1 rue Neuve"))
     driver.hands.wait(300)
     assert page.panel.moved.isVisible()
-    assert page.panel.moved.text() == f"L’adresse a changé depuis\xa0: {member.name}. Corrigez l’enveloppe."
+    assert page.panel.moved.text() == f"Corrigez l’enveloppe de {member.name} : l’adresse a changé depuis l’impression."
 
 
 def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
@@ -501,7 +501,7 @@ def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
         RecordPayment(party_id=paid.party_id, amount=Decimal(10), paid_on=app.today, method=PaymentMethod.TRANSFER)
     )
     driver.hands.wait(300)
-    assert page.panel.stale_warning.text() == f"Ce que dit la lettre a changé depuis\xa0: {paid.name}."
+    assert page.panel.stale_warning.text() == f"La lettre n’est plus à jour pour {paid.name}."
     driver.hands.double_click(page.panel.withdraw_button)
     assert states(app.outbox.messages(mailing)) == {paid.name: "withdrawn", other.name: "printed"}
 
@@ -521,9 +521,12 @@ def test_one_letter_is_taken_out_and_the_export_says_so(driver: MailPageDriver, 
     write_list_spreadsheet(tmp_path / "a.csv", build_exportable_list(dialog.table), Progress())
     dialog.accept()
     table = read_table(tmp_path / "a.csv")
-    assert list(table.headers) == ["Destinataire", "Canal", "Adresse", "État", "Date", "Détail"]
+    assert list(table.headers) == ["Destinataire", "Envoi par", "Adresse", "État", "Date", "Détail"]
     statuses = {row.cells[0]: row.cells[-1] for row in table.rows}
-    assert (statuses[kept.name], statuses[posted.name][:13]) == ("Non postée\xa0: elle a été retirée", "Lettre postée")
+    assert (statuses[kept.name], statuses[posted.name][:13]) == (
+        "Lettre non postée : retirée de l’envoi",
+        "Lettre postée",
+    )
 
 
 def test_each_mailing_is_suspended_and_resumed_from_its_own_menu(driver: MailPageDriver) -> None:

@@ -276,7 +276,7 @@ def test_who_was_not_chosen_is_not_said_to_have_been_taken_out(
     composer.go_to(SendConvocationRoute(sample.meeting_id, party_ids=(second.id,)))
     hands.wait(200)
     assert composer.list.table.rows_model().shown_rows() == (second,)
-    assert reasons(composer)[first.addressee.name] == "Hors de votre choix"
+    assert reasons(composer)[first.addressee.name] == "Hors de votre sélection"
     composer.recipients.set_selected(composer.recipients.all.values(), True)
     assert first.addressee.name in names(composer)
     assert "Société Perdue" in reasons(composer), "who cannot be reached is not included with the others"

@@ -503,7 +503,7 @@ def test_a_line_that_nobody_decided_of_makes_nobody_and_that_is_said(
     wizard.run_import()
     context.runner.wait_idle()
     assert names(app) == ["Menuiserie Océane"]
-    assert messages == ["1 ligne à choisir n’est pas importée."]
+    assert messages == ["1 ligne « À choisir » n’est pas importée."]
 
 
 def test_what_was_decided_outlives_echap_and_the_keys_of_a_french_keyboard_decide(

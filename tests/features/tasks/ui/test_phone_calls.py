@@ -103,7 +103,7 @@ def test_a_death_at_a_firm_is_that_of_a_contact(opened: MainWindow, hands: Simul
     hands.press("Return")
     until(opened, lambda: QApplication.activeModalWidget() is not None, qtbot)
     hands.press("Ctrl+Return")
-    until(opened, lambda: app.history(limit=1)[0].label == f"Décès de {she.name} noté", qtbot)
+    until(opened, lambda: app.history(limit=1)[0].label == f"Décès de {she.name} enregistré", qtbot)
     assert she.id not in [
         contact.id for contact in app.members.member(firm.id).contacts if contact.is_present(app.today)
     ]

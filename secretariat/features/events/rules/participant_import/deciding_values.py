@@ -32,10 +32,10 @@ METHODS_BY_WORD = {
 class Participation(TextChoices):
     """List what an answer or an order status can mean. Of two meanings on one line, the later in this list counts."""
 
-    COMING = "coming", N_("Comes")
-    CAME = "came", N_("Has come")
-    DISPUTED = "disputed", N_("Comes, payment disputed")
-    UNPAID = "unpaid", N_("Comes, has not paid")
+    COMING = "coming", N_("Is attending")
+    CAME = "came", N_("Attended")
+    DISPUTED = "disputed", N_("Attending, payment disputed")
+    UNPAID = "unpaid", N_("Attending, not paid")
     UNANSWERED = "unanswered", N_("No answer yet")
     WAITING = "waiting", N_("Waiting list")
     DECLINED = "declined", N_("Does not come")

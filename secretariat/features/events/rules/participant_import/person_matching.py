@@ -216,17 +216,17 @@ class ParticipantMatchReason(TextChoices):
 
     TICKET = "ticket", N_("Ticket")
     EMAIL = "email", N_("E-mail")
-    NAME_AND_FIRM = "name_and_firm", N_("Name, firm")
+    NAME_AND_FIRM = "name_and_firm", N_("Name, company")
     NAME = "name", N_("Name")
     COLLEAGUES = "colleagues", N_("Their colleagues")
     NEW_CONTACT = "new_contact", N_("New contact")
     GUEST = "guest", N_("Guest")
     CHOSEN = "chosen", N_("Your choice")
-    NAMESAKES = "namesakes", N_("Namesakes")
-    NEAR = "near", N_("Nearby name")
-    OTHER_FIRM = "other_firm", N_("Another firm")
-    PAYER = "payer", N_("Who ordered")
-    FIRM = "firm", N_("Firm to confirm")
+    NAMESAKES = "namesakes", N_("Several with this name")
+    NEAR = "near", N_("Similar name")
+    OTHER_FIRM = "other_firm", N_("Another company")
+    PAYER = "payer", N_("Buyer")
+    FIRM = "firm", N_("Company to confirm")
     NUMBER = "number", N_("Member number")
 
 

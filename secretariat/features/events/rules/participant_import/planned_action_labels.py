@@ -14,16 +14,16 @@ from secretariat.features.events.rules.participant_import.plan_types import (
 _ACTION_LABELS = {
     ParticipantImportAction.CHOOSE: N_("To choose"),
     ParticipantImportAction.WAIT: N_("Waiting list"),
-    ParticipantImportAction.WITHDRAW: N_("Withdraw the registration"),
-    ParticipantImportAction.TWICE: N_("Said twice"),
-    ParticipantImportAction.WITHDRAWN: N_("Withdrawn here"),
+    ParticipantImportAction.WITHDRAW: N_("Unregister"),
+    ParticipantImportAction.TWICE: N_("Listed twice"),
+    ParticipantImportAction.WITHDRAWN: N_("Already unregistered"),
     ParticipantImportAction.CANCELLED: N_("Order cancelled"),
     ParticipantImportAction.DECLINED: N_("Does not come"),
     ParticipantImportAction.ELSEWHERE: N_("Another event"),
     ParticipantImportAction.NOBODY: N_("Line without a name"),
     ParticipantImportAction.SUPERSEDED: N_("Earlier answer"),
     ParticipantImportAction.UNANSWERED: N_("No answer yet"),
-    ParticipantImportAction.UNCLEAR: N_("To explain"),
+    ParticipantImportAction.UNCLEAR: N_("Needs clarifying"),
 }
 
 
@@ -34,18 +34,18 @@ def format_step_action(step: ParticipantImportStep, currency: str) -> str:
         return _(_ACTION_LABELS[step.action])
     if step.action is ParticipantImportAction.ALREADY:
         if step.registration is not None and step.registration.state is RegistrationState.WAITING:
-            return _("Waiting already")
-        return pgettext("she", "Registered already") if is_feminine else pgettext("he", "Registered already")
+            return _("Already waiting")
+        return pgettext("she", "Already registered") if is_feminine else pgettext("he", "Already registered")
     if step.action is ParticipantImportAction.UPDATE:
-        paying = _("Note the payment") if step.money > 0 else pgettext("place", "Note the refund")
-        verb = _("Payment noted already") if step.replaced_payment else paying if step.money else _("Bring up to date")
+        paying = _("Record the payment") if step.money > 0 else pgettext("place", "Note the refund")
+        verb = _("Payment already recorded") if step.replaced_payment else paying if step.money else _("Update")
     elif step.action is ParticipantImportAction.PRESENT:
-        verb = pgettext("she", "Note as present") if is_feminine else pgettext("he", "Note as present")
+        verb = pgettext("she", "Mark as present") if is_feminine else pgettext("he", "Mark as present")
     else:
         verb = pgettext("list", "Register")
     if not has_balance(step):
         return verb
-    template = _("{verb}, {amount} left") if step.left > 0 else _("{verb}, give {amount} back")
+    template = _("{verb}, {amount} left") if step.left > 0 else _("{verb}, {amount} to refund")
     return template.format(verb=verb, amount=format_money(abs(step.left), currency))
 
 

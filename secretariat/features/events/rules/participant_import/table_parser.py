@@ -100,7 +100,8 @@ def parse_participant_table(
     """
     if len(table.rows) > MAX_PARTICIPANT_LINES:
         raise InvalidParticipantListError(
-            N_("This list has more than {count} lines: is it the list of one event?"), count=MAX_PARTICIPANT_LINES
+            N_("This list has more than {count} lines. Check that it is for a single event."),
+            count=MAX_PARTICIPANT_LINES,
         )
     reader = _ParticipantTableReader(table, roles, context)
     titles = {reader.get_cell(row, ParticipantColumn.EVENT) for row in table.rows} - {""}
@@ -430,7 +431,7 @@ class _ParticipantTableReader:
         except UserError:
             pass
         raise InvalidParticipantListError(
-            N_("Line {line}: “{text}” below “{column}” is no amount. Correct it, or leave this column out."),
+            N_("Line {line}: “{text}” in the column “{column}” is not an amount. Correct it, or ignore this column."),
             line=row.line,
             text=cell[:40],
             column=self._headers[index],

@@ -91,7 +91,7 @@ FILTERS = {
     "done": (N_("To record"), lambda step: step.is_ticked),
     "asked": (N_("To choose"), lambda step: step.action is ParticipantImportAction.CHOOSE),
     "idle": (
-        N_("Left as they are"),
+        N_("Ignored"),
         lambda step: not step.is_ticked and step.action is not ParticipantImportAction.CHOOSE,
     ),
 }
@@ -144,7 +144,7 @@ class ParticipantImportFrame(ModalDialog):
         self.update_layout()
 
     def _build_footer(self) -> None:
-        self.confirm = QCheckBox(_("Write the confirmation to them"))
+        self.confirm = QCheckBox(_("Send a confirmation"))
         self.confirm.setChecked(self.is_of_file)
         self.footer_hint = ElidedLabel("", "small")
         self.footer.takeAt(0)
@@ -161,7 +161,7 @@ class ParticipantImportFrame(ModalDialog):
     def show_event_heading(self, detail: ParticipantImportDetail, file: ParticipantFile | None) -> None:
         """Set the dialog's title and subtitle from the event and the imported file."""
         event, prices = detail.event, detail.context.prices
-        title = _("Who was at “{title}”") if detail.context.is_over else _("Register for “{title}”")
+        title = _("Attendees of “{title}”") if detail.context.is_over else _("Register for “{title}”")
         self.title.setText(title.format(title=event.title))
         parts = [
             f"{locale_formatting.format_long_date(event.starts_on)}, "
@@ -187,11 +187,11 @@ class ParticipantImportFrame(ModalDialog):
         since = self.plan.unchanged_since
         if not self.plan.steps:
             nobody = _("Nobody in this file") if self.is_of_file else _("Nobody in this text")
-            self.empty.set_texts(nobody, _("One name a line is enough"))
+            self.empty.set_texts(nobody, _("Write one name per line"))
         elif since is not None and self.chips.current() == NEW:
             self.empty.set_texts(_("Nothing new since {day}", day=locale_formatting.format_day_month(since)))
         else:
-            self.empty.set_texts(_("No line here"))
+            self.empty.set_texts(_("No lines for this filter"))
         self._lines.setCurrentIndex(0 if self.table.rows_model().shown_count() else 1)
 
     def update_footer(self) -> None:
@@ -200,28 +200,30 @@ class ParticipantImportFrame(ModalDialog):
         added, undecided = plan.count(*ADDING_ACTIONS), plan.count(ParticipantImportAction.CHOOSE)
         staying = sum(step.action is ParticipantImportAction.WITHDRAW and not step.is_ticked for step in plan.steps)
         if not added:
-            verb = _("Bring the list up to date") if plan.ticked else _("Register people")
+            verb = _("Update the list") if plan.ticked else _("Register people")
         elif plan.count(ParticipantImportAction.PRESENT) == added:
-            verb = ngettext("Note {count} person as present", "Note {count} people as present", added)
+            verb = ngettext("Mark {count} person as present", "Mark {count} people as present", added)
         else:
             verb = ngettext("Register {count} person", "Register {count} people", added)
         self.record.setText(verb)
         self.confirm.setVisible(not is_over)
-        hint = "" if is_over else _("you read it before it is sent")
+        hint = "" if is_over else _("you can review it before it is sent")
         if not self.questions.is_complete:
-            hint = _("Say first what the values above the list mean")
+            hint = _("First answer the questions above the list")
         elif undecided:
             hint = ngettext(
-                "{count} line to choose will be left out", "{count} lines to choose will be left out", undecided
+                "{count} line that needs a choice will be left out",
+                "{count} lines that need a choice will be left out",
+                undecided,
             )
         elif staying:
             hint = ngettext(
-                "{count} person who gave up stays registered unless ticked",
-                "{count} people who gave up stay registered unless ticked",
+                "{count} person has withdrawn: tick them to unregister them",
+                "{count} people have withdrawn: tick them to unregister them",
                 staying,
             )
         elif plan.steps and not plan.ticked:
-            hint = _("Nothing is ticked: there is nothing to record")
+            hint = _("Tick at least one line")
         self.footer_hint.setText(hint)
         theme.set_prop(self.footer_hint, tone="warn" if undecided or staying or not self.questions.is_complete else "")
 
@@ -250,7 +252,7 @@ class ParticipantImportFrame(ModalDialog):
         self.chips.setVisible(self.is_of_file)
         self.more.setVisible(self.is_of_file and not is_narrow)
         self.columns.setText("" if is_narrow else _("Columns"))
-        with_accessible_name(self.columns, _("Columns")).setToolTip(_("What does each column hold?"))
+        with_accessible_name(self.columns, _("Columns")).setToolTip(_("What does each column contain?"))
         is_limited = context is not None and context.capacity is not None
         self.capacity_card.setVisible(
             is_limited and not is_low and (self.is_of_file or bool(self.plan.count(ParticipantImportAction.WAIT)))
@@ -530,7 +532,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
             self.column_mapping = ColumnReview()
             self.column_mapping.mapping_changed.connect(lambda: self.show_problem(""))
             page = Panel("surface", margins=(26, 12, 26, 12), spacing=6)
-            page.add(label(_("What does each column hold?"), "sub"), (self.column_mapping, 1))
+            page.add(label(_("What does each column contain?"), "sub"), (self.column_mapping, 1))
             add_page(self.pages, page)
         fields = PARTICIPANT_FIELDS
         if not self._context.member_kind.has_organisations:
@@ -551,7 +553,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
         assert self._mapped_table is not None
         roles = (*map(ParticipantColumn, self.column_mapping.keys()), *self._hidden_roles)
         if IDENTIFYING_COLUMNS.isdisjoint(roles):
-            self.show_problem(_("Say which column holds the names, or the e-mails."))
+            self.show_problem(_("Choose the column that contains the names or e-mail addresses."))
             return
         if file := self._command.file:
             self._command = replace(self._command, file=replace(file, held=roles, doubtful=()))

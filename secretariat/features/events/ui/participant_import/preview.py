@@ -135,7 +135,7 @@ class ParticipantPreviewTable(CheckableTableView):
         if not step.is_ticked and step.action is ParticipantImportAction.WITHDRAW:
             return _("Tick to withdraw")
         if not step.is_ticked and step.action in (*ADDING_ACTIONS, ParticipantImportAction.UPDATE):
-            return _("Nothing: not ticked")
+            return _("Ignored (not ticked)")
         return planned_action_labels.format_step_action(step, self.currency)
 
     def _format_price(self, step: ParticipantImportStep) -> str:
@@ -221,13 +221,13 @@ class PastedPane(Panel):
         self.edit = with_accessible_name(QPlainTextEdit(), _("Pasted text"))
         self.edit.setTabChangesFocus(True)
         self.count = label("", "small", tone="ok")
-        hint_text = _("Names, e-mails, cells of a spreadsheet, a whole message: paste it as it is.")
+        hint_text = _("Paste names, e-mail addresses, spreadsheet cells or a whole message here.")
         hint = label(hint_text, "small", wrap=True)
         self.add(row(label(_("Pasted text"), "strong"), None, self.count), (self.edit, 1), hint)
 
     def show_steps(self, steps: Sequence[ParticipantImportStep], text: str) -> None:
         """Highlight the people found in ``text``, unless the field was edited since."""
-        self.count.setText(ngettext("{count} person read", "{count} people read", len(steps)) if steps else "")
+        self.count.setText(ngettext("{count} person found", "{count} people found", len(steps)) if steps else "")
         if text != self.edit.toPlainText():
             return
         look, marks = theme.current(), []
@@ -322,7 +322,7 @@ class ParticipantCandidatesPane(ScrollColumn):
 def _format_question(step: ParticipantImportStep) -> str:
     name = step.line.name or step.line.email
     if step.is_twice:
-        return _("{name} comes twice", name=name)
+        return _("{name} is listed twice", name=name)
     if question := planned_action_labels.format_firm_question(step):
         return question
     if step.participant is not None or not step.choices:
@@ -358,14 +358,17 @@ def _iter_hints(
     context = detail.context
     if candidate.sort is ParticipantCandidateKind.SAME:
         if line.paid:
-            yield _WARNING, _("{amount} paid once more", amount=format_money(line.paid, detail.currency))
+            yield (
+                _WARNING,
+                _("A second payment of {amount}, to refund", amount=format_money(line.paid, detail.currency)),
+            )
         return
     if candidate.sort is ParticipantCandidateKind.NEW_CONTACT:
         yield _NEUTRAL, _("Added to the contacts of this organisation")
     if candidate.person_id is not None:
         count = context.visits.get(candidate.person_id, 0)
         came = ngettext("Came {count} time within a year", "Came {count} times within a year", count)
-        yield (_POSITIVE, came) if count else (_NEUTRAL, _("At no event within a year"))
+        yield (_POSITIVE, came) if count else (_NEUTRAL, _("No attendance in the past year"))
     pricing_status = context.get_pricing_status(candidate, line)
     price, _tariff = context.compute_price(line, pricing_status)
     kind = _("Member price") if pricing_status is ParticipantPriceCategory.MEMBER else _("Guest price")
@@ -376,7 +379,7 @@ def _iter_hints(
     }
     if line.paid and line.paid != price:
         underpaid_text = _("{kind}: {price}, {left} left", **values)
-        yield _WARNING, underpaid_text if price > line.paid else _("{kind}: {price}, {left} to give back", **values)
+        yield _WARNING, underpaid_text if price > line.paid else _("{kind}: {price}, {left} to refund", **values)
     elif price:
         yield (
             (_POSITIVE, _("{kind}: {price}, paid", **values))
@@ -385,7 +388,11 @@ def _iter_hints(
         )
     if candidate.person_id is not None and line.own_email:
         is_known = line.own_email.lower() in map(str.lower, candidate.emails)
-        yield (_POSITIVE, _("E-mail of their record")) if is_known else (_NEUTRAL, _("E-mail not in their record"))
+        yield (
+            (_POSITIVE, _("Same e-mail as in their record"))
+            if is_known
+            else (_NEUTRAL, _("E-mail not in their record"))
+        )
 
 
 def _build_source_box(line: ParticipantLine, currency: str) -> QWidget:
@@ -400,12 +407,12 @@ def _build_source_box(line: ParticipantLine, currency: str) -> QWidget:
         (_("State") if line.ticket else pgettext("form", "Answer"), line.status),
         (pgettext("place", "Paid"), paid),
         (_("Promo code"), format_money(line.discount, currency) if line.discount else ""),
-        (_("Who ordered") if line.is_payers_email else _("E-mail"), line.email),
+        (_("Buyer") if line.is_payers_email else _("E-mail"), line.email),
         (_("Notes"), line.note),
         *list(line.options.items())[:_MAX_ANSWERS],
     )
     box = Panel("soft", margins=(14, 10, 12, 10), spacing=3)
-    box.add(row(ThemedIcon("file"), (label(_("Read in line {line} of the file", line=line.number), "strong"), 1)))
+    box.add(row(ThemedIcon("file"), (label(_("Line {line} of the file", line=line.number), "strong"), 1)))
     for name, text in facts:
         if text:
             value_label = label(text, wrap=True) if text == paid else ElidedLabel(text)

@@ -37,7 +37,7 @@ def build_arrival_message(check_in: EventCheckInResult) -> CheckInMessage:
     )
     time = locale_formatting.format_time(check_in.arrived_at.time())
     if check_in.had_waited:
-        waited = _("Was on the waiting list: this is one place more. “Undo” if there is none.")
+        waited = _("This person was on the waiting list. Click “Undo” if there is no room.")
         return CheckInMessage("warn", text.format(name=check_in.name), waited)
     return CheckInMessage("ok", text.format(name=check_in.name), f"{where} · {time_template.format(time=time)}")
 
@@ -51,15 +51,17 @@ def add_amount_due(message: CheckInMessage, check_in: EventCheckInResult, curren
 def build_registered_message(result: RegistrationResult) -> CheckInMessage:
     """Build the message that confirms a registration or gives its rank on the waiting list."""
     if result.state is not RegistrationState.WAITING:
-        late = _("At the guest price: dues are late.") if result.is_late else ""
+        late = _("The guest price applies because their dues are late.") if result.is_late else ""
         return CheckInMessage("warn" if late else "ok", _("{name} is registered", name=result.name), late)
     before = result.rank - 1
     return CheckInMessage(
         "warn",
         _("{name} is on the waiting list, no. {rank}", name=result.name, rank=result.rank),
-        ngettext("{count} person comes before.", "{count} people come before.", before)
+        ngettext(
+            "{count} person is ahead on the waiting list.", "{count} people are ahead on the waiting list.", before
+        )
         if before
-        else _("The first place freed is theirs."),
+        else _("They will get the first place that becomes free."),
     )
 
 
@@ -72,9 +74,9 @@ def build_ambiguous_card_message(holder: EventCardHolder, names: Sequence[str], 
     """Build the warning for an organisation's card that may refer to several people."""
     if not names:
         return CheckInMessage(
-            "warn", _("Nobody is registered for {name}", name=holder.name), _("Enter: choose who comes.")
+            "warn", _("Nobody is registered for {name}", name=holder.name), _("Press Enter to choose the person.")
         )
-    hint = _("Choose who has come: ↓, then Enter.") if are_here else _("On the list already.")
+    hint = _("Select the person who has arrived, then press Enter.") if are_here else _("Already on the list.")
     return CheckInMessage("warn", ", ".join(names), hint)
 
 
@@ -86,9 +88,9 @@ def build_promotion_message(promoted: Sequence[PromotedParticipant]) -> CheckInM
         phone = locale_formatting.format_phone(promoted[0].phone) if promoted[0].phone else ""
         contact_details = " · ".join(filter(None, (phone, promoted[0].email)))
         return CheckInMessage(
-            "warn", text, contact_details or _("Neither telephone nor e-mail is known: find a way to tell them.")
+            "warn", text, contact_details or _("No phone number or e-mail address is known. Notify them another way.")
         )
     phone_numbers = [
         f"{person.name} {locale_formatting.format_phone(person.phone)}" for person in promoted if person.phone
     ]
-    return CheckInMessage("warn", text, " · ".join(phone_numbers) or _("Tell them: they do not know it yet."))
+    return CheckInMessage("warn", text, " · ".join(phone_numbers) or _("Remember to notify them."))

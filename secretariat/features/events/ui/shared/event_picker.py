@@ -31,7 +31,7 @@ def ask_which_event(window: QWidget, context: UiContext, source: Path) -> None:
         if events:
             WhichEventDialog(window, context, source, events).open()
             return
-        message = _("“{file}” holds tickets: create their event first, then drop the file on it.", file=source.name)
+        message = _("“{file}” contains tickets. Create the event first, then drop the file on it.", file=source.name)
         context.notify(
             message, kind="warning", action=_("New event"), on_action=partial(context.go_to, NewEventRoute())
         )
@@ -43,7 +43,10 @@ class WhichEventDialog(ModalDialog):
     """List the events that a ticket file may be for, likeliest first."""
 
     def __init__(self, window: QWidget, context: UiContext, source: Path, events: Sequence[EventRow]) -> None:
-        message = _("“{file}” holds tickets: its people are registered, and none becomes a member.", file=source.name)
+        message = _(
+            "“{file}” contains tickets. These people will be registered for the event, without becoming members.",
+            file=source.name,
+        )
         super().__init__(window, _("For which event?"), message, size=QSize(680, 460))
         self._window, self._context, self._source = window, context, source
         model = RowTableModel(

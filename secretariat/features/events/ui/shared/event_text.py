@@ -151,7 +151,7 @@ def format_prices(detail: EventDetail) -> str:
     sums = (
         (_("{amount} received"), money.received),
         (_("{amount} to receive"), money.owed),
-        (_("{amount} to give back"), -sum((row.left for row in detail.registrations if row.left < 0), Decimal(0))),
+        (_("{amount} to refund"), -sum((row.left for row in detail.registrations if row.left < 0), Decimal(0))),
     )
     result = money.received - money.spent
     template = (
@@ -179,7 +179,7 @@ def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> st
     """
     where = format_affiliation(row.organisation_name, is_member=bool(row.member_number))
     if row.left:
-        template = _("{amount} to pay") if row.left > 0 else _("{amount} to give back")
+        template = _("{amount} to pay") if row.left > 0 else _("{amount} to refund")
         return f"{template.format(amount=locale_formatting.format_money(abs(row.left), detail.currency))} · {where}"
     if row.paid:
         return f"{where} · " + _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency))

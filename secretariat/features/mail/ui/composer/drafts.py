@@ -65,8 +65,8 @@ def notify_draft_saved(context: UiContext, name: str) -> None:
     """Show a notice that an unfinished letter was saved, with a link to resume it."""
     if has_draft_text(context.drafts, name) and (draft := context.drafts.get(name)) and "members" in draft:
         context.notify(
-            _("The letter is kept in Mail, among those that are begun."),
-            action=_("Take it up again"),
+            _("Your letter is kept in the Mail tab, with the unfinished letters."),
+            action=_("Continue writing"),
             on_action=partial(context.go_to, _build_route(draft)),
         )
 
@@ -124,7 +124,7 @@ class LetterDraftsMenu:
         self._menu.addSeparator()
         for name, title in titles.items():
             self._menu.addAction(_("Discard “{title}”", title=title), partial(self._discard, name))
-        self.button.setText(ngettext("{count} letter begun", "{count} letters begun", len(letters)))
+        self.button.setText(ngettext("{count} unfinished letter", "{count} unfinished letters", len(letters)))
         set_shown(self.button, bool(letters))
 
     def _format_title(self, name: str, draft: Draft, letters: Iterable[Draft]) -> str:

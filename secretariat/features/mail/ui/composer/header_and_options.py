@@ -45,9 +45,7 @@ class ComposerHeader(QFrame):
     def __init__(self) -> None:
         super().__init__()
         self.setProperty("panel", "surface")
-        self.back = button(
-            "", "quiet", icon="back", on=self.back_requested.emit, tip=_("Back; what was changed here is kept")
-        )
+        self.back = button("", "quiet", icon="back", on=self.back_requested.emit, tip=_("Back (your changes are kept)"))
         self.back.setAccessibleName(_("Back"))
         self.title, self.subtitle = ElidedLabel("", "strong"), ElidedLabel("", "small")
         self.status = Pill()
@@ -106,7 +104,7 @@ class ComposerOptionsPanel(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.setFixedWidth(OPTIONS_WIDTH)
-        self.text = SectionTitle(_("Message"), link=_("Change the text"), on_link=self.edit_requested.emit, icon="edit")
+        self.text = SectionTitle(_("Message"), link=_("Edit the text"), on_link=self.edit_requested.emit, icon="edit")
         self.kinds, self.senders = ComboField(), ComboField()
         self.kinds.activated.connect(lambda _index: self.kind_chosen.emit(self.kinds.value()))
         self.senders.activated.connect(lambda _index: self.sender_chosen.emit(self.senders.value()))
@@ -127,11 +125,11 @@ class ComposerOptionsPanel(QFrame):
         self.show_deliveries((), ())
         proof = SectionTitle(_("Checks before sending"), link=_("Preview"), on_link=self.proof_requested.emit)
         if proof.link is not None:
-            proof.link.setToolTip(_("All letters on paper, to read over; nothing is recorded as sent"))
+            proof.link.setToolTip(_("Show all the letters for proofreading, without sending them"))
         body = Panel("surface", margins=(16, 12, 16, 12), spacing=10)
         body.add(
             self.text,
-            FieldRow(_("Model"), self.kinds),
+            FieldRow(_("Template"), self.kinds),
             FieldRow(_("Sender"), self.senders),
             self._signers,
             self._channels_row,
@@ -189,12 +187,12 @@ class ComposerOptionsPanel(QFrame):
             box.setChecked(enclosure.key in keys)
             box.toggled.connect(lambda _on: self.enclosures_changed.emit())
             detail = enclosure.detail or (
-                _("In the name of each") if enclosure.is_personal else _("The same file for all")
+                _("Personalised for each recipient") if enclosure.is_personal else _("The same file for all")
             )
             is_email_only = enclosure.make and not enclosure.page
             note = label(_("{whose}, by e-mail", whose=detail) if is_email_only else detail, "small", wrap=True)
             if not enclosure.is_printed:
-                note = label(_("By e-mail only: only a PDF is printed with letters"), "small", tone="warn", wrap=True)
+                note = label(_("Attached to e-mails only (only PDFs are printed)"), "small", tone="warn", wrap=True)
             self._enclosures.addWidget(wrap_layout(column(box, row(24, note), spacing=0)))
 
     def enclosure_states(self) -> dict[str, bool]:
@@ -227,7 +225,7 @@ class ComposerOptionsPanel(QFrame):
         names = (", ".join(addressee.name for addressee in group) for group in (*shared_emails, *shared_envelopes))
         self.duplicates_check.setToolTip("\n".join(islice(names, _MAX_TOOLTIP_LINES)))
         if not sentences:
-            sentences = [_("One message for each person"), _("No duplicate, nobody sees other addresses.")]
+            sentences = [_("One message for each person"), _("Nobody sees the other addresses.")]
         elif contents and (shared_emails or shared_envelopes):
             sentences[0] = f"{sentences[0].removesuffix('.')}, {contents}"
         self.duplicates_check.set_status("ok", sentences[0].removesuffix("."), " ".join(sentences[1:]))
@@ -235,29 +233,31 @@ class ComposerOptionsPanel(QFrame):
     def show_validation(self, checked: MailValidationResult | None, count: int, test_sent_at: str) -> None:
         """Show the validation result for ``count`` recipients (None while running) and the test e-mail status."""
         if checked is None:
-            self.fields_check.set_status("wait", _("Reading every text"), _("Nothing leaves before."))
+            self.fields_check.set_status("wait", _("Checking the texts"), _("Please wait."))
         elif checked.fault:
             self.fields_check.set_status("warn", _("The text is not complete"), checked.fault)
         else:
             text = ngettext("{count} text checked.", "{count} texts checked.", count)
             self.fields_check.set_status("ok", _("No empty field"), text)
         if test_sent_at:
-            self.test_check.set_status(
-                "ok", _("Trial sent at {time}", time=test_sent_at), _("Look at it in your own mailbox.")
-            )
+            self.test_check.set_status("ok", _("Test sent at {time}", time=test_sent_at), _("Check it in your inbox."))
         else:
-            self.test_check.set_status("wait", _("No trial sent yet"), _("Read it again in your own mailbox."))
+            self.test_check.set_status("wait", _("No test sent yet"), _("Send yourself a test to check the message."))
 
     def show_letter_warnings(self, bounced: Sequence[str], letters: int, pages: int, longer: Sequence[str]) -> None:
         """Warn about recipients moved to paper after a bounce, and about letters with extra pages.
 
         ``bounced`` and ``longer`` are lists of names.
         """
-        text = ngettext("{count} refused address: on paper", "{count} refused addresses: on paper", len(bounced))
+        text = ngettext(
+            "{count} address bounced: a letter is printed",
+            "{count} addresses bounced: letters are printed",
+            len(bounced),
+        )
         self.bounces_check.set_status("warn", text, _format_names(bounced))
         set_shown(self.bounces_check, bool(bounced))
-        detail = _format_names(longer) or _("Look at the preview before folding them.")
-        self.pages_check.set_status("warn", _("Some letters have more pages"), detail)
+        detail = _format_names(longer) or _("Check the preview before filling the envelopes.")
+        self.pages_check.set_status("warn", _("Some letters are longer"), detail)
         set_shown(self.pages_check, bool(letters and pages % letters))
 
     def set_read_only(self, is_read_only: bool) -> None:

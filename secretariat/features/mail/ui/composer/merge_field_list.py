@@ -85,8 +85,8 @@ class MergeFieldList(TextList):
         paragraphs = [_FieldListRow(text, paragraph=body) for text, body in stock.items()]
         self.rows, self.hints = [], {}
         for title, choices in (
-            (_("Different for each"), build_rows(name for name in personal if name not in member_fields)),
-            (_("Ready paragraphs"), paragraphs),
+            (_("Different for each recipient"), build_rows(name for name in personal if name not in member_fields)),
+            (_("Standard paragraphs"), paragraphs),
             (_("The same for all"), build_rows(name for name in fields if name not in personal)),
             (_("From the member’s record"), build_rows(member_fields)),
         ):
@@ -130,7 +130,7 @@ class MergeFieldMenu(MergeFieldList):
         self.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.setFixedWidth(_MENU_WIDTH)
         self.setViewportMargins(0, 0, 0, _HEIGHT)
-        self._keys_hint = label(_("↑ ↓ to choose · Enter to insert · Esc to keep the “/”"), "small")
+        self._keys_hint = label(_("Enter to insert · Esc to close"), "small")
         self._keys_hint.setParent(self)
         self.hide()
         self._editor: ParagraphEditor | None = None

@@ -291,7 +291,7 @@ class MailComposerPage(BaseComposerPage):
         draft |= {"signer": self._quick_signer} if self._quick_signer else {}
         if isinstance(self.route, WriteToMembersRoute):
             names = [recipient.addressee.name for recipient in self.recipients.selected()]
-            audience = names[0] if len(names) == 1 else ngettext("{count} reader", "{count} readers", len(names))
+            audience = names[0] if len(names) == 1 else ngettext("{count} recipient", "{count} recipients", len(names))
             draft |= {
                 "members": sorted(self.route.party_ids),
                 "added": list(self.added),
@@ -521,12 +521,15 @@ class MailComposerPage(BaseComposerPage):
         if not self.recipients.all:
             find = button(_("Add"), icon="plus", on=self.list.open_member_picker)
             everyone = button(_("All active members"), icon="people", on=self.add_all_members)
-            message = _("Find by name whom you write to. For a group: tick it among the members, then “Write”.")
+            message = _(
+                "Add a recipient by searching for their name. To write to a group, tick the people in the "
+                "“Members” tab, then click “Write”."
+            )
             self.message.set_empty_state(
-                _("Nobody is chosen"), message, find, *([everyone] if can_add_recipients(self.route) else [])
+                _("No recipients"), message, find, *([everyone] if can_add_recipients(self.route) else [])
             )
         elif exclusion is None:
-            self.message.set_empty_state(_("Nobody is chosen"), _("Tick at least one person in the list."))
+            self.message.set_empty_state(_("No recipients"), _("Tick at least one person in the list."))
         else:
             remedy = button(_(exclusion.remedy.label), on=partial(self.list.resolve_exclusion, exclusion))
             self.message.set_empty_state(exclusion.recipient.addressee.name, format_exclusion_reason(exclusion), remedy)
@@ -843,7 +846,7 @@ class ComposerEditMode(QObject):
             text.kind == LETTER.name and not self._composer.is_template_mode
         )
         if saves_template and is_new_template and collapse_spaces(text.mailing_title) in ("", text.title):
-            self.editor.show_error(_("Give it a subject first: the model is called by it."))
+            self.editor.show_error(_("Enter a subject first. It will be the template’s name."))
             self.editor.subject.setFocus()
             self.editor.subject.selectAll()
             return
@@ -867,7 +870,9 @@ class ComposerEditMode(QObject):
             if not isinstance(error, TemplateConflictError):
                 self.editor.show_error(str(error))
             elif is_new_template:
-                self.editor.show_error(_("Another model is called so already: change the subject, or keep no model."))
+                self.editor.show_error(
+                    _("Another template already has this name. Change the subject, or untick “Save as a template”.")
+                )
             elif confirm_template_overwrite(self._context, self.editor, error):
                 self._save_template(replace(command, previous=None), is_new_template=False)
 
@@ -899,7 +904,9 @@ class ComposerEditMode(QObject):
                     self.open()
 
         if before is not None and (subject, body) != (before.subject, before.body):
-            self._context.notify(_("What you typed is given up."), action=_("Take it up again"), on_action=resume)
+            self._context.notify(
+                _("Your changes to the text were discarded."), action=_("Continue writing"), on_action=resume
+            )
 
     def _revert_text(self) -> None:
         """Restore the text from before editing, keeping the files attached since."""
@@ -921,7 +928,7 @@ class ComposerEditMode(QObject):
         """Leave edit mode with the previous text (Escape); the typed text remains as a draft."""
         if self._before_edit is not None and self.editor.texts() != (self._before_edit.subject, self._before_edit.body):
             self._on_typed()  # include keystrokes that are still being debounced
-            self._context.notify(_("What you typed is put aside: it leaves only after “Keep this text”."))
+            self._context.notify(_("Your changes are not applied yet. Click “Edit the text”, then “Apply the text”."))
         self._revert_text()
         self._go_back()
 
@@ -942,7 +949,7 @@ class ComposerEditMode(QObject):
         if self._before_edit is not None:
             undo = partial(self.editor.replace_texts, *self.editor.texts())
             self.editor.replace_texts(*self._get_default_texts())
-            self._context.notify(_("The original text is back."), action=_("Undo"), on_action=undo)
+            self._context.notify(_("The original text was restored."), action=_("Undo"), on_action=undo)
 
     def _load_latest_template(self) -> None:
         self._base_template = self._latest_template

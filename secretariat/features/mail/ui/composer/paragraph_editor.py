@@ -62,7 +62,7 @@ def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str
     """Return the (label, tone) of a merge field's tile; a field common to all recipients shows its value."""
     field = find_merge_field(part.name) if isinstance(part, TemplateFieldNode) else None
     if not isinstance(part, TemplateFieldNode) or field is None or not field.label:
-        return _("Passage kept as it is"), "warn"
+        return _("Read-only passage"), "warn"
     if field.is_personal:
         return field.sign or _(field.label), "accent"
     value = str(values.get(part.name, "")) or _(field.label)
@@ -581,7 +581,7 @@ class ParagraphRow(QFrame):
         self.box.setEnabled(self.paragraph.may_be_off)
         self.box.toggled.connect(self.switched)
         count = sum(evaluate_condition(self.paragraph.condition, values) for values in people)
-        shares = {0: _("nobody this time"), len(people): _("all")}
+        shares = {0: _("no recipient concerned"), len(people): _("all")}
         share = shares.get(count, _("{count} of {total}", count=count, total=len(people))) if people else ""
         return row((label(capitalise_first(when), "muted", wrap=True), 1), label(share, "muted"), spacing=12)
 

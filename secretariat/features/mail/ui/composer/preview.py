@@ -88,7 +88,7 @@ _MAX_SEGMENTS = 3
 _NAVIGATION_WIDTH = 330  # pixels of the header used by the arrows, name and position
 _EMPTY, _MAIL, _PAGES = range(3)
 _REMEDIES = {
-    ObstacleSource.TEXT: (N_("Change the text"), None),
+    ObstacleSource.TEXT: (N_("Edit the text"), None),
     ObstacleSource.SUBJECT: (N_("Go back and complete it"), PreviousPageRoute()),
     ObstacleSource.IDENTITY: (N_("Give the address"), IdentitySettingsRoute()),
     ObstacleSource.SIGNATORIES: (N_("Add a signatory"), SignatoriesRoute()),
@@ -386,7 +386,7 @@ class MailAttachmentTile(QPushButton):
         if attachment.owner:
             pages = ", ".join(filter(None, (attachment.owner, pages)))
         elif attachment.page_count and attachment.is_personal:
-            pages = _("{pages} in his name", pages=pages)
+            pages = _("{pages}, personalised", pages=pages)
         labels = column(
             ElidedLabel(attachment.label, "medium"), ElidedLabel(pages or attachment.name, "small"), spacing=0
         )
@@ -416,7 +416,7 @@ class EmailPreview(ScrollColumn):
         holder = Panel("sunken", margins=(0,), spacing=0)
         super().__init__(holder)
         self.subject = label("", "sub", wrap=True)
-        self.edit = icon_button("edit", _("Change the text"), on=self.edit_requested.emit)
+        self.edit = icon_button("edit", _("Edit the text"), on=self.edit_requested.emit)
         self._avatar = Avatar("", 36)
         self._sender, self._from = ElidedLabel("", "strong"), ElidedLabel("", "small")
         self._reader, self._to = ElidedLabel("", "strong"), ElidedLabel("", "small")
@@ -561,10 +561,10 @@ class MailPreviewPane(QFrame):
         self.options = icon_button("settings", _("Text, attachments, checks"), kind="secondary")
         self.options.setCheckable(True)
         previous = icon_button(
-            "left", _("Previous reader"), on=lambda: self.stepped.emit(-1), repeatable=True, key="Alt+←"
+            "left", _("Previous recipient"), on=lambda: self.stepped.emit(-1), repeatable=True, key="Alt+←"
         )
         following = icon_button(
-            "right", _("Next reader"), on=lambda: self.stepped.emit(1), repeatable=True, key="Alt+→"
+            "right", _("Next recipient"), on=lambda: self.stepped.emit(1), repeatable=True, key="Alt+→"
         )
         self._inline_layout, self._second_row_layout = row(self.versions), row(None, margins=(12, 0, 16, 8))
         self._second_row = wrap_layout(self._second_row_layout)
@@ -587,7 +587,7 @@ class MailPreviewPane(QFrame):
         bar.setProperty("panel", "surface")
         bar.setFixedHeight(PREVIEW_HEADER_HEIGHT - 1)
         self.fault = ResultStrip("bad", "")
-        self.change = button(_("Change the text"), "link", icon="edit", on=self._on_fix_clicked)
+        self.change = button(_("Edit the text"), "link", icon="edit", on=self._on_fix_clicked)
         self.fault.add_action(self.change)
         self._obstacle, self._remedy = "", ObstacleSource.TEXT
         self.mail = EmailPreview()

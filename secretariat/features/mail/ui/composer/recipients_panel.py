@@ -104,7 +104,7 @@ class RecipientsTable(CheckableTableView):
             RowTableModel(build_recipient_columns(recipients, "")),
             recipients.is_selected,
             row_height=46,
-            name=_("Readers"),
+            name=_("Recipients"),
             lead=8,
         )
         self._recipients = recipients
@@ -148,7 +148,7 @@ class RecipientsPanel(QFrame):
         self._recipients = recipients
         self._detail_title, self._is_narrow = "", False
         self.add = button(_("Add"), "link", icon="plus", on=self.open_member_picker)
-        self._head = wrap_layout(row(label(_("Readers"), "sub"), None, self.add, margins=(16, 10, 12, 0)))
+        self._head = wrap_layout(row(label(_("Recipients"), "sub"), None, self.add, margins=(16, 10, 12, 0)))
         self.chips = ChipBar()
         for key, text in (("all", _("Everybody")), ("email", _("E-mail")), ("paper", _("Paper"))):
             self.chips.add_state(key, text)
@@ -157,12 +157,12 @@ class RecipientsPanel(QFrame):
         self.table = RecipientsTable(recipients)
         self.excluded_panel = ExcludedRecipientsPanel()
         self._reason = ElidedLabel("", "strong")
-        self._search_button = icon_button("search", _("Find a reader"), on=self.open_search, key="Ctrl+F")
+        self._search_button = icon_button("search", _("Find a recipient"), on=self.open_search, key="Ctrl+F")
         self._filters = make_stack(
             wrap_layout(row(self.chips, None, self._search_button)),
-            wrap_layout(row((self.search, 1), icon_button("x", _("Show all readers"), on=self.show_all))),
-            wrap_layout(row((self.member_picker, 1), icon_button("x", _("Show all readers"), on=self.show_all))),
-            wrap_layout(row(icon_button("back", _("Show all readers"), on=self.show_all), (self._reason, 1))),
+            wrap_layout(row((self.search, 1), icon_button("x", _("Show all recipients"), on=self.show_all))),
+            wrap_layout(row((self.member_picker, 1), icon_button("x", _("Show all recipients"), on=self.show_all))),
+            wrap_layout(row(icon_button("back", _("Show all recipients"), on=self.show_all), (self._reason, 1))),
         )
         self._filters.setFixedHeight(34)
         self.setLayout(

@@ -46,7 +46,7 @@ class TemplateConflictStrip(ResultStrip):
     def __init__(self, see: Callable[[], object]) -> None:
         super().__init__("warn")
         self.see = button(_("See"), "link", on=see)
-        self.see.setToolTip(_("Shows that text in the place of yours; Ctrl+Z brings yours back"))
+        self.see.setToolTip(_("Shows that text instead of yours. Ctrl+Z restores yours."))
         self.add_action(self.see)
 
     def show_conflict(self, context: UiContext, changed: tuple[str, datetime] | None) -> None:
@@ -54,7 +54,7 @@ class TemplateConflictStrip(ResultStrip):
         message = _("This template was changed in the meantime")
         if changed is not None and changed[0]:
             message = _(
-                "{name} changed it at {time}",
+                "{name} changed this text at {time}",
                 name=changed[0],
                 time=format_time(context.to_local_time(changed[1]).time()),
             )
@@ -67,8 +67,8 @@ class TemplateConflictStrip(ResultStrip):
 
 def confirm_template_overwrite(context: UiContext, editor: QWidget, changed: TemplateConflictError) -> bool:
     """Ask whether to overwrite a template that a colleague saved in the meantime."""
-    message = _("Your text would take the place of the one that was saved meanwhile.")
-    return context.ask(editor, str(changed), message, verb=_("Save my text in its place"))
+    message = _("If you save your text, it will replace theirs.")
+    return context.ask(editor, str(changed), message, verb=_("Replace with my text"))
 
 
 class ConditionalTextLegend(QWidget):
@@ -111,7 +111,7 @@ class ComposerTextEditor(QFrame):
         self.field_search = SearchField(_("Insert…"), key="/")
         self.field_search.searched.connect(self.fields.apply_filter)
         self.field_search.list_focus_requested.connect(self._insert_first_match)
-        caption = label(_("The text adapts"), "small")
+        caption = label(_("Conditional text"), "small")
         legend = wrap_layout(row(ConditionalTextLegend(), (caption, 1), KeyCap("F2"), margins=(16, 10, 12, 10)))
         search = row(self.field_search, margins=(12, 12, 12, 0))
         self.fields_panel = wrap_layout(
@@ -123,15 +123,15 @@ class ComposerTextEditor(QFrame):
         self.fault = ResultStrip("bad", "")
         self.channel_warning = ResultStrip("warn", "")
         self.channel_warning.add_action(button(_("See both"), "link", on=self.body_editor.open_channel_cases))
-        warning = _("The e-mail and the letter differ here: you have changed only one of them.")
+        warning = _("This passage has an e-mail version and a letter version. You have changed only one.")
         self.body_editor.single_channel_edited.connect(
             lambda is_shown: self.channel_warning.set_result("warn", warning if is_shown else "")
         )
         self.conflict_strip = TemplateConflictStrip(self.latest_requested.emit)
-        self.original = button(_("Back to the original text"), "quiet", icon="undo", on=self.default_requested.emit)
+        self.original = button(_("Restore the original text"), "quiet", icon="undo", on=self.default_requested.emit)
         self.cancel = button(_("Cancel"), on=self.cancelled.emit)
-        self.accept_button = button(_("Keep this text"), "primary", icon="check", on=self.accept)
-        self.save_template_box = QCheckBox(_("For the next ones too"))
+        self.accept_button = button(_("Apply the text"), "primary", icon="check", on=self.accept)
+        self.save_template_box = QCheckBox(_("Update the template too"))
         self.insert = button(_("Insert"), icon="plus", on=lambda: self.fields_panel.setVisible(self.insert.isChecked()))
         self.preview = button(_("Preview"), icon="file", on=self.preview_requested.emit)
         self.key = KeyCap("Ctrl+Return")
@@ -188,7 +188,7 @@ class ComposerTextEditor(QFrame):
         self.fields.set_template_type(kind, has_organisations=has_organisations)
         self.fields.set_hints(
             {
-                name: ngettext("{count} without", "{count} without", count)
+                name: ngettext("missing for {count}", "missing for {count}", count)
                 for name, field in kind.fields.items()
                 if field.is_personal and not field.sign and (count := sum(person.get(name) == "" for person in people))
             }
@@ -218,7 +218,7 @@ class ComposerTextEditor(QFrame):
         """Set up the checkbox that saves the text as a template: unticked if optional, else ticked and hidden."""
         self.save_template_box.setChecked(not is_optional)
         self.save_template_box.setVisible(is_optional)
-        self.save_template_box.setText(_("As a model too") if as_new_template else _("For the next ones too"))
+        self.save_template_box.setText(_("Save as a template") if as_new_template else _("Update the template too"))
 
     def replace_texts(self, subject: str, body: str) -> None:
         """Replace the subject and body; Ctrl+Z restores the body."""

@@ -101,8 +101,8 @@ class BackgroundMailSender(QObject):
             mailing, count = self._interrupted
             self.resumed = self.now(), None
             message = ngettext(
-                "“{title}” goes on leaving: {count} e-mail left",
-                "“{title}” goes on leaving: {count} e-mails left",
+                "Sending of “{title}” resumes: {count} e-mail left",
+                "Sending of “{title}” resumes: {count} e-mails left",
                 count,
                 title=mailing.title,
             )
@@ -148,12 +148,12 @@ class BackgroundMailSender(QObject):
             self._context.notify(
                 _("Type the password of {address} again", address=result.halt_detail),
                 kind="warning",
-                action=_("Type it"),
+                action=_("Enter the password"),
                 on_action=partial(self._context.go_to, MailAccountRoute()),
             )
         if result.is_sender_refused and self.halt is not result.halt:
             self._context.notify(
-                _("Sending is interrupted. Nothing is lost: leave the program open."),
+                _("Sending was interrupted. Leave the program open: it will try again."),
                 kind="warning",
                 action=_("See"),
                 on_action=partial(self._context.go_to, MailRoute()),

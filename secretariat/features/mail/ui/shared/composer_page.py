@@ -189,8 +189,8 @@ class ComposerFooter(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.counts = Legend()
-        self.test_button = button(_("Send me a trial"), icon="mail", on=self.test_requested.emit)
-        self.test_button.setToolTip(shortcut_hint(_("What is on the screen, to your own address"), "Ctrl+T"))
+        self.test_button = button(_("Send me a test"), icon="mail", on=self.test_requested.emit)
+        self.test_button.setToolTip(shortcut_hint(_("Send the message shown to your own address"), "Ctrl+T"))
         self.send = button(_("Send"), "primary", icon="send", on=self.send_requested.emit)
         self.key = KeyCap("Ctrl+Return")
         bar = wrap_layout(row((self.counts, 1), self.test_button, self.send, self.key, margins=(16, 0, 16, 0)))
@@ -260,7 +260,7 @@ class BaseComposerPage(Page):
 
     def show_empty_state(self, reader: ComposerRecipient | None) -> None:
         """Explain why there is no message to preview."""
-        self.message.set_empty_state(_("Nobody is chosen"), "")
+        self.message.set_empty_state(_("No recipients"), "")
 
     def show_test_sent(self, position: str) -> None:
         """Show the time at which a test e-mail was sent."""
@@ -354,7 +354,7 @@ class BaseComposerPage(Page):
         )
         parts = build_send_summary(emails, letters, duration_text=duration_text, pages=self.page_counter.pages)
         self.foot.show_counts(
-            parts, send_label, self._find_obstacle() or ("" if self.validation else _("Reading every text"))
+            parts, send_label, self._find_obstacle() or ("" if self.validation else _("Checking the texts"))
         )
 
     def _find_obstacle(self) -> str:
@@ -455,7 +455,7 @@ class ComposerSendActions(QObject):
     def _on_test_sent(self, address: str) -> None:
         now = self._context.to_local_time(self._context.opened.clock.now())
         self._page.show_test_sent(format_time(now.time()))
-        self._context.notify(_("Trial sent to {address}", address=address))
+        self._context.notify(_("Test sent to {address}", address=address))
 
     def preview_proof(self) -> None:
         """Open a print preview of the letters without recording anything as sent."""
@@ -470,7 +470,7 @@ class ComposerSendActions(QObject):
                     "Preview of {count} letter", "Preview of {count} letters", len(group_addressees(addressees))
                 ),
                 file_name=_("Preview") + f" {text.mailing_title}.pdf",
-                progress_title=_("Writing the messages"),
+                progress_title=_("Preparing the messages"),
             )
 
     def send(self) -> None:
@@ -486,7 +486,8 @@ class ComposerSendActions(QObject):
         missing = next((recipient for recipient in page.recipients.selected() if recipient.id not in party_ids), None)
         if missing is not None:
             message = _(
-                "Nothing was sent: this text does not reach {name}, who is ticked.", name=missing.addressee.name
+                "Nothing was sent, because this text cannot be sent to {name}. Untick them in the list.",
+                name=missing.addressee.name,
             )
             self._context.notify(message, kind="refused")
             return
@@ -526,7 +527,7 @@ class ComposerSendActions(QObject):
         def on_done(result: tuple[list[Path], int, bytes]) -> None:
             self._on_queued(text.mailing_title, emails, letters, *result)
 
-        self._start_job(work, on_done, _("Writing the messages"))
+        self._start_job(work, on_done, _("Preparing the messages"))
 
     def _ensure_sender(self, then: Callable[[], None]) -> bool:
         """Return whether sending is set up; if not, open the account dialog and call ``then`` afterwards."""
@@ -580,7 +581,7 @@ class ComposerSendActions(QObject):
             preview.reject()
 
         def on_withdrawn(_label: object) -> None:
-            context.notify(_("Nothing has left: all of it is held back here."))
+            context.notify(_("Sending was cancelled. No message was sent."))
             reopen()
 
         act(

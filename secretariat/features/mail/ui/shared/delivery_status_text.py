@@ -46,7 +46,7 @@ def build_status_pill(row: MailingRow) -> PillSpec:
     to_redo, drafted = row.count(NEEDS_REVIEW_STATES), row.count((MessageState.DRAFTED,))
     printed = row.count((MessageState.PRINTED,))
     if to_redo:
-        return PillSpec(text=ngettext("{count} to redo", "{count} to redo", to_redo), tone="bad", sign="act")
+        return PillSpec(text=ngettext("{count} undelivered", "{count} undelivered", to_redo), tone="bad", sign="act")
     if row.count(OUTGOING_STATES):
         return build_sending_pill(row)
     if drafted:
@@ -63,7 +63,7 @@ def build_status_pill(row: MailingRow) -> PillSpec:
         )
     if row.count(SENT_STATES):
         return PillSpec(text=_("Delivered") if count_not_withdrawn(row.emails) else _("Posted"), tone="ok", sign="done")
-    return PillSpec(text=_("Taken back"), sign="none")
+    return PillSpec(text=_("Sending cancelled"), sign="none")
 
 
 def build_sending_pill(row: MailingRow) -> PillSpec:
@@ -89,7 +89,7 @@ def format_recipients(row: MailingRow) -> str:
         return _("To {name}", name=row.reader)
     if (topic := find_topic(row, get_features())) is not None:
         return topic.format_recipients(row)
-    return ngettext("To {count} reader", "To {count} readers", row.reader_count)
+    return ngettext("To {count} recipient", "To {count} recipients", row.reader_count)
 
 
 def format_sent_date(day: date, today: date) -> str:
@@ -152,14 +152,16 @@ def format_delivery_status(message: MessageRow, local: ToLocalTime, today: date)
         )
     match state:
         case MessageState.ACCEPTED:
-            return _("Delivered {at} to {address}", at=format_timestamp(changed_at, today), address=message.address)
+            return _("Sent {at} to {address}", at=format_timestamp(changed_at, today), address=message.address)
         case MessageState.LATER:
             retry_text = _(MessageState.WAITING.label)
             if message.next_at is not None and message.next_at > message.state_at:  # else it waits for the whole queue
                 retry_text = _("New attempt {at}", at=format_timestamp(local(message.next_at), today))
             return f"{retry_text} · {_(message.trouble.label)}" if message.trouble is BounceReason.FULL else retry_text
         case MessageState.POSTED if message.channel is Channel.REGISTERED:
-            return " · ".join((_("Registered letter posted on {day}", day=day), message.reply or _("number to note")))
+            return " · ".join(
+                (_("Registered letter posted on {day}", day=day), message.reply or _("tracking number to enter"))
+            )
         case MessageState.POSTED:
             return _("Letter posted on {day}", day=day)
         case MessageState.HANDED:
@@ -174,7 +176,7 @@ def format_delivery_status(message: MessageRow, local: ToLocalTime, today: date)
             return _(
                 StaleReason(message.reply).label
                 if message.reply in tuple(StaleReason)
-                else N_("Taken back before it left")
+                else N_("Cancelled before sending")
             )
     return _(state.label)
 
@@ -201,7 +203,11 @@ def format_failure_reason(message: MessageRow) -> str:
     if message.state is MessageState.RETURNED:
         return _("Letter returned: {reason}", reason=format_return_reason(message.return_reason))
     if message.state is MessageState.UNCERTAIN:
-        return _("The line was cut while it left") if message.attempts else _("May have left since the backup")
+        return (
+            _("Connection lost while sending")
+            if message.attempts
+            else _("May have been sent after the restored backup")
+        )
     text = _(message.trouble.label) if message.trouble is not None else _(MessageState.REFUSED.label)
     if message.attempts > 1:
         return ngettext("{said}, {count} attempt", "{said}, {count} attempts", message.attempts, said=text)
@@ -281,7 +287,12 @@ def format_queued_notice(emails: int, letters: int, seconds: int) -> str:
     if emails and seconds:
         remaining = ngettext("{count} second", "{count} seconds", seconds)
         parts.append(
-            ngettext("{count} e-mail leaves in {left}", "{count} e-mails leave in {left}", emails, left=remaining)
+            ngettext(
+                "{count} e-mail will be sent in {left}",
+                "{count} e-mails will be sent in {left}",
+                emails,
+                left=remaining,
+            )
         )
     elif emails:
         parts.append(ngettext("{count} draft to send", "{count} drafts to send", emails))

@@ -106,7 +106,7 @@ class ConditionalCasesPopup(EditorPopup):
     focus_released = Signal()  # the editor should take the focus back
 
     def __init__(self, nodes: Sequence[TemplateNode], path: str, values: Mapping[str, Any], parent: QWidget) -> None:
-        super().__init__(_("This passage adapts"), parent)
+        super().__init__(_("This passage depends on the case"), parent)
         passage = _find_passage(nodes, path)
         path_prefix = path.rsplit(".", 1)[0]
         active_index = next(
@@ -114,7 +114,7 @@ class ConditionalCasesPopup(EditorPopup):
         )
         self.fields: list[tuple[str, str, ParagraphEditor]] = []
         for index, case in enumerate(passage.cases):
-            pill = Pill(_("This time"), "accent", "none", parent=self) if index == active_index else None
+            pill = Pill(_("Case shown"), "accent", "none", parent=self) if index == active_index else None
             caption = _format_case_label(passage.cases, case)
             self.content.addLayout(row(label(caption, "field"), *((pill,) if pill else ()), None))
             field = ParagraphEditor(is_framed=True)
@@ -124,7 +124,7 @@ class ConditionalCasesPopup(EditorPopup):
             self.content.addWidget(field)
             self.fields.append((f"{path_prefix}.{index}", field.source(), field))
         done = button(_("Keep"), "primary", compact=True, on=self.close)
-        self.content.addLayout(row((label(_("Esc leaves it as it was"), "small"), 1), done, KeyCap("Return")))
+        self.content.addLayout(row((label(_("Esc to cancel"), "small"), 1), done, KeyCap("Return")))
         self.initial_focus = self.fields[max(0, active_index)][2]
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
@@ -210,7 +210,7 @@ class FieldOriginPopup(EditorPopup):
         field = find_merge_field(name)
         assert field is not None
         super().__init__(_(field.label), parent)
-        self.content.addWidget(label(str(values.get(name, "")) or _("Nothing is known here"), wrap=True))
+        self.content.addWidget(label(str(values.get(name, "")) or _("No value"), wrap=True))
         if field.origin is not None:
             self.open = button(_("Open"), "link", on=self._on_open_clicked, compact=True)
             self.content.addLayout(row(label(_(field.origin.label), "small"), None, self.open))

@@ -69,14 +69,14 @@ class SentMessageDialog(ModalDialog):
         self.save = self.add_button(_("Save as…"), icon="download", on=self._save)
         self.print = self.add_button(_("Print…"), icon="printer", on=self._print)
         self.resend_button = self.add_button(_("Send it again"), icon="send", on=partial(self._send_copy, message.id))
-        self.resend_button.setToolTip(_("The very same e-mail, to the address of today"))
+        self.resend_button.setToolTip(_("Send the same e-mail to the current address"))
         is_sent = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
         self.resend_button.setVisible(is_sent and bool(context.shared(BackgroundMailSender).senders()))
         self.withdraw_button = self.add_button(
             _("Do not post it"), icon="x", on=partial(self._withdraw_letter, message)
         )
         self.withdraw_button.setVisible(message.state is MessageState.PRINTED)
-        self.tracking = with_accessible_name(QLineEdit(maxLength=40), _("Number of the registered letter"))
+        self.tracking = with_accessible_name(QLineEdit(maxLength=40), _("Tracking number"))
         if message.channel is Channel.REGISTERED and message.state is not MessageState.WITHDRAWN:
             self._add_tracking_field(message)
         self._document: MailAttachment | None = None
@@ -148,7 +148,9 @@ class SentMessageDialog(ModalDialog):
     @needs(Permission.COMMON)
     def _withdraw_letter(self, message: MessageRow) -> None:
         context, title = self._context, _("Do not post the letter to {name}?", name=message.name)
-        if context.ask(self, title, _("It is noted as never sent. Another can be written."), verb=_("Do not post it")):
+        if context.ask(
+            self, title, _("The letter will be marked as not sent. You can write another."), verb=_("Do not post it")
+        ):
             app = context.opened
             act(
                 context,
@@ -200,7 +202,7 @@ class MessageListDialog(ModalDialog):
         self.search = SearchField(_("Name, address, subject"), widths=(200, 280))
         self.chips = ChipBar()
         self.chips.add_state("all", _("All of them"))
-        self.chips.add_state("redo", _("To redo"))
+        self.chips.add_state("redo", _("Undelivered"))
         self.model = RowTableModel(columns, search=build_message_search_key)
         self.table = RowTableView(self.model, row_height=44, lead=12, name=f"{subtitle}, {title}")
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)

@@ -38,8 +38,8 @@ _AVAILABLE_CHANNELS = {
     for has_email in (False, True)
     for has_address in (False, True)
 }
-_REMOVED_BY_USER: Reason = (N_("Taken out by you"), {})
-_NOT_PRESELECTED: Reason = (N_("Not among those that you chose"), {})
+_REMOVED_BY_USER: Reason = (N_("Unticked by you"), {})
+_NOT_PRESELECTED: Reason = (N_("Not in your selection"), {})
 _NO_ADDRESS: Reason = (N_("Neither e-mail nor postal address"), {})
 _MAX_NAMES, _MAX_REASONS = 3, 4
 
