@@ -54,7 +54,7 @@ HARMLESS = (
     "Cartes d’adhérent",
     "Imprimer l’étiquette",
     "ou tapez son empreinte",
-    "Comparer à un papier",
+    "Comparer à un document",
     "Avec quelle adresse envoyer",
 )
 """Parts of the names of the forms, fields and buttons that change nothing in the association."""

@@ -37,7 +37,7 @@ from tests.helpers.ui.page_setup import new_file, recording_context
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 EXPIRED = "Cette carte a expiré le 31 décembre 2025"
-FORGED = "Ce QR code n’est pas reconnu"
+FORGED = "Fichier Ce QR code n’est pas reconnu"
 ABSENT = "C’est le pouvoir de Tramontane"
 ELSEWHERE = "Ce pouvoir a été établi pour une autre réunion (2026-AGO-01)"
 

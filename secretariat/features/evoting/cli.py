@@ -21,26 +21,26 @@ _TOOLS = ("belenios", "balotilo", "limesurvey", "form", "table")
 
 def add_commands(commands: Any) -> None:
     """Register the ``votes`` subcommands."""
-    votes = commands.add_parser("votes", help=_("the online votes of a meeting"))
+    votes = commands.add_parser("votes", help=_("manage the online votes of a meeting"))
     votes.add_argument("reference", metavar="REF")
     actions = votes.add_subparsers(dest="action", required=True)
-    voters = add_command(actions, "voters", write_voters, _("write the file of the voters for a voting tool"))
+    voters = add_command(actions, "voters", write_voters, _("export the list of voters for a voting site"))
     voters.add_argument("--tool", choices=_TOOLS, default="table")
     voters.add_argument("target", metavar="TARGET")
-    add_command(actions, "questions", show_questions, _("the questions to paste into a voting tool"))
+    add_command(actions, "questions", show_questions, _("show the questions to paste into a voting site"))
     import_parser = add_command(
-        actions, "import", import_votes, _("take in the votes, or the list of voters and the result")
+        actions, "import", import_votes, _("import the votes, or the list of voters and the result")
     )
     import_parser.add_argument("files", nargs="+", metavar="FILE")
-    import_parser.add_argument("--postal", action="store_true", help=_("the votes came by post"))
-    import_parser.add_argument("--replace", action="store_true", help=_("in the place of those taken in before"))
+    import_parser.add_argument("--postal", action="store_true", help=_("the votes were received by post"))
+    import_parser.add_argument("--replace", action="store_true", help=_("replace the votes imported earlier"))
     import_parser.add_argument(
-        "--as-proposed", action="store_true", help=_("read unknown words and columns as is proposed")
+        "--as-proposed", action="store_true", help=_("accept the suggestions for unknown columns and answers")
     )
     import_parser.add_argument(
-        "--confirm", action="store_true", help=_("the file is that of this meeting and of this round")
+        "--confirm", action="store_true", help=_("confirm that the file is for this meeting and round")
     )
-    import_parser.add_argument("--dry-run", action="store_true", help=_("say what would be taken, and record nothing"))
+    import_parser.add_argument("--dry-run", action="store_true", help=_("preview the import without saving"))
 
 
 def _prepare_meeting(context: CommandContext, arguments: Any) -> int:

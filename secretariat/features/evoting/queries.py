@@ -142,7 +142,7 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: Liv
     to_elect = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
     for row in queries.load_resolution_rows(session, meeting.id):
         is_barred = live_meeting.statutes.advance_for_elections_only and row.election_id is None
-        blocked_reason = N_("the statutes let only elections be voted this way") if is_barred else ""
+        blocked_reason = N_("the statutes only allow this for elections") if is_barred else ""
         recused = frozenset(recusal.party_id for recusal in row.recused)
         cast = {party_id: vote.counted_as for party_id, vote in queries.load_named_votes(session, row.id).items()}
         marks = queries.load_ballot_marks(session, resolution_id=row.id)
@@ -210,7 +210,7 @@ def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveM
             if is_running or is_due
             else VOTE_OVER_REASON
             if election.is_closed or rounds
-            else N_("nobody stands yet"),
+            else N_("no candidates yet"),
             is_running=is_running,
             cast=cast,
             carried=frozenset(map_givers_to_holders(box for box, _way in boxes)),

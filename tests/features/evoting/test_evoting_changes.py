@@ -149,7 +149,7 @@ def test_a_giver_who_votes_in_a_later_file_is_told_that_the_holder_did(held: Evo
     held.give_proxy(1, 2)
     held.import_votes(build_vote_file(FIRST, "2;Pour"))
     giver, holder = held.examine(build_vote_file(FIRST, "1;Contre", "2;Pour")).lines
-    assert ("by proxy" in giver.reasons[0][0], holder.reasons[0][0]) == (True, "has voted already")
+    assert ("by proxy" in giver.reasons[0][0], holder.reasons[0][0]) == (True, "has already voted")
     assert counts(held.import_votes(build_vote_file(FIRST, "1;Contre", "2;Pour"), replaces=True)) == [(1, 1, 0)]
 
 

@@ -325,9 +325,9 @@ def test_an_election_that_waits_for_its_file_is_missing_then_told_as_counted_lat
         return any("résultat de l’élection" in check.text for check in app.minutes.checks(held.meeting))
 
     assert has_result_check()
-    assert "Il n’est pas procédé à cette élection." in minutes(held)
+    assert "Cette élection n’a pas lieu." in minutes(held)
     clock.instant += timedelta(days=7)
     held.import_votes(build_vote_file("Numéro;Élection du conseil", "3;Lucie Vannier", "4;Hugo Pelletan"))
     assert not has_result_check()
-    expected = "2 bulletins ont été déposés en ligne. Ces votes ont été relevés après la séance, le 27 mai."
+    expected = "2 bulletins ont été déposés en ligne. Ces votes ont été comptés après la séance, le 27 mai."
     assert expected in minutes(held)

@@ -133,7 +133,7 @@ def test_a_word_export_says_whether_it_is_a_draft_or_a_copy(app: Application, cl
     assert copy in export_lines()
     assert "Brouillon" not in export_lines()
     app.minute_book.add_erratum(meeting, "Lire « 2028 ».")
-    assert f"{copy} Un rectificatif le corrige." in export_lines()
+    assert f"{copy} Ce procès-verbal a un rectificatif." in export_lines()
 
 
 def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(

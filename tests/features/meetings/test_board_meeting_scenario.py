@@ -120,7 +120,7 @@ def test_the_minutes_say_all_this_in_sentences(app: Application, clock: FixedClo
     assert "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin." in second
     assert "**adoptée** par 14 voix pour et 2 contre." in third
     assert "Mme Léa Guérin quitte la séance à 16 h 10" in third
-    assert "le pouvoir de M. Karim Khelifi devient caduc." in third
+    assert "le pouvoir de M. Karim Khelifi n’est plus valable." in third
     assert "Le quorum demeure atteint : 14 présents ou représentés" in fourth
     assert "M. Karim Khelifi revient en séance à 16 h 20." in fourth
     assert "Le quorum demeure atteint : 15 présents ou représentés" in fifth
@@ -133,7 +133,7 @@ def test_the_minutes_say_that_a_pouvoir_fell(app: Application, clock: FixedClock
     clock.instant = at(16, 0)
     app.live_meeting.close_meeting(meeting)
     text = plain(generate_minutes(app, meeting))
-    sentence = "M. Hugo Delmas rejoint la séance à 15 h 12 ; le pouvoir donné à Mme Léa Guérin tombe."
+    sentence = "M. Hugo Delmas rejoint la séance à 15 h 12 ; le pouvoir donné à Mme Léa Guérin prend fin."
     assert sentence in text.partition("Première résolution")[2].partition("Deuxième résolution")[0], text
 
 

@@ -270,7 +270,7 @@ def test_an_election_is_still_ended_after_the_sitting_and_the_minutes_ask_for_it
     hold_round(board, clock, election, {hugo: 12, léa: 10})
     app.live_meeting.close_meeting(board.meeting)
     reopened(app, election)
-    asked = ("the end of the election “{title}”, which was voted", {"title": "Bureau"})
+    asked = ("the declaration of the winners of “{title}”", {"title": "Bureau"})
     assert asked in app.minutes.missing_content(board.meeting)
     assert_undoable(app, lambda: app.voting.withdraw_candidate(léa))
     assert_undoable(app, lambda: app.voting.close_election(election))
@@ -290,12 +290,12 @@ def test_after_an_election_the_minutes_ask_for_the_end_of_mandates_and_what_the_
     def asked() -> set[str]:
         return {check.reason[0] for check in app.minutes.checks(board.meeting) if not check.is_met}
 
-    assert {"the end of the mandates", "profession, address and nationality of those elected"} <= asked()
+    assert {"the end date of the mandates", "profession, address and nationality of those elected"} <= asked()
     with pytest.raises(UserError):
         app.minutes.set_mandate_end(election, HELD_ON)
     ends_on = HELD_ON.replace(year=2030)
     assert_undoable(app, lambda: app.minutes.set_mandate_end(election, ends_on))
-    assert "the end of the mandates" not in asked()
+    assert "the end date of the mandates" not in asked()
     assert "17 juin 2030" in minutes_text(board)
     body = app.voting.election(election).body_id
     assert {mandate.planned_end_on for mandate in app.committees.mandates(body, HELD_ON)} == {ends_on}

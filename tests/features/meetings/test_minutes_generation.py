@@ -43,7 +43,7 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         "Résolution **adoptée** à l’unanimité (17 voix).",
         "[15 h 20] M. Hugo Delmas quitte la séance à 15 h 20 et n’a pas pris part au vote.",
         "**Deuxième résolution : Budget",
-        "Le quorum demeure atteint : 16 présents ou représentés sur 17, pour 9 requis.",
+        "Le quorum reste atteint : 16 présents ou représentés sur 17, pour 9 requis.",
         "Résolution **adoptée** par 15 voix pour et une contre.",
         "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin.",
         "Résolution **adoptée** par 14 voix pour et 2 contre.",
@@ -138,7 +138,7 @@ def test_the_minutes_are_written_in_either_language(app: Application, clock: Fix
 def test_items_added_late_are_said_to_be(app: Application) -> None:
     sample = prepare(app)
     app.meetings.convene(sample.meeting_id)
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point tardif"))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Item tardif"))
     assert "Ce point a été ajouté à l’ordre du jour après l’envoi" in generate_minutes(app, sample.meeting_id)
 
 

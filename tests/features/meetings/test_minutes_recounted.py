@@ -139,7 +139,7 @@ def test_a_whole_list_is_recounted_and_stays_elected(held: EvotingSample) -> Non
     assert "ensemble par 5 voix pour et 2 contre" in minutes(held)
     with pytest.raises(ResultWouldChangeError):
         correct(held, whole, for_count=2, against_count=5)
-    assert any(check.reason[0] == "the end of the mandates" for check in held.app.minutes.checks(held.meeting))
+    assert any(check.reason[0] == "the end date of the mandates" for check in held.app.minutes.checks(held.meeting))
 
 
 def test_an_answer_to_a_roll_call_is_corrected_and_decides_again(held: EvotingSample) -> None:

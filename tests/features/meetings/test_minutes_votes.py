@@ -59,7 +59,7 @@ def test_who_voted_before_and_came_makes_up_the_number_of_voters(app: Applicatio
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     text = written(app, sample.meeting_id)
     assert "un qui a seulement voté avant la séance" in text
-    assert "2 votants, 2 voix. L’un de ces votants est compté plus haut parmi les présents ou représentés." in text
+    assert "2 votants, 2 voix. L’un de ces votants est déjà compté parmi les présents ou représentés." in text
 
 
 def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, clock: FixedClock) -> None:
@@ -209,7 +209,7 @@ def test_a_vote_by_college_gives_the_score_that_decides(app: Application, clock:
     count(app, other, Entreprises=VoteTally(for_count=1, against_count=1), Écoles=VoteTally(for_count=2))
     app.voting.proclaim(other)
     first, second = written(app, meeting, "**Première").split("**Deuxième")
-    lost = "aucune voix pour et une abstention ; un blanc ; faute de suffrage exprimé, son poids est perdu"
+    lost = "aucune voix pour et une abstention ; un blanc ; sans suffrage exprimé, ce collège n’est pas compté"
     assert f"poids 1/3 : {lost}" in first
     assert (
         "Résolution **adoptée** : pondérées par collège, les voix pour font 2/3 (3 voix pour et une contre)." in second
@@ -251,4 +251,4 @@ def test_a_member_without_a_vote_is_named_as_one_with_who_came_for_it(app: Appli
     sample = prepare(app)
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Perdue", "Tramontane", "Amie")))
     app.live_meeting.close_meeting(sample.meeting_id)
-    assert re.match(r"sans voix : [^,(]*Amie[^,(]* \([^,)]+\)\.", written(app, sample.meeting_id, "sans voix"))
+    assert re.match(r"sans voix : [^,(]*Amie[^,(]* \([^,)]+\)\.", written(app, sample.meeting_id, "sans droit de vote"))

@@ -146,7 +146,7 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         ),
         (
             vote(VoteTally(for_count=57, against_count=40), ResolutionState.REJECTED, needed=65),
-            "La majorité requise n’est pas atteinte\u00a0: 65 voix pour étaient nécessaires.",
+            "il fallait La majorité requise n’est pas atteinte\u00a0: 65 voix pour.",
         ),
         (
             vote(VoteTally(against_count=3), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
@@ -154,7 +154,7 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         ),
         (
             vote(VoteTally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.TIE),
-            "Les voix étant également partagées (8 voix pour et 8 contre), cette résolution est **rejetée**.",
+            "Les voix sont à égalité (8 voix pour et 8 contre) : cette résolution est **rejetée**.",
         ),
         (
             vote(VoteTally(for_count=8, against_count=8), verdict=Verdict.CASTING_FOR),
@@ -227,7 +227,7 @@ def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> No
         ),
         (
             MovementFact(at=time(16, 10), who=WOMAN, moved=MovementFactKind.LEFT, lapsed=(MAN,)),
-            "Mme Hélène Fournier quitte la séance à 16 h 10 ; le pouvoir de M. Karim Khelifi devient caduc.",
+            "Mme Hélène Fournier quitte la séance à 16 h 10 ; le pouvoir de M. Karim Khelifi n’est plus valable.",
         ),
         (
             MovementFact(
@@ -236,7 +236,7 @@ def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> No
                 moved=MovementFactKind.LEFT,
                 lapsed=(MAN, FormattedName(text="Abeille Data")),
             ),
-            "les pouvoirs de M. Karim Khelifi et d’Abeille Data deviennent caducs.",
+            "les pouvoirs de M. Karim Khelifi et d’Abeille Data ne sont plus valables.",
         ),
         (
             MovementFact(at=time(16, 20), who=MAN, moved=MovementFactKind.CAME_BACK),
@@ -244,7 +244,7 @@ def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> No
         ),
         (
             MovementFact(at=time(16, 20), who=MAN, moved=MovementFactKind.JOINED, fallen_holder=WOMAN),
-            "M. Karim Khelifi rejoint la séance à 16 h 20 ; le pouvoir donné à Mme Hélène Fournier tombe.",
+            "M. Karim Khelifi rejoint la séance à 16 h 20 ; le pouvoir donné à Mme Hélène Fournier prend fin.",
         ),
         (
             MovementFact(at=time(15, 48), who=MAN, moved=MovementFactKind.LEFT, missed_vote=True),
@@ -280,7 +280,7 @@ def test_who_steps_aside_and_who_does_not_vote_is_said() -> None:
             )
         )
     ).replace(NBSP, " ")
-    assert "Mme Hélène Fournier se déporte (conjointe du porteur) et ne prend part ni au débat ni au vote." in blocks
+    assert "Mme Hélène Fournier ne prend part ni au débat ni au vote (conjointe du porteur)." in blocks
     assert "M. Karim Khelifi et Abeille Data n’ont pas pris part au vote." in blocks
 
 
@@ -376,7 +376,7 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
         "Le 17 juin 2027 à 18 h 30, les membres de l’association Arvenne Numérique, dont le siège est 8, place des"
         " Ateliers, 63000 Clairvent, se sont réunis en assemblée générale ordinaire. Lieu : Amphi Cassin, Clairvent.",
         "La séance est présidée par Mme Hélène Fournier. M. Karim Khelifi assure le secrétariat de séance.",
-        "Convocation de la présidente adressée le 1er juin 2027 par courriel et par courrier.",
+        "Convocation de la présidente envoyée le 1er juin 2027 par e-mail et par courrier.",
         "À l’ouverture, on compte 2 membres présents et un représenté.",
         "Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi.",
         "Le quorum est atteint : 52 présents ou représentés sur 178 (minimum : 45).",
@@ -399,7 +399,11 @@ def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> No
         ItemFact(id=2, number=2, title="Divers"),
     )
     text = minutes_text(meeting(items=items)).replace(NBSP, " ")
-    assert [text.count(words) for words in ("Majorité requise", "Vote à bulletin secret.", "Comptes 2026")] == [1, 2, 1]
+    assert [text.count(words) for words in ("Majorité voix requise", "Vote à bulletin secret.", "Comptes 2026")] == [
+        1,
+        2,
+        1,
+    ]
     assert "sont votées" not in text
     assert ("## 2." in text, "Également à l’ordre du jour : 2. Divers." in text) == (False, True)
     assert "## Autres points\n\nÉgalement" in text
@@ -441,7 +445,7 @@ def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
 
     items = tuple(
         ItemFact(
-            number=rank, title=f"Point {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
+            number=rank, title=f"Item {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
         )
         for rank, (part, method) in enumerate(
             ((AssemblyPart.ORDINARY, VoteProcedure.SECRET), (AssemblyPart.EXTRAORDINARY, VoteProcedure.ROLL_CALL)),
@@ -557,7 +561,7 @@ def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, expected:
         point: (vote(VoteTally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, at, tzinfo=UTC)),)
         for at, point in enumerate(voted)
     }
-    items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
+    items = (ItemFact(id=int(n), number=int(n), title=f"Item {n}", resolutions=votes.get(n, ())) for n in "12345")
     keys = [entry.key for entry in build_minutes_entries(meeting(items=tuple(items)))]
     assert "".join(sorted("12345", key=lambda n: keys.index(f"item {n}"))) == expected
 

@@ -155,4 +155,4 @@ def test_a_voter_of_no_college_is_left_out_with_the_reason(app: Application, clo
             if line.number == numbers["Doyenne"]:
                 line.college = ""
     lines = examined(app, taking(app, resolution, numbers["Doyenne"], numbers["Perdue"])).lines
-    assert [line.reasons for line in lines] == [(("in no college that votes", {}),), ()]
+    assert [line.reasons for line in lines] == [(("not in any voting college", {}),), ()]

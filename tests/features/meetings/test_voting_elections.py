@@ -308,9 +308,9 @@ def test_warnings_say_what_the_statutes_have_against_a_candidate(app: Applicatio
     late, stranger = sorted(app.voting.election(election).candidates, key=lambda row: row.id)
     assert [message for message, _values in late.warnings] == [
         "candidacy received after {date}",
-        "member since {since}, may stand from {day} on: {months} months are needed{article}",
+        "member since {since}, eligible from {day} ({months} months of membership required){article}",
         "dues not paid",
-        "{held} mandates in succession, {limit} at most",
+        "{held} consecutive mandates (maximum: {limit})",
     ]
     assert late.organisation == "Atelier Brume"
     assert late.joined_on == date(2020, 3, 1)

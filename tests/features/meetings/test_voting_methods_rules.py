@@ -70,7 +70,7 @@ def test_a_version_needs_the_majority_of_the_resolution() -> None:
     assert (ranking.retained, ranking.order, ranking.staying) == ("B", "BAC", "")
     result, ranking = judge(stage, versions(13, 34, 5), TWO_THIRDS)
     assert (ranking.retained, ranking.staying) == ("", "AB")
-    assert plain(format_outcome_title(stage, result)) == "Aucune version n’a 35 voix"
+    assert plain(format_outcome_title(stage, result)) == "Aucune version n’obtient 35 voix"
 
 
 def test_whoever_is_level_with_the_second_goes_on_and_rounds_come_to_an_end() -> None:
@@ -125,7 +125,7 @@ def test_the_least_criticised_of_two_good_proposals_wins() -> None:
     assert (ranking.order, [compute_majority_grade(counts) for counts in HOURS]) == ("ABCD", [1, 1, 2, 3])
     assert [plain(step) for step in explain_majority_judgment(stage, result)] == [
         "Plus de la moitié des voix jugent A et B « Bien » ou mieux : 34 et 31 sur 56.",
-        "À égalité, la moins critiquée l’emporte. Voix en dessous de « Bien » : 22 pour A, 25 pour B.",
+        "En cas d’égalité, la proposition la moins mal notée l’emporte. Voix en dessous de « Bien » : 22 pour A, 25 pour B.",
     ]
     result, _ranking = judge(stage, mentions((2, 7, 1, 0, 0), (4, 5, 1, 0, 0), *[(0, 0, 0, 0, 10)] * 2))
     assert plain(explain_majority_judgment(stage, result)[1]).endswith(

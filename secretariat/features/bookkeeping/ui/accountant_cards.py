@@ -94,7 +94,7 @@ class ClosingIssuesCard(CardPanel):
     def show_accounts(self, accounts: PeriodAccounts) -> None:
         """Show a period's issues with their action buttons."""
         gaps = accounts.gaps
-        missing = ngettext("{count} thing is missing", "{count} things are missing", len(gaps))
+        missing = ngettext("{count} item is missing", "{count} items are missing", len(gaps))
         self.title.setText(missing if gaps else _("Nothing is missing"))
         self.note.setText(
             _("Nothing is blocked: what remains is pointed out to the accountant.")

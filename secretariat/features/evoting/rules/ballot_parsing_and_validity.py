@@ -169,7 +169,7 @@ def parse_ballot_lines(
         took_part = [parser.parse_yes_no(cell) for cell in cells_by_role[VoteColumnRole.VOTED]]
         is_empty = not any(line.ballots.values()) and None not in line.ticks.values()
         if people.get(line.id) == SET_ASIDE:
-            line.exclude(N_("set aside by you"))
+            line.exclude(N_("ignored at your request"))
         elif (took_part and not any(took_part) and None not in took_part) or (has_choices and is_empty):
             line.status = BallotStatus.ABSENT
             if "" in column_targets.values():
@@ -177,7 +177,7 @@ def parse_ballot_lines(
         elif (needs_time and not cells_by_role[VoteColumnRole.TIME][0] and not took_part) or any(
             map(parser.parse_yes_no, cells_by_role[VoteColumnRole.DRAFT])
         ):
-            line.exclude(N_("answer never finished"), BallotStatus.ASIDE if has_choices else BallotStatus.ABSENT)
+            line.exclude(N_("incomplete answer"), BallotStatus.ASIDE if has_choices else BallotStatus.ABSENT)
         elif line.status is BallotStatus.COUNTED and (None in took_part or None in line.ticks.values()):
             line.status = BallotStatus.UNCLEAR
         lines.append(line)
@@ -274,7 +274,7 @@ def assign_line_statuses(
         elif line.party_id in context.holders and not (
             line.is_by_proxy or context.live_meeting.statutes.advance_vote_prevails
         ):
-            line.exclude(N_("represented, and the statutes let the proxy prevail"))
+            line.exclude(N_("gave a proxy, which takes priority under the statutes"))
         else:
             before = latest.setdefault((line.party_id, line.topic), line)
             if before is not line:
@@ -318,15 +318,15 @@ def _find_exclusion_reason(poll: Poll, party_id: int, voted: set[int], context: 
     if not poll.is_open:
         return poll.blocked_reason
     if party_id in voted and party_id in poll.carried:
-        return N_("voted by proxy in an earlier file: replace that one by the whole file")
+        return N_("voted by proxy in an earlier import (replace it with the complete file)")
     if party_id in voted:
-        return N_("has voted already")
+        return N_("has already voted")
     if party_id in poll.recused:
         return N_("takes no part in this vote")
     return "" if poll.colleges == ("",) or context.electors[party_id].college in poll.colleges else _NO_COLLEGE
 
 
-_NO_COLLEGE = N_("in no college that votes")
+_NO_COLLEGE = N_("not in any voting college")
 
 
 def may_cast(poll: Poll, party_id: int, voted: set[int], context: VoteImportContext) -> bool:
@@ -353,9 +353,9 @@ def build_ballot_keys(poll: Poll, ticks: Iterable[str]) -> tuple[str, ...]:
 
 
 _HEADINGS = {
-    BallotStatus.UNKNOWN: N_("To be named: not recognised"),
-    BallotStatus.WEIGHT: N_("To be checked: other votes than on the roll"),
-    BallotStatus.UNCLEAR: N_("Waiting: answers that are not understood"),
+    BallotStatus.UNKNOWN: N_("To identify: voters not recognised"),
+    BallotStatus.WEIGHT: N_("To check: number of votes differs from the roll"),
+    BallotStatus.UNCLEAR: N_("To check: answers not recognised"),
     BallotStatus.REPLACED: N_("Replaced by a later vote of the same person"),
     BallotStatus.COUNTED: N_("Counted"),
     BallotStatus.ABSENT: N_("Did not vote"),
@@ -366,4 +366,4 @@ def format_ballot_status(line: BallotLine) -> str:
     """Format the status of a vote file's line, with the reason if it is not counted."""
     if line.status in _HEADINGS:
         return _(_HEADINGS[line.status])
-    return _("Not counted: {reason}", reason=format_reasons(line.reasons) or _("without a vote on the roll"))
+    return _("Not counted: {reason}", reason=format_reasons(line.reasons) or _("no voting right on the roll"))

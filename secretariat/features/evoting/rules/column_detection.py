@@ -33,17 +33,17 @@ from secretariat.importing.headers import Evidence, get_vocabulary
 class VoteColumnRole(TextChoices):
     """List the meanings of a column that does not hold the votes of one poll."""
 
-    NUMBER = "number", N_("Who: number")
-    EMAIL = "email", N_("Who: e-mail")
-    NAME = "name", N_("Who: name")
+    NUMBER = "number", N_("Voter’s number")
+    EMAIL = "email", N_("Voter’s e-mail")
+    NAME = "name", N_("Voter’s name")
     VOTED = "voted", N_("Took part")
     TIME = "time", N_("Time")
     WEIGHT = "weight", N_("Votes")
     TOPIC = "topic", N_("Which question")
-    ANSWER = "answer", N_("Its answer")
+    ANSWER = "answer", N_("Answer to the question")
     GIVER = "giver", N_("On behalf of")
     DRAFT = "draft", N_("Draft")
-    UNREAD = "", N_("Not read")
+    UNREAD = "", N_("Ignored column")
 
 
 IDENTITY_ROLES = (VoteColumnRole.NUMBER, VoteColumnRole.EMAIL, VoteColumnRole.NAME)

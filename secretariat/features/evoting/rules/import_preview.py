@@ -55,8 +55,8 @@ from secretariat.formats.table_types import VoteFile
 
 _MAX_DAYS_FROM_MEETING = 92  # votes are cast within some weeks of their meeting
 CHANNEL_NOT_ALLOWED_MESSAGES = {
-    VoteChannel.ELECTRONIC: N_("The statutes do not provide for electronic voting: such votes cannot be taken."),
-    VoteChannel.POSTAL: N_("The statutes do not provide for voting by post: such votes cannot be taken."),
+    VoteChannel.ELECTRONIC: N_("These votes cannot be imported because the statutes do not allow electronic voting."),
+    VoteChannel.POSTAL: N_("These votes cannot be imported because the statutes do not allow postal voting."),
 }
 
 
@@ -216,17 +216,18 @@ def preview_vote_import(
     if answers.counted_as not in get_allowed_advance_channels(context.live_meeting.statutes):
         preview.block_import(VoteImportBlocker.STATUTES, CHANNEL_NOT_ALLOWED_MESSAGES[answers.counted_as])
     if not context.open_polls:
-        preview.block_import(VoteImportBlocker.FILE, N_("No vote of this meeting waits for votes."))
+        preview.block_import(VoteImportBlocker.FILE, N_("This meeting has no resolution or election left to vote on."))
     if first is None:
         preview.block_import(
-            VoteImportBlocker.FILE, N_("This file tells the questions only: drop the file of the result too.")
+            VoteImportBlocker.FILE, N_("This file contains only the questions. Add the result file too.")
         )
     if preview.table is not None:
         preview.columns = detect_vote_columns(preview.table, context, preview.meanings, answers.in_hand)
         preview.lines = parse_ballot_lines(preview.table, preview.columns, context, answers.people, parser, topics)
         if not preview.columns.get_indexes(*IDENTITY_ROLES):
             preview.block_import(
-                VoteImportBlocker.COLUMNS, N_("No column tells who votes. Choose it above the columns.")
+                VoteImportBlocker.COLUMNS,
+                N_("The voters’ column was not found. Select it with the list above each column."),
             )
     totals = _read_totals(preview, files_by_kind.get("questions"))
     if not answers.forgets and all(total.shown for total in totals):
@@ -239,7 +240,9 @@ def preview_vote_import(
     )
     preview.translated = topics.used | parser.used
     if preview.prompts:
-        preview.block_import(VoteImportBlocker.ASKS, N_("Say what “{text}” means."), text=preview.prompts[0].text)
+        preview.block_import(
+            VoteImportBlocker.ASKS, N_("Choose what the answer “{text}” means."), text=preview.prompts[0].text
+        )
     _fill_boxes(preview, context, answers, file_counts)
     _count_voters(preview, context)
     _check_plausibility(preview, context, answers)
@@ -247,7 +250,7 @@ def preview_vote_import(
     if preview.needs_totals:
         _check_totals(preview, context)
     if not preview.boxes_to_record:
-        preview.block_import(VoteImportBlocker.FILE, N_("No line of this file is counted."))
+        preview.block_import(VoteImportBlocker.FILE, N_("This file has no votes to count."))
     if context.is_meeting_closed and preview.blocker is None:
         _add_tie_prompts(preview, context)
     return preview
@@ -291,7 +294,7 @@ def _add_tie_prompts(preview: VoteImportPreview, context: VoteImportContext) -> 
                 *preview.prompts,
                 MappingPrompt(key=build_tie_key(poll), text=text, options=tuple(options.items())),
             )
-            preview.block_import(VoteImportBlocker.ASKS, N_("Say how the tie in “{name}” is broken."), name=poll.name)
+            preview.block_import(VoteImportBlocker.ASKS, N_("Choose how to break the tie in “{name}”."), name=poll.name)
 
 
 def _read_totals(preview: VoteImportPreview, questions_file: VoteFile | None) -> list[AnswerTotal]:
@@ -302,7 +305,8 @@ def _read_totals(preview: VoteImportPreview, questions_file: VoteFile | None) ->
     )
     if totals is None:
         preview.block_import(
-            VoteImportBlocker.FILE, N_("The result does not answer these questions: the two files are of two votes.")
+            VoteImportBlocker.FILE,
+            N_("The result file does not match these questions. Choose two files from the same vote."),
         )
     return totals or []
 
@@ -419,15 +423,16 @@ def _check_plausibility(preview: VoteImportPreview, context: VoteImportContext, 
     for file in filter(None, (preview.table, preview.result)):
         if title := context.elsewhere.get(hashlib.sha256(file.content).hexdigest()):
             preview.block_import(
-                VoteImportBlocker.ELSEWHERE, N_("This file was taken for “{title}” already."), title=title
+                VoteImportBlocker.ELSEWHERE, N_("This file was already imported for “{title}”."), title=title
             )
     last = preview.time_range[1]
     if last is not None and abs((last.date() - context.live_meeting.meeting.held_on).days) > _MAX_DAYS_FROM_MEETING:
-        message = N_("The last of these votes is of {date}, far from the day of this meeting.")
+        message = N_("The last vote in the file is dated {date}, far from the date of this meeting.")
         preview.block_import(VoteImportBlocker.ELSEWHERE, message, date=format_long_date(last.date()))
     if _may_be_roll(preview, context):
         preview.block_import(
-            VoteImportBlocker.ROLL, N_("Nothing in it says that they voted. They would be counted as having voted.")
+            VoteImportBlocker.ROLL,
+            N_("The file does not say that these people voted. They would still be counted as voters."),
         )
     for box in preview.boxes_to_record:
         poll = box.poll
@@ -438,7 +443,7 @@ def _check_plausibility(preview: VoteImportPreview, context: VoteImportContext, 
             and any(channel in ADVANCE_CHANNELS for channel in poll.cast.values())
         ):
             message = N_(
-                "“{name}” holds votes cast in advance already: these totals would be added as those of the room."
+                "“{name}” already has votes cast in advance. These totals would be added as votes in the room."
             )
             preview.block_import(VoteImportBlocker.ROOM, message, name=poll.name)
         if poll.round > 1:
@@ -483,7 +488,7 @@ def _check_unresolved_lines(preview: VoteImportPreview, context: VoteImportConte
             uncertain.append(box.poll)
     preview.uncertain_polls = uncertain
     if uncertain:
-        message = N_("Settle the lines that wait: they may change {names}.")
+        message = N_("Check the pending lines first. They may change the result of: {names}.")
         preview.block_import(VoteImportBlocker.LINES, message, names=format_list([poll.name for poll in uncertain]))
 
 
@@ -491,12 +496,10 @@ def _check_totals(preview: VoteImportPreview, context: VoteImportContext) -> Non
     """Check the totals against the listed voters or, without a list, against the people attending."""
     counted = [box for box in preview.boxes if box.total_counts]
     if not counted and (context.is_meeting_closed or (preview.result is not None and preview.boxes)):
-        preview.block_import(VoteImportBlocker.TOTALS, N_("Type the totals of the vote."))
+        preview.block_import(VoteImportBlocker.TOTALS, N_("Enter the totals of the vote."))
     for box in counted:
         if not box.voters and (preview.table is not None or not context.is_in_session or box.poll.seats is not None):
-            preview.block_import(
-                VoteImportBlocker.FILE, N_("Totals do not tell who voted: drop the list of those who voted too.")
-            )
+            preview.block_import(VoteImportBlocker.FILE, N_("Totals do not say who voted. Add the list of voters too."))
         for college in dict.fromkeys((*box.poll.colleges, *box.counts)):
             reason = find_totals_mismatch(
                 box.poll,

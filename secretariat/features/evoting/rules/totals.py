@@ -286,5 +286,8 @@ def find_totals_mismatch(
     assert poll.stage is not None
     tally = VoteTally.from_json(counts)
     if tally.total > votes or (tally.total < votes and not is_at_most):
-        return N_("The totals make {total} votes and the voters have {votes}."), {"total": tally.total, "votes": votes}
+        return N_("The totals add up to {total} votes, but the voters have {votes}."), {
+            "total": tally.total,
+            "votes": votes,
+        }
     return find_missing_grades(poll.stage, (GroupTally(tally=tally),))

@@ -81,7 +81,7 @@ class EvotingDialog(ModalDialog):
         self._import_context: VoteImportContext | None = None
         self._shows_cards = self._is_recording = False
         self.tabs = SegmentedControl(
-            [(PREPARE_TAB, _("Prepare the vote"), "upload"), (IMPORT_TAB, _("Take in the votes"), "download")],
+            [(PREPARE_TAB, _("Prepare the vote"), "upload"), (IMPORT_TAB, _("Import the votes"), "download")],
             name=_("Online vote"),
         )
         self.tabs.choose(PREPARE_TAB if prepares else IMPORT_TAB)
@@ -183,17 +183,19 @@ class EvotingDialog(ModalDialog):
         for view in (self.export_view, self.import_view):
             view.arrange(is_narrow=is_narrow, shows_cards=self._shows_cards or not is_narrow)
         self.flip.setVisible(is_narrow and (prepares or preview is not None))
-        self.flip.setText(_("Back to the list") if self._shows_cards else _("The steps") if prepares else _("Result"))
+        self.flip.setText(
+            _("Back to the list") if self._shows_cards else _("Steps to follow") if prepares else _("Result")
+        )
         is_over = import_context is not None and {poll.blocked_reason for poll in import_context.polls} == {
             VOTE_OVER_REASON
         }
         can_import = import_context is not None and not is_over and self._app.store.can_write(Permission.SECRETARIAT)
         if is_over:
-            self.empty.set_texts(_("These votes are over"), _("Nothing is taken in any more."))
+            self.empty.set_texts(_("These votes are over"), _("No more files can be imported."))
         else:
             self.empty.set_texts(
-                _("Drop the file of the votes here"),
-                _("As the tool gives it: answers, list of those who voted, or result. No column needs renaming."),
+                _("Drop the vote file here"),
+                _("Use the voting site’s file as it is: answers, list of voters or results."),
             )
         self.choose.setVisible(not is_over)
         self.choose.setEnabled(can_import)
@@ -219,24 +221,28 @@ class EvotingDialog(ModalDialog):
         ):
             return "alert", _(CHANNEL_NOT_ALLOWED_MESSAGES[self.import_view.answers.counted_as]), "warn"
         if prepares:
-            return "lock", _("This file holds addresses: delete it after the vote.")
+            return "lock", _("This file contains e-mail addresses. Delete it after the vote.")
         if import_context is None or preview is None:
             return "info", ""
         secret = [box for box in preview.boxes_to_record or preview.boxes if box.poll.is_secret]
         if any(len(set(box.voters.values())) == 1 for box in secret):
-            return "alert", _("Secret ballot with one voter in this file: the totals would tell that choice.")
+            return "alert", _("This file has only one voter. The totals would reveal their choice in a secret ballot.")
         if secret:
-            return "lock", _("Secret ballot: only the totals and the list of voters are kept, never the link.")
+            return "lock", _("The ballot is secret. Only the totals and the list of voters are kept.")
         if is_narrow and preview.quorum is not None and preview.quorum.threshold is not None:
             quorum = _("quorum reached") if preview.quorum.is_reached else _("quorum not reached")
             return "info", f"{format_vote_count(preview.votes)} · {quorum}"
         if import_context.is_meeting_closed:
-            return "info", _("The sitting is closed: these votes are decided at once. Ctrl Z undoes all.")
+            return "info", _(
+                "The meeting is closed. These results will be declared as soon as they are saved (Ctrl+Z to undo)."
+            )
         if import_context.is_past and not import_context.is_in_session:
-            return "info", _("Results are proclaimed in the sitting; without one, record the meeting as held first.")
+            return "info", _(
+                "Results are declared during the meeting. If it is not run live, mark the meeting as held first."
+            )
         if may_store_original_file(preview, import_context):
-            return "info", _("The file is attached to the meeting. Ctrl Z undoes all.")
-        return "info", _("The list of its voters is attached to the meeting. Ctrl Z undoes all.")
+            return "info", _("The file will be attached to the meeting.")
+        return "info", _("The list of voters will be attached to the meeting.")
 
     def _show_cards(self, is_shown: bool) -> None:
         self._shows_cards = is_shown
@@ -262,8 +268,8 @@ class EvotingDialog(ModalDialog):
     @needs(Permission.SECRETARIAT)
     def choose_file(self) -> None:
         """Ask for a vote file and read it."""
-        kinds = [(_("Files of votes"), " ".join(f"*{extension}" for extension in VOTE_FILE_EXTENSIONS))]
-        path = self._context.ask_open(self, _("Take in the votes"), kinds)
+        kinds = [(_("Vote files"), " ".join(f"*{extension}" for extension in VOTE_FILE_EXTENSIONS))]
+        path = self._context.ask_open(self, _("Import the votes"), kinds)
         self.read_files([path] if path is not None else ())
 
     def read_files(self, paths: Sequence[Path]) -> None:
@@ -365,7 +371,7 @@ class EvotingDialog(ModalDialog):
         if (len(answers.people) > 1 or answers.totals) and not self._context.ask(
             self,
             _("Close without recording these votes?"),
-            _("What you said of this file is forgotten."),
+            _("Your choices for this file will be lost."),
             verb=_("Close"),
             is_final=False,
         ):

@@ -64,7 +64,7 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 FILTERS = {
     "all": (N_("All lines of votes"), frozenset(BallotStatus)),
     "counted": (N_("Counted"), frozenset({BallotStatus.COUNTED})),
-    "waiting": (N_("To be settled"), frozenset(UNRESOLVED_BALLOT_STATUSES)),
+    "waiting": (N_("To be checked"), frozenset(UNRESOLVED_BALLOT_STATUSES)),
     "twice": (N_("Answered twice"), frozenset({BallotStatus.REPLACED})),
     "no_right": (N_("Without the right to vote"), frozenset({BallotStatus.NO_RIGHT})),
     "aside": (N_("Not counted"), frozenset({BallotStatus.ASIDE})),
@@ -133,7 +133,7 @@ def format_answer_cell(line: BallotLine, column_index: int, import_context: Vote
 
 def format_file_summary(file: VoteFile, preview: VoteImportPreview) -> str:
     """Describe a vote file, e.g. « Google Forms reconnu · 74 lignes »."""
-    parts = [_("{tool} recognised", tool=file.tool)] if file.tool else []
+    parts = [_("{tool} file recognised", tool=file.tool)] if file.tool else []
     if file is not preview.table:
         return " · ".join((*parts, _("questions") if file.questions else _("totals without names")))
     if preview.needs_totals and not parts:
@@ -152,29 +152,33 @@ def build_line_prompt(
         if elector.representative and elector.representative != name:
             name = _("{person}, of {member}", person=elector.representative, member=name)
         has_voted = any(other.party_id == line.likely_party_id for other in preview.lines)
-        hint = _("A like name, but one that has a line already.") if has_voted else _("A like name, and no vote yet.")
+        hint = (
+            _("The name is similar, but this voter is already on another line.")
+            if has_voted
+            else _("The name is similar and this voter has not voted yet.")
+        )
         return (
-            _("Is {who} {name}?", who=voter_label, name=name),
+            _("Are {who} and {name} the same person?", who=voter_label, name=name),
             f"{hint} {format_unresolved_impact(preview)}",
-            _("That is them"),
+            _("Yes, the same person"),
         )
     if line.status is BallotStatus.UNKNOWN:
         return (
-            _("{who} is nobody on the roll, or more than one.", who=voter_label),
+            _("{who} is not on the roll, or matches several voters.", who=voter_label),
             format_unresolved_impact(preview),
             "",
         )
     name = format_voter_name(line, import_context)
     if line.status is BallotStatus.WEIGHT:
         text = _(
-            "The file gives {name} a weight of {written}, the roll {votes}.",
+            "The votes of {name} differ: {written} in the file, {votes} on the roll.",
             name=name,
             written=line.written_votes,
             votes=format_vote_count(line.votes),
         )
         return text, format_unresolved_impact(preview), _("Count {votes}", votes=format_vote_count(line.votes))
     if line.status is BallotStatus.REPLACED:
-        return _("{name} answered more than once.", name=name), _("The last answer counts."), _("Count this one")
+        return _("{name} answered more than once.", name=name), _("The last answer counts."), _("Count this answer")
     return name if line.party_id else voter_label, _format_heading(line, preview), ""
 
 
@@ -189,15 +193,20 @@ def format_unresolved_impact(preview: VoteImportPreview) -> str:
     if not preview.uncertain_polls:
         return ngettext("This line changes no result.", "These {count} lines change no result.", count)
     if not any(box.is_final for box in preview.boxes if box.poll in preview.uncertain_polls):
-        return _("Others may still vote: each line counts.")
+        return _("Voting is not over. Each line may change the result.")
     names = format_poll_names(preview.uncertain_polls)
-    return ngettext("This line may change: {names}.", "These {count} lines may change: {names}.", count, names=names)
+    return ngettext(
+        "This line may change the result of: {names}.",
+        "These {count} lines may change the result of: {names}.",
+        count,
+        names=names,
+    )
 
 
 def format_import_blocker(preview: VoteImportPreview) -> str:
     """Describe the problem to fix before the votes can be imported; empty if there is none."""
     if preview.blocker is VoteImportBlocker.LINES:
-        return ngettext("{count} line to settle first", "{count} lines to settle first", len(preview.unresolved_lines))
+        return ngettext("{count} line to check first", "{count} lines to check first", len(preview.unresolved_lines))
     return translate_reason(preview.obstacle) if preview.obstacle is not None else ""
 
 
@@ -249,13 +258,13 @@ class ResultCard(CardPanel):
         hidden = [box.poll.name for box in boxes if not may_show_result(box)]
         if hidden or not boxes:
             message = (
-                _("The result is hidden until the vote in the sitting.") if hidden else _("No vote is counted yet.")
+                _("The result is hidden until the vote in the meeting.") if hidden else _("No vote is counted yet.")
             )
             if 0 < len(hidden) < len(boxes):
                 message = _("{name}: {reason}", name=format_list(hidden), reason=message)
             self._polls.addWidget(label(message, "small", wrap=True))
         for poll in preview.barred:
-            message = _("{name} is not taken in: {reason}.", name=poll.name, reason=_(poll.blocked_reason))
+            message = _("{name} is not imported: {reason}.", name=poll.name, reason=_(poll.blocked_reason))
             self._polls.addWidget(label(message, "small", tone="warn", wrap=True))
         show_added_widgets(self._polls)
 
@@ -265,7 +274,7 @@ def _build_poll_result(box: BallotBox, *, is_held_back: bool, of_belenios: bool,
     pill, outcome = Pill(small=True), box.compute_outcome()
     parts: list[LayoutItem] = []
     if is_held_back or outcome is None:
-        parts.append(label(_("Hidden until the lines that wait are settled."), "small", tone="warn", wrap=True))
+        parts.append(label(_("The result will appear once all lines are checked."), "small", tone="warn", wrap=True))
     elif isinstance(outcome, RoundOutcome):
         parts += _build_election_result(box, outcome)
     else:
@@ -293,7 +302,7 @@ def _build_resolution_result(box: BallotBox, outcome: VoteDecision, *, of_beleni
             ]
         if box.poll.is_majority_judgment and of_belenios:
             order = ", ".join(rank_by_majority_judgment(ranking.profiles, takes_higher=True))
-            texts.append(_("Ranking of Belenios, which takes the higher of two middle voters: {order}.", order=order))
+            texts.append(_("Belenios calculates the majority grade differently. Its ranking is: {order}.", order=order))
         return [label(text, "small" if index else "medium", wrap=True) for index, text in enumerate(texts)]
     counts = format_tally(tally)
     parts = [
@@ -355,8 +364,8 @@ class EvotingQuorumCard(CardPanel):
         count, names = len(names), names[:_MAX_NAMES] + ["…"] * (len(names) > _MAX_NAMES)
         self.cancelled_proxies_label.setText(
             ngettext(
-                "{count} proxy falls: {names} voted.",
-                "{count} proxies fall: {names} voted.",
+                "{count} proxy is cancelled because {names} voted.",
+                "{count} proxies are cancelled because {names} voted.",
                 count,
                 names=", ".join(names),
             )
@@ -387,9 +396,9 @@ class MinutesCard(CardPanel):
 
 _MAX_MAPPINGS_SHOWN = 8
 _CONFIRMATION_QUESTIONS = {
-    VoteImportBlocker.ELSEWHERE: N_("Is this file of another meeting?"),
-    VoteImportBlocker.ROUND: N_("Is this file of an earlier round?"),
-    VoteImportBlocker.ROOM: N_("Is this file the vote of those who are present?"),
+    VoteImportBlocker.ELSEWHERE: N_("Is this file from another meeting?"),
+    VoteImportBlocker.ROUND: N_("Is this file from an earlier round?"),
+    VoteImportBlocker.ROOM: N_("Does this file hold the votes of those present?"),
     VoteImportBlocker.ROLL: N_("Is this file only a list of members?"),
 }
 
@@ -399,7 +408,7 @@ def format_earlier_import(summary: VoteImportSummary, import_context: VoteImport
     day = format_day_month(summary.taken_at.astimezone(ZoneInfo(import_context.live_meeting.meeting.time_zone)))
     what = ngettext("{count} vote cast online", "{count} votes cast online", summary.voter_count)
     what = what if summary.voter_count else _("totals without names")
-    return _("Taken in on {day} already: {what}", day=day, what=what)
+    return _("Already imported on {day}: {what}", day=day, what=what)
 
 
 def _format_replacement_note(preview: VoteImportPreview, import_context: VoteImportContext) -> str:
@@ -408,8 +417,10 @@ def _format_replacement_note(preview: VoteImportPreview, import_context: VoteImp
         box.poll.key for box in preview.replacing_boxes
     }
     if untouched_polls := [poll for poll in import_context.polls if poll.key in untouched_keys]:
-        return _("This file takes its place, except for: {names}.", names=format_poll_names(untouched_polls))
-    return _("This file takes its place.")
+        return _(
+            "This file replaces the earlier import, except for: {names}.", names=format_poll_names(untouched_polls)
+        )
+    return _("This file replaces the earlier import.")
 
 
 class VoteImportBanner(ResultStrip):
@@ -443,7 +454,7 @@ class VoteImportBanner(ResultStrip):
                 "warn",
                 _(_CONFIRMATION_QUESTIONS[preview.blocker]),
                 obstacle,
-                _("It is the right one"),
+                _("This is the right file"),
                 is_confirmed=True,
             )
         elif preview.blocker in (VoteImportBlocker.STATUTES, VoteImportBlocker.COLUMNS):
@@ -453,14 +464,14 @@ class VoteImportBanner(ResultStrip):
                 "info",
                 format_earlier_import(preview.earlier[-1], import_context),
                 _format_replacement_note(preview, import_context),
-                _("Add to it instead"),
+                _("Add without replacing"),
                 replaces=False,
             )
         elif preview.earlier and not preview.replaces and (preview.table is not None or not answers.is_confirmed):
             self._show_message(
                 "info",
                 format_earlier_import(preview.earlier[-1], import_context),
-                _("This file adds those who have not voted yet."),
+                _("Only the new voters in this file will be added."),
                 _("Replace"),
                 replaces=True,
             )
@@ -476,12 +487,10 @@ class VoteImportBanner(ResultStrip):
             }
             self._show_message("neutral", pairs, "", _("Change"), forgets=True, meanings=columns)
         elif preview.needs_totals and preview.table is not None:
-            detail = _("No vote is inferred from it. The totals are typed, or come from the file of results.")
-            self._show_message("info", _("This list says who voted, not how"), detail)
+            detail = _("Enter the totals, or add the result file.")
+            self._show_message("info", _("This list has the voters, but not their votes"), detail)
         elif preview.needs_totals and not preview.voter_count:
-            self._show_message(
-                "info", _("Without a list of voters, these totals are the vote of those who are present.")
-            )
+            self._show_message("info", _("Without a list of voters, these totals count as the votes of those present."))
         else:
             self._show_message("info", "")
         is_all_known = bool(preview.earlier) and not preview.replaces and preview.blocker is VoteImportBlocker.FILE

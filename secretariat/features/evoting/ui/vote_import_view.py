@@ -78,7 +78,7 @@ class VoteImportView(EvotingSplitView):
         self.filter = with_accessible_name(ComboField(), _("Lines shown"), min_width=150)
         self.unread = button("", "link", icon="columns", compact=True, on=self._toggle_unread)
         self.other = button(
-            _("Another file"), icon="upload", compact=True, on=self.file_requested.emit, needs=Permission.SECRETARIAT
+            _("Change file"), icon="upload", compact=True, on=self.file_requested.emit, needs=Permission.SECRETARIAT
         )
         self.chips = ChipBar(wraps=True)
         for key, (title, _statuses) in evoting_text.FILTERS.items():
@@ -89,7 +89,7 @@ class VoteImportView(EvotingSplitView):
             VoterPromptBar(),
             MappingPromptBar(),
         )
-        self._no_names = make_centred_panel(EmptyState("lock", _("This file gives totals, and no name")))
+        self._no_names = make_centred_panel(EmptyState("lock", _("This file has only totals, without names")))
         self.head = row(
             IconTile("table", "ok"),
             (column(self.name, self.about, spacing=0), 1),
@@ -108,7 +108,7 @@ class VoteImportView(EvotingSplitView):
             MinutesCard(),
         )
         self._result_file_card = CardPanel(
-            _("File of results"), link=_("Choose…"), on_link=self.file_requested.emit, spacing=4
+            _("Result file"), link=_("Choose…"), on_link=self.file_requested.emit, spacing=4
         )
         self._result_file_label = label("", "small", wrap=True)
         self._result_file_card.add(self._result_file_label)
@@ -199,7 +199,7 @@ class VoteImportView(EvotingSplitView):
         if preview.needs_totals:
             self.totals.show_preview(preview, import_context, frozenset(self.answers.totals))
             self._result_file_label.setText(
-                preview.result.name if preview.result else _("Drop it here: the totals fill in.")
+                preview.result.name if preview.result else _("Drop the file here to fill in the totals.")
             )
         has_totals = preview.blocker is None and any(box.total_counts for box in preview.boxes)
         self.result.setVisible(has_totals or bool(preview.barred) or not preview.needs_totals)
@@ -213,8 +213,8 @@ class VoteImportView(EvotingSplitView):
         shows_all = self._shows_unread or preview.blocker is VoteImportBlocker.COLUMNS
         visible_unread = [index for index in unread if shows_all or build_column_key(index) in mapped_keys]
         count = len(unread) - len(visible_unread)
-        text = ngettext("{count} column not read", "{count} columns not read", count)
-        self.unread.setText(_("Hide the columns not read") if self._shows_unread else text)
+        text = ngettext("{count} ignored column", "{count} ignored columns", count)
+        self.unread.setText(_("Hide the ignored columns") if self._shows_unread else text)
         self.unread.setVisible(bool(count) or self._shows_unread)
         status_counts = Counter(line.status for line in preview.lines)
         counts = {
@@ -243,7 +243,7 @@ class VoteImportView(EvotingSplitView):
         self.filter.setVisible(has_filters and self.is_narrow)
         # A narrow window shows the totals without the list's banner, so its note is repeated here.
         is_list = self.is_narrow and self.preview is not None and self.preview.table is not None and not has_filters
-        self.voter_list_note.set_result("info", _("This list says who voted, not how") if is_list else "")
+        self.voter_list_note.set_result("info", _("This list has the voters, but not their votes") if is_list else "")
 
     def _apply_filter(self, key: str) -> None:
         self.filter.set_value(key)
@@ -309,7 +309,7 @@ class VoteImportView(EvotingSplitView):
             return
         text, detail, verb = evoting_text.build_line_prompt(line, preview, self.import_context)
         is_set_aside = self.answers.people.get(line.id) == SET_ASIDE
-        verb = _("Take it back") if is_set_aside else verb
+        verb = _("Stop ignoring") if is_set_aside else verb
         self.bar.show_prompt(
             text,
             detail,
@@ -372,9 +372,11 @@ class VoteImportView(EvotingSplitView):
 def _format_prompts_heading(preview: VoteImportPreview, files: Sequence[VoteFile]) -> str:
     first = preview.prompts[0].key
     if first.startswith(build_tie_key(None)):
-        return _("There is a tie: how is it broken?")
+        return _("How should the tie be broken?")
     if preview.result is not None and preview.result.results and not any(file.questions for file in files):
         if first.startswith("topic"):
-            return _("Which vote is each question about? Check in the tool, or drop election.json too.")
-        return _("The result does not name its answers: check them against the tool, or drop election.json too.")
-    return _("What do these words mean?") if first.startswith("word") else _("Which vote is this about?")
+            return _("Choose which vote each question is about, or add the file election.json.")
+        return _(
+            "The answers have no names in this file. Check them on the voting site, or add the file election.json."
+        )
+    return _("What do these answers mean?") if first.startswith("word") else _("Which vote is this file for?")

@@ -39,25 +39,32 @@ _BY_EMAIL = N_("Each voter is recognised by the e-mail address.")
 _TOOL_HELP = {
     VotingTool.BELENIOS: (
         N_("secret and verifiable"),
-        N_("On the page of the voters: one line for each person, with their number of votes."),
-        N_("The list of those who voted, the result and election.json: members are recognised by their numbers."),
+        N_("Paste the list into the voters’ page. It gives each person’s number of votes."),
+        N_("Import the list of voters, the result file and election.json."),
     ),
     VotingTool.BALOTILO: (
         N_("secret, by e-mail"),
-        N_("Name, address, votes. Balotilo does not publish its format: try it, and check the votes of each."),
-        N_("The list of those who voted; the totals are then typed."),
+        N_(
+            "The file has each name, e-mail and number of votes. After importing it into Balotilo, check each "
+            "voter’s votes."
+        ),
+        N_("Import the list of voters, then enter the totals."),
     ),
     VotingTool.LIMESURVEY: (
-        N_("survey with codes"),
-        N_("Import the file among the participants, after adding one attribute: it holds the votes."),
-        N_("Export the responses with their access codes: each voter is recognised by the code."),
+        N_("survey with access codes"),
+        N_("Add one participant attribute for the number of votes, then import the file."),
+        N_("Export the responses with their access codes, which identify the voters."),
     ),
     VotingTool.FORM: (
         N_("Google or Microsoft"),
-        N_("Paste the addresses as blind copies of your invitation, and have the form collect them."),
+        N_("Paste the addresses as Bcc in your invitation. The form must collect e-mail addresses."),
         _BY_EMAIL,
     ),
-    VotingTool.TABLE: (N_("Excel table"), N_("Every column, for the tool to take those it wants."), _BY_EMAIL),
+    VotingTool.TABLE: (
+        N_("Excel table"),
+        N_("The file has every column. Use those that the site asks for."),
+        _BY_EMAIL,
+    ),
 }
 """By tool: its description, how to give it the voters, and which files it returns."""
 _FILTERS: dict[str, tuple[str, Callable[[InvitedVoter], bool]]] = {
@@ -113,9 +120,9 @@ class VoterExportView(EvotingSplitView):
         steps = CardPanel(margins=(16, 12))
         steps.add(
             self.title,
-            self._build_step(0, _("Give it the voters"), self.copy_voters),
+            self._build_step(0, _("Add the voters"), self.copy_voters),
             self._build_step(1, _("Paste the questions"), self.copy_questions),
-            self._build_step(2, _("Drop the results here")),
+            self._build_step(2, _("Import the results")),
         )
         self.proxies = label("", "small", wrap=True)
         self._proxies = CardPanel(_("Proxies counted"), margins=(16, 12), spacing=6)
@@ -146,7 +153,7 @@ class VoterExportView(EvotingSplitView):
 
     def _build_columns(self) -> tuple[TableColumn, ...]:
         return (
-            TableColumn(key="name", title=lambda: _("Elector"), kind="strong", width=190, stretch=2),
+            TableColumn(key="name", title=lambda: _("Voter"), kind="strong", width=190, stretch=2),
             TableColumn(
                 key="email", title=lambda: _("Address"), text=lambda voter: voter.contact.email, width=220, stretch=2
             ),
@@ -183,7 +190,7 @@ class VoterExportView(EvotingSplitView):
         count = counts["unreached"]
         message = ngettext("{count} voter has no e-mail address", "{count} voters have no e-mail address", count)
         may_give = import_context.live_meeting.statutes.proxies_allowed
-        detail = _("They may give a proxy, or vote in the sitting.") if may_give else _("They vote in the sitting.")
+        detail = _("They can give a proxy or vote at the meeting.") if may_give else _("They will vote at the meeting.")
         self.unreached.set_result("warn", message if count else "", detail)
         self._proxies.setVisible(may_give)
         self.proxies.setText(_format_proxies_note(import_context, counts["represented"]))
@@ -198,14 +205,12 @@ class VoterExportView(EvotingSplitView):
     def _update_instructions(self) -> None:
         polls = self._import_context.open_polls if self._import_context is not None else ()
         is_named = self.tool not in (VotingTool.FORM, VotingTool.TABLE)
-        self.title.setText(_("In {tool}", tool=_(self.tool.label)) if is_named else _("In your tool"))
+        self.title.setText(_("In {tool}", tool=_(self.tool.label)) if is_named else _("On your voting site"))
         _about, export_help, import_help = _TOOL_HELP[self.tool]
-        questions_help = _(
-            "Keep their titles and their answers as they are: they are known by them when they come back."
-        )
+        questions_help = _("Do not change the titles or answers. They identify the votes on import.")
         if self.tool is VotingTool.FORM and any(poll.is_secret for poll in polls):
-            questions_help += " " + _("A form shows its owner who voted what: it is no secret ballot.")
-        questions_help = questions_help if polls else _("No vote of this meeting waits for votes.")
+            questions_help += " " + _("A form’s owner sees how each person voted, so it is not a secret ballot.")
+        questions_help = questions_help if polls else _("This meeting has no resolution or election left to vote on.")
         texts = (
             _(export_help),
             " ".join((questions_help, *_describe_excluded_polls(self._import_context))),
@@ -232,7 +237,7 @@ class VoterExportView(EvotingSplitView):
     def _copy(self, pressed: QPushButton, text: str) -> None:
         QGuiApplication.clipboard().setText(text)
         self._update_instructions()
-        pressed.setText(_("Copied: paste with Ctrl+V"))
+        pressed.setText(_("Copied. Paste with Ctrl+V"))
         set_icon(pressed, "check")
 
 
@@ -246,8 +251,8 @@ def _describe_excluded_polls(import_context: VoteImportContext | None) -> Iterat
     for reason in dict.fromkeys(poll.blocked_reason for poll in polls):
         titles = [poll.title for poll in polls if poll.blocked_reason == reason]
         yield ngettext(
-            "“{title}” is not among them: {reason}.",
-            "{count} votes are not among them: {reason}.",
+            "“{title}” is not among the questions: {reason}.",
+            "{count} votes are not among the questions: {reason}.",
             len(titles),
             title=titles[0],
             reason=_(reason),
@@ -255,13 +260,24 @@ def _describe_excluded_polls(import_context: VoteImportContext | None) -> Iterat
 
 
 def _format_proxies_note(import_context: VoteImportContext, count: int) -> str:
-    message = ngettext("{count} proxy is in the weights.", "{count} proxies are in the weights.", count)
-    message = message if count else _("No proxy is in the weights.")
+    message = ngettext("{count} proxy is included in the votes.", "{count} proxies are included in the votes.", count)
+    message = message if count else _("No proxy is included in the votes.")
     due_at = import_context.live_meeting.proxies_due_at
     if due_at is None:
-        return message + " " + _("After one more, give the tool the voters again.")
+        return message + " " + _("If you receive another proxy, update the voters on the voting site.")
     at = due_at.astimezone(ZoneInfo(import_context.live_meeting.meeting.time_zone))
     when = format_date_and_time(at.date(), at.time())
     if due_at < import_context.live_meeting.now:
-        return message + " " + _("They were taken until {when}: a later one no longer changes the file.", when=when)
-    return message + " " + _("They are taken until {when}: after one more, give the tool the voters again.", when=when)
+        return (
+            message
+            + " "
+            + _("The proxy deadline ({when}) has passed. A new proxy will not change the file.", when=when)
+        )
+    return (
+        message
+        + " "
+        + _(
+            "Proxies are accepted until {when}. If you receive another, update the voters on the voting site.",
+            when=when,
+        )
+    )

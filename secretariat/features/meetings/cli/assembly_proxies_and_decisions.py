@@ -17,33 +17,33 @@ from secretariat.features.meetings.proxies.commands import RecordProxy
 
 def add_commands(commands: Any) -> None:
     """Register the ``roll``, ``proxies``, ``extract``, ``decisions`` and minute book commands."""
-    roll = add_command(commands, "roll", show_roll, _("who votes at a meeting, and why not"), has_json=True)
+    roll = add_command(commands, "roll", show_roll, _("list who can vote at a meeting"), has_json=True)
     roll.add_argument("reference", metavar="REF")
-    roll.add_argument("--freeze", action="store_true", help=_("freeze the roll as it is now"))
-    roll.add_argument("--complete", action="store_true", help=_("add who joined since the roll was frozen"))
+    roll.add_argument("--freeze", action="store_true", help=_("freeze the electoral roll"))
+    roll.add_argument("--complete", action="store_true", help=_("add members who joined after the roll was frozen"))
 
-    proxies = commands.add_parser("proxies", help=_("the proxies of a meeting"))
+    proxies = commands.add_parser("proxies", help=_("manage the proxies of a meeting"))
     proxies.add_argument("reference", metavar="REF")
     actions = proxies.add_subparsers(dest="action", required=True)
-    add_command(actions, "list", list_proxies, _("the proxies received, and whether they count"), has_json=True)
-    add_parser = add_command(actions, "add", add_proxy, _("record a proxy that came in"))
+    add_command(actions, "list", list_proxies, _("list the proxies received and their validity"), has_json=True)
+    add_parser = add_command(actions, "add", add_proxy, _("record a received proxy"))
     add_parser.add_argument("--giver", required=True, metavar=_("MEMBER"))
-    add_parser.add_argument("--holder", default="", metavar=_("MEMBER"), help=_("without one, the proxy is blank"))
+    add_parser.add_argument("--holder", default="", metavar=_("MEMBER"), help=_("without a holder, the proxy is blank"))
     add_parser.add_argument("--dated", default="", metavar=_("DATE"))
     add_command(actions, "share", distribute_proxies, _("share blank proxies among those present"))
 
-    extract = add_command(commands, "extract", print_extract, _("print certified resolutions of a meeting"))
+    extract = add_command(commands, "extract", print_extract, _("print a certified extract of resolutions"))
     extract.add_argument("reference", metavar="REF")
     extract.add_argument("--resolutions", default=(), type=parse_resolution_numbers, metavar="1,3")
-    extract.add_argument("--elections", action="store_true", help=_("with the elections of the meeting"))
+    extract.add_argument("--elections", action="store_true", help=_("include the elections of the meeting"))
     extract.add_argument("target", metavar="TARGET.pdf")
 
     add_minute_book_commands(commands)
 
-    decisions = add_command_group(commands, "decisions", _("decisions to follow up"))
-    help_text = _("late ones first, then by the day they are due")
+    decisions = add_command_group(commands, "decisions", _("follow up decisions"))
+    help_text = _("list decisions by due date, overdue ones first")
     list_parser = add_command(decisions, "list", list_decisions, help_text, has_json=True)
-    list_parser.add_argument("--open", action="store_true", help=_("only those that are not done"))
+    list_parser.add_argument("--open", action="store_true", help=_("list only unfinished decisions"))
 
 
 def parse_resolution_numbers(text: str) -> tuple[int, ...]:
@@ -53,7 +53,9 @@ def parse_resolution_numbers(text: str) -> tuple[int, ...]:
     except ValueError:
         numbers = ()
     if not numbers or min(numbers) < 1:
-        raise argparse.ArgumentTypeError(_("“{text}” is no list of resolutions: write 1,3 for example", text=text))
+        raise argparse.ArgumentTypeError(
+            _("“{text}” is not a list of resolutions. Enter their numbers, for example 1,3", text=text)
+        )
     return numbers
 
 
@@ -96,7 +98,7 @@ def show_roll(context: CommandContext, arguments: Any) -> None:
     echo(ngettext("{count} voter on the roll", "{count} voters on the roll", roll.quorum.voter_count))
     frozen = roll.frozen_at
     if frozen is None:
-        echo(_("This roll is not frozen: it changes with dues and members."))
+        echo(_("This roll is not frozen yet. It may change with memberships and payments."))
     else:
         local_time = frozen.astimezone(context.app.zone)
         echo(_("Frozen: {when}.", when=format_date_and_time(local_time.date(), local_time.time())))
@@ -121,7 +123,7 @@ def list_proxies(context: CommandContext, arguments: Any) -> None:
             for row in overview.rows
         ],
     )
-    echo(ngettext("{count} proxy counts.", "{count} proxies count.", overview.counting))
+    echo(ngettext("{count} proxy is valid.", "{count} proxies are valid.", overview.counting))
 
 
 def add_proxy(context: CommandContext, arguments: Any) -> None:

@@ -25,41 +25,46 @@ class ApprovalDayMissingError(UserError):
 
 def add_minute_book_commands(commands: Any) -> None:
     """Register the minute book subcommands under ``register``."""
-    subcommands = add_command_group(commands, "register", _("the register of sealed minutes"))
+    subcommands = add_command_group(commands, "register", _("manage the minute book"))
     add_command(
-        subcommands, "list", list_minute_book, _("the lines of the register with their fingerprints"), has_json=True
+        subcommands,
+        "list",
+        list_minute_book,
+        _("list the entries of the minute book with their fingerprints"),
+        has_json=True,
     )
-    print_parser = add_command(subcommands, "print", print_minute_book, _("print the register"))
+    print_parser = add_command(subcommands, "print", print_minute_book, _("print the minute book"))
     print_parser.add_argument("target", metavar="TARGET.pdf")
 
-    sign_parser = add_command(
-        subcommands, "sign", sign_minutes, _("record that minutes are signed, and archive their PDF")
-    )
-    approve_parser = add_command(subcommands, "approve", approve_minutes, _("record that signed minutes were approved"))
-    seal_parser = add_command(subcommands, "seal", seal_minutes, _("enter minutes in the register, for good"))
+    sign_parser = add_command(subcommands, "sign", sign_minutes, _("mark minutes as signed and archive their PDF"))
+    approve_parser = add_command(subcommands, "approve", approve_minutes, _("mark signed minutes as approved"))
+    seal_parser = add_command(subcommands, "seal", seal_minutes, _("seal minutes in the minute book permanently"))
     erratum_parser = add_command(subcommands, "erratum", add_erratum, _("correct signed minutes"))
     pack_parser = add_command(
-        subcommands, "pack", write_filing_pack, _("write the folder for the prefecture and the bank")
+        subcommands, "pack", write_filing_pack, _("create the folder for the prefecture and the bank")
     )
     for parser in (sign_parser, approve_parser, seal_parser, erratum_parser, pack_parser):
         parser.add_argument("reference", metavar="REF")
     for parser in (sign_parser, approve_parser):
         parser.add_argument("--on", default="", metavar=_("DATE"))
     for parser in (sign_parser, seal_parser):
-        parser.add_argument("--held", action="store_true", help=_("record with it that the meeting took place"))
-    sign_parser.add_argument("--place", default="", help=_("the town in which they are signed"))
-    approve_parser.add_argument("--by", default="", metavar="REF", help=_("the meeting that approved them"))
+        parser.add_argument("--held", action="store_true", help=_("also record that the meeting took place"))
+    sign_parser.add_argument("--place", default="", help=_("town where the minutes are signed"))
+    approve_parser.add_argument("--by", default="", metavar="REF", help=_("meeting that approved the minutes"))
     erratum_parser.add_argument("text", metavar=_("TEXT"))
     pack_parser.add_argument("folder", metavar=_("FOLDER"))
 
     verify_parser = add_command(
-        subcommands, "verify", verify_minute_book, _("compare the register with itself and with papers that left")
+        subcommands,
+        "verify",
+        verify_minute_book,
+        _("verify the minute book and compare it with documents already sent"),
     )
     verify_parser.add_argument("papers", nargs="*", metavar=_("FILE"), help=_("a PDF, a saved e-mail or a time stamp"))
-    verify_parser.add_argument("--fingerprint", action="append", default=[], help=_("as a paper prints it"))
-    add_command(
-        subcommands, "forget", forget_fingerprints, _("have this computer forget the fingerprints that it saw before")
+    verify_parser.add_argument(
+        "--fingerprint", action="append", default=[], help=_("fingerprint printed on a document")
     )
+    add_command(subcommands, "forget", forget_fingerprints, _("clear the fingerprints stored on this computer"))
 
 
 def list_minute_book(context: CommandContext, arguments: Any) -> None:
@@ -69,7 +74,7 @@ def list_minute_book(context: CommandContext, arguments: Any) -> None:
         echo_json_rows(rows, "number kind reference title held_on sealed_at previous fingerprint printed pdf_digest")
         return
     echo_table(
-        (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Fingerprint on its pages")),
+        (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Printed fingerprint")),
         [
             (row.number, _(row.kind.label), row.reference, row.title, format_short_date(row.held_on), row.printed[:16])
             for row in rows
@@ -100,7 +105,7 @@ def approve_minutes(context: CommandContext, arguments: Any) -> None:
     """Record that a meeting's signed minutes were approved."""
     app = context.app
     if not (arguments.on or arguments.by):
-        raise ApprovalDayMissingError(N_("Give the day of the approval with --on, or the meeting with --by."))
+        raise ApprovalDayMissingError(N_("Give the approval date with --on, or the meeting with --by."))
     approved_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
     approving_meeting_id = app.meetings.find(arguments.by) if arguments.by else None
     app.minute_book.approve(app.meetings.find(arguments.reference), approving_meeting_id, approved_on)
@@ -110,7 +115,7 @@ def approve_minutes(context: CommandContext, arguments: Any) -> None:
 def seal_minutes(context: CommandContext, arguments: Any) -> None:
     """Enter a meeting's minutes in the minute book permanently."""
     row = context.app.minute_book.seal(context.app.meetings.find(arguments.reference), is_held=arguments.held)
-    echo(_("Minutes sealed as no. {number} of the register", number=row.number))
+    echo(_("Minutes sealed as no. {number} in the minute book", number=row.number))
 
 
 def add_erratum(context: CommandContext, arguments: Any) -> None:
@@ -147,4 +152,4 @@ def verify_minute_book(context: CommandContext, arguments: Any) -> None:
 def forget_fingerprints(context: CommandContext, _arguments: Any) -> None:
     """Discard the minute book fingerprints that this workstation has remembered."""
     context.app.minute_book.reset_fingerprint_log()
-    echo(_("This computer starts again from what the file says today."))
+    echo(_("Future checks will start from the current state of the file."))

@@ -25,28 +25,38 @@ _OFFICES = tuple(office for office in MandateFunction if office is not MandateFu
 
 def add_commands(commands: Any) -> None:
     """Register the ``resolutions``, ``elections`` and ``offices`` subcommands."""
-    again_help = _("drop the votes that were counted")
-    actions = _add_meeting_group(commands, "resolutions", _("the resolutions of a meeting"))
-    add_command(actions, "list", list_resolutions, _("how each is voted, and its result"), has_json=True)
-    resolution_parser = add_command(actions, "way", set_resolution_method, _("choose the way of voting"))
+    again_help = _("clear the votes already counted")
+    actions = _add_meeting_group(commands, "resolutions", _("manage the resolutions of a meeting"))
+    add_command(
+        actions, "list", list_resolutions, _("list the voting method and result of each resolution"), has_json=True
+    )
+    resolution_parser = add_command(actions, "way", set_resolution_method, _("choose the voting method"))
     resolution_parser.add_argument("number", type=int, metavar="N")
     resolution_parser.add_argument(
         "way", choices=[method.value for method in (VotingMethod.FOR_AGAINST, *MIN_PROPOSALS)]
     )
-    resolution_parser.add_argument("--text", action="append", help=_("a version or a proposal; once for each"))
-    resolution_parser.add_argument("--mention", action="append", help=_("a mention, from the best; five times"))
     resolution_parser.add_argument(
-        "--missing-is-null", action="store_true", help=_("a missing mention makes the ballot null")
+        "--text", action="append", help=_("text of a version or proposal (repeat the option)")
     )
-    resolution_parser.add_argument("--final-vote", action="store_true", help=_("vote also on the version retained"))
+    resolution_parser.add_argument(
+        "--mention", action="append", help=_("grade (repeat five times, from best to worst)")
+    )
+    resolution_parser.add_argument(
+        "--missing-is-null", action="store_true", help=_("a missing grade makes the ballot spoilt")
+    )
+    resolution_parser.add_argument(
+        "--final-vote", action="store_true", help=_("also hold a for-or-against vote on the selected version")
+    )
     resolution_parser.add_argument("--again", action="store_true", help=again_help)
     ballots_parser = add_command(actions, "ballots", print_resolution_ballots, _("print the ballots"))
     ballots_parser.add_argument("--resolutions", default=(), type=parse_resolution_numbers, metavar="1,3")
     ballots_parser.add_argument("target", metavar="TARGET.pdf")
 
-    actions = _add_meeting_group(commands, "elections", _("the elections of a meeting"))
-    add_command(actions, "list", list_elections, _("how each is voted, and its result"), has_json=True)
-    election_parser = add_command(actions, "way", set_election_method, _("choose the way of voting"))
+    actions = _add_meeting_group(commands, "elections", _("manage the elections of a meeting"))
+    add_command(
+        actions, "list", list_elections, _("list the voting method and result of each resolution"), has_json=True
+    )
+    election_parser = add_command(actions, "way", set_election_method, _("choose the voting method"))
     election_parser.add_argument("number", type=int, metavar="N")
     election_parser.add_argument("way", choices=[kind.value for kind in ElectionKind])
     election_parser.add_argument("--again", action="store_true", help=again_help)
@@ -54,8 +64,8 @@ def add_commands(commands: Any) -> None:
     ballots_parser.add_argument("number", type=int, metavar="N")
     ballots_parser.add_argument("target", metavar="TARGET.pdf")
 
-    actions = _add_meeting_group(commands, "offices", _("the officers elected at a meeting"))
-    add_command(actions, "list", list_offices, _("who was elected to which office"), has_json=True)
+    actions = _add_meeting_group(commands, "offices", _("manage the election of officers"))
+    add_command(actions, "list", list_offices, _("list the people elected and their offices"), has_json=True)
     elect_parser = add_command(actions, "elect", elect_officers, _("record or correct the election"))
     for office in _OFFICES:
         elect_parser.add_argument(f"--{office.value.replace('_', '-')}", action="append", default=[], metavar="NAME")
@@ -84,7 +94,7 @@ def elect_officers(context: CommandContext, arguments: Any) -> None:
     def find_person(name: str) -> int:
         person_ids = {person.person_id for person in choices.people if is_same_name(person.name, name)}
         if len(person_ids) != 1:
-            raise UserError(N_("“{name}” is not the full name of exactly one person of the file."), name=name)
+            raise UserError(N_("“{name}” matches nobody or several people. Give the first and last name."), name=name)
         return person_ids.pop()
 
     command = SaveOfficeElection(
@@ -128,7 +138,7 @@ def _load_elections(context: CommandContext, arguments: Any) -> dict[int, Electi
 
 def _get_by_number(rows: dict[int, Any], number: int) -> Any:
     if number not in rows:
-        raise UserError(N_("Nothing has the number {number} at this meeting: “list” gives the numbers."), number=number)
+        raise UserError(N_("This meeting has no number {number}. Use “list” to see the numbers."), number=number)
     return rows[number]
 
 
@@ -139,7 +149,7 @@ def list_resolutions(context: CommandContext, arguments: Any) -> None:
         echo_json([_serialize_resolution(row) for row in rows])
         return
     echo_table(
-        (_("Number"), _("Title"), _("Way of voting"), _("Result")),
+        (_("Number"), _("Title"), _("Voting method"), _("Result")),
         [
             (
                 row.number,
@@ -183,7 +193,7 @@ def set_resolution_method(context: CommandContext, arguments: Any) -> None:
         has_final_vote=arguments.final_vote,
     )
     context.app.voting.set_question(row.id, question, starts_again=arguments.again)
-    echo(_("Way of voting on resolution {number} changed", number=row.number))
+    echo(_("Voting method of resolution {number} changed", number=row.number))
 
 
 def print_resolution_ballots(context: CommandContext, arguments: Any) -> None:
@@ -219,7 +229,7 @@ def list_elections(context: CommandContext, arguments: Any) -> None:
         )
         return
     echo_table(
-        (_("Number"), _("Title"), _("Way of voting"), _("Result")),
+        (_("Number"), _("Title"), _("Voting method"), _("Result")),
         [(number, row.title, _(row.kind.label), ", ".join(elected[number])) for number, row in rows],
     )
 
@@ -228,7 +238,7 @@ def set_election_method(context: CommandContext, arguments: Any) -> None:
     """Change an election's voting method."""
     row = _get_by_number(_load_elections(context, arguments), arguments.number)
     context.app.voting.set_election_kind(row.id, ElectionKind(arguments.way), starts_again=arguments.again)
-    echo(_("Way of voting in “{title}” changed", title=row.title))
+    echo(_("Voting method of “{title}” changed", title=row.title))
 
 
 def print_election_ballots(context: CommandContext, arguments: Any) -> None:

@@ -31,4 +31,4 @@ class SaveDecision:
 
     def __post_init__(self) -> None:
         if not self.text.strip():
-            raise ValidationError({"text": UserError(N_("Say what was decided."))})
+            raise ValidationError({"text": UserError(N_("Enter the text of the decision."))})

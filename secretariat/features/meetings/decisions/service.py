@@ -79,9 +79,7 @@ class DecisionsService(BaseService):
             if command.resolution_id is not None:
                 resolution = unit.get(Resolution, command.resolution_id)
                 if resolution.meeting_id != meeting.id:
-                    raise OtherMeetingError(
-                        N_("This resolution belongs to another meeting: choose one of this meeting.")
-                    )
+                    raise OtherMeetingError(N_("This resolution belongs to another meeting. Choose another one."))
             if command.decision_id is None:
                 number = unit.take_number(f"decision-{format_decision_series(meeting.kind, meeting.held_on)}")
                 reference = format_decision_reference(meeting.kind, meeting.held_on, number)
@@ -111,9 +109,9 @@ class DecisionsService(BaseService):
         """Reset a done or dropped decision to « to do » and clear its outcome."""
         with self._store.write("") as unit:
             decision = unit.load(MeetingDecision, decision_id, version)
-            unit.label(N_("Decision {reference} taken up again"), reference=decision.reference)
+            unit.label(N_("Decision {reference} reopened"), reference=decision.reference)
             if decision.state in OPEN_STATES:
-                raise DecisionStateError(N_("Decision {reference} is open already."), reference=decision.reference)
+                raise DecisionStateError(N_("Decision {reference} is already open."), reference=decision.reference)
             decision.state, decision.closed_on, decision.outcome = DecisionState.TO_DO, None, ""
 
     def remove(self, decision_id: int, version: int | None = None) -> None:
@@ -134,13 +132,11 @@ class DecisionsService(BaseService):
             check_meeting_editable(meeting)
             lines = [format_decision_line(row) for row in queries.load_earlier_open_decisions(unit.session, meeting)]
             if not lines:
-                raise NoOpenDecisionsError(
-                    N_("No decision of “{title}” is open: there is nothing to follow up."), title=meeting.title
-                )
+                raise NoOpenDecisionsError(N_("“{title}” has no open decisions to follow up."), title=meeting.title)
             agenda = meeting_queries.load_agenda_records(unit.session, meeting_id)
             if any(item.title == title for item in agenda):
                 raise FollowUpExistsError(
-                    N_("“{item}” is on the agenda of “{title}” already: change that item."),
+                    N_("“{item}” is already on the agenda of “{title}”. Edit that item."),
                     item=title,
                     title=meeting.title,
                 )
@@ -171,7 +167,7 @@ class DecisionsService(BaseService):
             unit.label(message, reference=decision.reference)
             if decision.state not in OPEN_STATES:
                 raise DecisionStateError(
-                    N_("Decision {reference} is closed: take it up again first."), reference=decision.reference
+                    N_("Decision {reference} is closed. Reopen it first."), reference=decision.reference
                 )
             decision.state = state
             if state not in OPEN_STATES:

@@ -84,7 +84,7 @@ def _build_facts(draft: MinutesDraft) -> tuple[tuple[str, str], ...]:
             ", ".join(part for part in (draft.association.name, format_registered_address(draft.association)) if part),
         ),
         (_("Meeting"), _(meeting.kind.label)),
-        (_("Date and hour"), _format_times(meeting)),
+        (_("Date and time"), _format_times(meeting)),
         (
             _("Place"),
             join_clauses((meeting.place, _("by video link") if meeting.video_link else "")),

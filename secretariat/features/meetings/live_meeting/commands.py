@@ -55,7 +55,7 @@ class MeetingCheckOut:
     def __post_init__(self) -> None:
         if self.holder_id == self.party_id:
             raise ValidationError(
-                {"holder_id": UserError(N_("Nobody gives a proxy to oneself: choose another holder."))}
+                {"holder_id": UserError(N_("A member cannot give a proxy to themselves. Choose another holder."))}
             )
 
 
@@ -72,9 +72,9 @@ class CorrectRoll:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if not self.reason.strip():
-            check.add_error("reason", N_("Say why the roll is corrected: the reason is kept."))
+            check.add_error("reason", N_("Enter the reason for correcting the roll."))
         if self.may_vote and self.votes < 1:
-            check.add_error("votes", N_("Who may vote has one vote at least."))
+            check.add_error("votes", N_("A voter must have at least one vote."))
         check.finish()
 
 
@@ -90,4 +90,4 @@ class TakeNote:
 
     def __post_init__(self) -> None:
         if not self.text.strip():
-            raise ValidationError({"text": UserError(N_("Write the note first."))})
+            raise ValidationError({"text": UserError(N_("Enter the text of the note."))})

@@ -37,7 +37,9 @@ def check_mailed_minutes_current(unit: WriteUnit, mailing: Mailing, stamp: str) 
         return
     documents = load_signed_document_rows(unit.session, unit.get(Meeting, mailing.about_id))
     if stamp != (documents[-1].fingerprint if documents else ""):
-        raise StaleRecordError(N_("These minutes were signed again or corrected meanwhile: open their sending again."))
+        raise StaleRecordError(
+            N_("These minutes were signed again or corrected in the meantime. Start the mailing again.")
+        )
 
 
 def _sync_approval(unit: WriteUnit, item: MeetingAgendaItem) -> None:

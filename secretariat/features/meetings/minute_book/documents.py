@@ -39,7 +39,7 @@ def build_erratum_document(
         letterhead=build_letterhead(draft.association, draft.logo),
         title=_("Erratum to the minutes {of_meeting}", of_meeting=format_of_meeting(meeting.kind, meeting.title)),
         subtitle=f"{format_date(meeting.held_on)} · {meeting.reference}",
-        facts=((_("Corrects"), corrected.citation),),
+        facts=((_("Corrected document"), corrected.citation),),
         body="\n\n".join(escape_markdown_lines(text)),
         signatories=build_minutes_signatories(facts),
     )
@@ -48,9 +48,9 @@ def build_erratum_document(
 def build_extract_source_notes(draft: MinutesDraft, documents: Sequence[SignedDocumentRow]) -> tuple[str, ...]:
     """Return the lines by which an extract cites its source minutes and their errata."""
     if draft.meeting.minutes_state not in LOCKED_MINUTES:
-        return (_("The minutes from which this is taken are not signed yet."),)
+        return (_("This extract comes from minutes that are not signed yet."),)
     marks = tuple(document.citation for document in documents)
-    return (*marks, _("These minutes were corrected: read their errata too.")) if len(documents) > 1 else marks
+    return (*marks, _("These minutes were corrected. See also their errata.")) if len(documents) > 1 else marks
 
 
 def build_minute_book_listing(
@@ -65,8 +65,8 @@ def build_minute_book_listing(
             PdfColumn(title=_("Sealed on"), width=20.0),
             PdfColumn(title=_("Kind"), width=25.0),
             PdfColumn(title=_("Meeting"), width=40.0),
-            PdfColumn(title=_("Fingerprint on its pages"), width=38.0),
-            PdfColumn(title=_("Fingerprint of the seal"), width=38.0),
+            PdfColumn(title=_("Printed fingerprint"), width=38.0),
+            PdfColumn(title=_("Seal fingerprint"), width=38.0),
         ),
         rows=tuple(
             (
@@ -80,7 +80,7 @@ def build_minute_book_listing(
             for row in rows
         ),
         notes=(
-            _("Each fingerprint is that of the content and of the fingerprint before it. Keep this page apart."),
+            _("The fingerprints show whether a document was altered. Keep this page in a safe place."),
             *filter(None, (latest_citation,)),
         ),
     )
@@ -120,10 +120,10 @@ def build_filing_guide(
     """
     blocks = [format_markdown_heading(_("In this folder")), _format_bullets(file_names)]
     if missing:
-        blocks += [format_markdown_heading(_("Still to complete")), _format_bullets(missing)]
+        blocks += [format_markdown_heading(_("To be completed")), _format_bullets(missing)]
     blocks.append(format_markdown_heading(_("For the prefecture")))
     if tasks.deadline is None:
-        blocks.append(_("Neither the persons in charge nor the statutes changed: nothing is to be declared."))
+        blocks.append(_("The officers and the statutes have not changed. There is nothing to declare."))
     else:
         blocks.append(
             _(
@@ -137,8 +137,8 @@ def build_filing_guide(
     blocks += [
         format_markdown_heading(_("For the bank")),
         _(
-            "When those who sign for the account change, a bank usually asks for the certified extract, the list of "
-            "the persons in charge, the statutes, the receipt of the prefecture and an identity paper of each signer."
+            "To change the account’s signatories, a bank usually asks for the certified extract, the list of "
+            "officers, the statutes, the prefecture’s receipt and proof of identity for each signatory."
         ),
     ]
     return MinutesContent(
@@ -150,18 +150,18 @@ def build_filing_guide(
 
 
 def _build_steps(tasks: PostMeetingTasks, *, has_forms: bool) -> list[str]:
-    steps = [_("Print the minutes or their extract, have them signed by hand, and join them.")]
+    steps = [_("Print the minutes or their extract, have them signed by hand, and enclose them.")]
     if tasks.has_other_officers:
-        steps.append(_("Join the list of the persons in charge."))
+        steps.append(_("Enclose the list of officers."))
     if tasks.amending:
-        steps.append(_("Join the updated statutes, dated and signed by two of the persons in charge."))
+        steps.append(_("Enclose the updated statutes, dated and signed by two officers."))
     if has_forms:
-        steps.append(_("Declare on line, or by post to the registry of the department of the seat."))
+        steps.append(_("Declare online, or by post to the associations registry of your department."))
         if tasks.has_other_officers:
-            steps.append(_("By post, the persons in charge are declared on the form Cerfa no. 13971."))
+            steps.append(_("By post, declare the officers on Cerfa form no. 13971."))
         if tasks.amending:
-            steps.append(_("By post, a change of the statutes is declared on the form Cerfa no. 13972."))
-    return [*steps, _("Keep the receipt, and note the declaration in the program.")]
+            steps.append(_("By post, declare a change to the statutes on Cerfa form no. 13972."))
+    return [*steps, _("Keep the receipt and record the declaration in the program.")]
 
 
 def _format_bullets(texts: Sequence[str]) -> str:

@@ -157,8 +157,8 @@ class MinuteBookVerification:
         if self.faults:
             return self.faults[0]
         return ngettext(
-            "The file agrees with itself: {count} signed paper verified.",
-            "The file agrees with itself: {count} signed papers verified.",
+            "No problem found in the minute book: {count} signed document verified.",
+            "No problem found in the minute book: {count} signed documents verified.",
             self.count,
         )
 
@@ -166,15 +166,15 @@ class MinuteBookVerification:
     def advice(self) -> str:
         """Return an explanation of how much the verification proves, or of how to react to a fault."""
         if self.broken is not None:
-            return _("Keep this file and its backups as they are, and compare with the printed register.")
+            return _("Do not change this file or its backups. Compare with the printed minute book.")
         if self.faults:
             return _(
-                "Unless a sign was mistyped or the paper is another association’s, minutes were written again since, "
-                "or this file is an older copy. Keep the paper, this file and its backups as they are."
+                "Check the fingerprint and where the document comes from. If both are right, minutes were altered or "
+                "this file is an old backup: keep the document, this file and its backups unchanged."
             )
         if self.has_external_evidence:
-            return _("All that was signed before that paper left is as it was; of later minutes it says nothing.")
+            return _("Minutes signed before this document are unchanged. This comparison does not check later ones.")
         return _(
-            "Whoever holds the file could have written all of it again. The proof is a paper that left before: "
-            "compare with signed minutes, a convocation, an extract or an e-mail that a member kept."
+            "This check cannot detect a file that was forged entirely. To be sure, compare with signed minutes, a "
+            "convocation, an extract or an e-mail kept by a member."
         )

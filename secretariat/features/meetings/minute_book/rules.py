@@ -80,7 +80,7 @@ class ChainLink:
     def name(self) -> str:
         """Return the label of the document in verification messages."""
         if self.number:
-            return _("No. {number} of the register ({meeting})", number=self.number, meeting=self.meeting)
+            return _("Entry no. {number} of the minute book ({meeting})", number=self.number, meeting=self.meeting)
         if self.kind is not SealKind.ERRATUM:
             return _("The signed record ({meeting})", meeting=self.meeting)
         return _("The erratum ({meeting})", meeting=self.meeting)
@@ -107,7 +107,7 @@ def find_first_broken_link(
     """
     for expected in range(1, max(issued_count, len(seals)) + 1):
         if expected > len(seals) or seals[expected - 1].number != expected:
-            missing = N_("No. {number} of the register is missing.")
+            missing = N_("Entry no. {number} is missing from the minute book.")
             return BrokenLink(number=expected, reason=(missing, {"number": expected}))
     return (
         _find_chain_break(seals)
@@ -131,7 +131,7 @@ def _find_broken_quote(links: Sequence[ChainLink]) -> BrokenLink | None:
     digest_by_fingerprint = {link.fingerprint: link.pdf_digest for link in links}
     for link in links:
         if not json.loads(link.content).get("quotes", {}).items() <= digest_by_fingerprint.items():
-            message = N_("{paper} quotes a paper that is no longer in the file as it was.")
+            message = N_("{paper} refers to a document that was changed or deleted.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     return None
 
@@ -147,7 +147,7 @@ def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[Cha
     for index, link in enumerate(seals):
         is_legacy = index < legacy_count and link.kind is not SealKind.SHORT  # short minutes were always signed
         if not is_legacy and document_key(link) not in signed_keys:
-            message = N_("{paper}: the archived PDF is not one that was signed.")
+            message = N_("{paper}: the archived PDF is not the one that was signed.")
             return BrokenLink(number=link.number, reason=(message, {"paper": link.name}))
     minutes: dict[int, str] = {}
     for link in (*seals, *signed):
@@ -161,20 +161,20 @@ def _find_unsigned_or_duplicate(seals: Sequence[ChainLink], signed: Sequence[Cha
 
 def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
     if link.previous != previous:
-        return N_("{paper} does not follow the one before it.")
+        return N_("{paper} is no longer linked to the previous entry.")
     if compute_chain_fingerprint(link.previous, link.content) != link.fingerprint:
-        return N_("{paper}: the content no longer has its fingerprint.")
+        return N_("{paper}: the content no longer matches its fingerprint.")
     content = json.loads(link.content)
     if content["previous_pdf"] != previous_pdf:
-        return N_("{paper}: the PDF of the one before it was exchanged.")
+        return N_("{paper}: the PDF of the previous entry was replaced.")
     if any(content.get(name) != value for name, value in link.stated.items()):
-        return N_("{paper}: its number, title or day was changed.")
+        return N_("{paper}: its number, title or date was changed.")
     if not link.pdf_found:
-        return N_("{paper}: the archived PDF is gone.")
+        return N_("{paper}: the archived PDF is missing.")
     if link.pdf_found != link.pdf_digest or link.pdf_found != content.get("pdf", link.pdf_found):
         return N_("{paper}: the archived PDF was changed.")
     if not link.has_annexes:
-        return N_("{paper}: an annex was changed, or is gone.")
+        return N_("{paper}: an annex was changed or deleted.")
     if link.facts is None:
         return None
     if not link.is_marked:
@@ -182,7 +182,7 @@ def _find_flaw(link: ChainLink, previous: str, previous_pdf: str) -> str | None:
     stored, current = content["facts"], json.loads(to_canonical_json(link.facts))
     if "body" in stored["minutes"] and not _matches_sealed(stored["minutes"], current["minutes"]):
         return N_("{paper}: the text of the minutes was changed.")
-    return None if _matches_sealed(stored, current) else N_("{paper}: what was recorded of the meeting was changed.")
+    return None if _matches_sealed(stored, current) else N_("{paper}: the meeting’s records were changed.")
 
 
 def _matches_sealed(sealed: Any, current: Any) -> bool:
@@ -278,7 +278,7 @@ def parse_typed_fingerprint(text: str) -> FingerprintEvidence:
     digits = _strip_separators(re.split(r"sha.?256[\s:]*", text.lower())[-1])
     if not _TYPED.fullmatch(digits):
         raise NoFingerprintError(
-            N_("Type at least the first {count} signs that follow “SHA-256”: digits, and letters from a to f."),
+            N_("Enter at least the first {count} characters after “SHA-256” (digits and letters a to f)."),
             count=MIN_FINGERPRINT_DIGITS,
         )
     return FingerprintEvidence(fingerprint=digits)

@@ -32,9 +32,9 @@ class WriteResolution:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if not self.text.strip():
-            check.add_error("text", N_("Write the text that was put to the vote."))
+            check.add_error("text", N_("Enter the text that was put to the vote."))
         elif self.text.split() == self.presented_text.split():
-            check.add_error("text", N_("Both texts are the same: change this one, or empty the text presented."))
+            check.add_error("text", N_("Both texts are the same. Edit this one, or clear the text presented."))
         check.finish()
 
 
@@ -63,9 +63,7 @@ class CorrectPause:
 
     def __post_init__(self) -> None:
         if self.to_at <= self.from_at:
-            raise ValidationError(
-                {"to_at": UserError(N_("The sitting resumes after it was suspended: give a later hour."))}
-            )
+            raise ValidationError({"to_at": UserError(N_("The meeting must resume after it was suspended."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -97,7 +97,7 @@ class OfficeElectionsService(BaseService):
         if meeting.kind is MeetingKind.COMMISSION:
             raise UserError(N_("Officers are elected by the assembly, the board or the executive committee."))
         if meeting.state in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED):
-            raise UserError(N_("A vote is added here only to a meeting that was held to its end."))
+            raise UserError(N_("Cannot add a vote: the meeting has not taken place, was cancelled or had no quorum."))
         if meeting.held_on > self._today(unit) and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED):
             raise UserError(N_("“{title}” has not taken place yet. Change its date first."), title=meeting.title)
 

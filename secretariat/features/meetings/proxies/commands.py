@@ -30,5 +30,5 @@ class RecordProxy:
         if self.giver_id is None:
             check.add_error("giver_id", N_("Choose the member who gives the proxy."))
         elif self.giver_id == self.holder_id:
-            check.add_error("holder_id", N_("Nobody gives a proxy to oneself: choose another holder."))
+            check.add_error("holder_id", N_("A member cannot give a proxy to themselves. Choose another holder."))
         check.finish()

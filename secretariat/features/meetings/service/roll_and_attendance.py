@@ -51,12 +51,12 @@ class RollActions(MeetingsServiceBase):
             unit.label(N_("Roll of “{title}” frozen"), title=meeting.title)
             if meeting.kind not in ASSEMBLIES:
                 raise NoRollError(
-                    N_("Only a general meeting has an electoral roll: here those who sit in the body vote.")
+                    N_("Only a general assembly has an electoral roll. At this meeting, the committee’s members vote.")
                 )
             check_minutes_not_signed(meeting)
             detail = self._load_roll(unit, meeting)
             if detail.frozen_at is not None:
-                raise RollFrozenError(N_("The roll of “{title}” is frozen already."), title=meeting.title)
+                raise RollFrozenError(N_("The roll of “{title}” is already frozen."), title=meeting.title)
             save_frozen_roll(unit, meeting, detail)
 
     def attendance(self, meeting_id: int) -> tuple[MeetingAttendanceRow, ...]:

@@ -132,7 +132,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         self._may_admit = False
         self._holder_names: list[str] = []
         self._live = LiveQuery(self, context)
-        self.search = SearchField(_("Type three letters, then Enter…"), widths=(120, 248))
+        self.search = SearchField(_("Type a name, then press Enter…"), widths=(120, 248))
         set_accepts_scans(self.search)
         self.chips = ChipBar()
         for key, text in (
@@ -146,7 +146,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
         card = wrap_in_card(self.table)
         self.holder = make_placeholder_edit(_("Name of the holder"), width=180)
         marks = FlowLayout(spacing=6)
-        marks.addWidget(label(_("Mark the chosen lines:"), "small"))
+        marks.addWidget(label(_("Mark the selection as:"), "small"))
         for letter, presence in _PRESENCE_KEYS.items():
             mark_button = button(_(PRESENCE_LABELS[presence]), compact=True, on=partial(self.mark_selected, presence))
             marks.addWidget(wrap_layout(row(mark_button, KeyCap(letter.name.removeprefix("Key_")), spacing=4)))
@@ -154,7 +154,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
                 marks.addWidget(self.holder)
         self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
         marks.addWidget(self.clear_button)
-        self.guest = make_placeholder_edit(_("Guest or unexpected person"), width=248)
+        self.guest = make_placeholder_edit(_("Name of a guest or other person"), width=248)
         restrict(Permission.SECRETARIAT, self.holder, self.guest)
         guest = row(self.guest, button(_("Add as present"), icon="plus", on=self._add_guest), None, spacing=6)
         self.tick_all = button(
@@ -164,8 +164,8 @@ class AttendanceView(MeetingSubview, ScanHandler):
             needs=Permission.SECRETARIAT,
         )
         self.no_vote_strip = ResultStrip("warn", "")
-        self.admit_ticked = button(_("They could vote"), compact=True, on=partial(self._admit, everybody=False))
-        self.admit_all = button(_("All members could"), compact=True, on=partial(self._admit, everybody=True))
+        self.admit_ticked = button(_("Let them vote"), compact=True, on=partial(self._admit, everybody=False))
+        self.admit_all = button(_("Let all members vote"), compact=True, on=partial(self._admit, everybody=True))
         for action in (self.admit_ticked, self.admit_all):
             self.no_vote_strip.add_action(action)
         tools = row((self.search, 9), 8, self.chips, None, self.tick_all)
@@ -208,7 +208,7 @@ class AttendanceView(MeetingSubview, ScanHandler):
             self._context.notify(_("Select at least one row first."), kind="refused")
             return
         if presence is AttendanceStatus.REPRESENTED and not holder:
-            self._context.notify(_("Type the name of the holder of the proxy first."), kind="refused")
+            self._context.notify(_("Enter the name of the proxy holder first."), kind="refused")
             self.holder.setFocus()
             return
         meeting_id, service = self._meeting_id, self._app.meetings

@@ -83,9 +83,9 @@ class DecisionEditor(RecordEditor):
         form.add("meeting_id", _("Meeting"), self.meeting, required=True)
         form.add("resolution_id", _("Resolution"), self.resolution)
         form.add("text", _("Decision"), self.text, required=True)
-        form.add("responsible", _("Person in charge"), self.responsible, help=_("A known person, or any name"))
+        form.add("responsible", _("Person in charge"), self.responsible, help=_("Person’s name"))
         form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: self._today), 6)
-        form.add("horizon", pgettext("decision", "Horizon"), EnumField(DecisionHorizon, HORIZON_LABELS), 6)
+        form.add("horizon", pgettext("decision", "Time frame"), EnumField(DecisionHorizon, HORIZON_LABELS), 6)
         form.add("body_id", _("Followed up by"), self.body)
         super().__init__(
             form, self._build_command, title=_("New decision"), verb=_("Save"), drafts=drafts, parent=parent
@@ -112,7 +112,7 @@ class DecisionEditor(RecordEditor):
         names = {body.id: body.name for body in committees}
         if decision is not None and decision.body_id is not None:
             names[decision.body_id] = decision.body
-        self.body.set_options([(None, _("The body of the meeting")), *names.items()])
+        self.body.set_options([(None, _("The committee that met")), *names.items()])
         self.responsible.set_choices(people)
         meeting_id = meeting_id or (meetings[0].id if meetings else None)
         values = dict.fromkeys(self.form.fields) | {"meeting_id": meeting_id, "horizon": DecisionHorizon.SHORT}
@@ -133,7 +133,7 @@ class DecisionEditor(RecordEditor):
         self._resolutions = {resolution.id: resolution for resolution in resolutions}
         self.resolution.set_options(
             [
-                (None, _("None: decided without a vote")),
+                (None, _("None (decided without a vote)")),
                 *(
                     (resolution.id, _("No. {number}: {title}", number=resolution.number, title=resolution.title))
                     for resolution in resolutions
@@ -201,7 +201,7 @@ class OutcomeEditor(RecordEditor):
     def open_outcome(self, decision: DecisionRow, *, is_done: bool, today: date) -> None:
         """Prepare the form to mark a decision as done or, if ``is_done`` is false, as dropped."""
         self._decision, self._is_done, self._today = decision, is_done, today
-        self.outcome_field.title.setText(_("What came of it") if is_done else _("Why it is dropped"))
+        self.outcome_field.title.setText(_("What came of it") if is_done else _("Reason for dropping it"))
         self.begin(
             {"on": today, "outcome": ""},
             title=_("Decision done") if is_done else _("Decision dropped"),
@@ -300,7 +300,7 @@ class DecisionsView(MeetingSubview):
         self._loaded: LoadedDecisions | None = None
         self._meeting: tuple[int, str] | None = None
         self._after_load: Callable[[], None] | None = None
-        self.carry_over_button = button(_("On the next agenda…"), icon="calendar", on=self._show_carry_over_menu)
+        self.carry_over_button = button(_("Add to the next agenda…"), icon="calendar", on=self._show_carry_over_menu)
         self.add = button(_("New decision"), "primary", icon="plus", on=self.new_decision)
         self.print_button = button(_("Print…"), icon="printer", on=self.print_list)
         super().__init__(_("Decisions"), self.carry_over_button, self.print_button, self.add, parent=parent)
@@ -338,7 +338,7 @@ class DecisionsView(MeetingSubview):
         self.search = SearchField(_("Decision, person…"), widths=(190, 216))
         self.model = RowTableModel(build_decision_columns(), search=build_decision_search_key)
         self.table = RowTableView(self.model, row_height=46, name=_("Decisions"))
-        self.empty = EmptyState("checkcircle", _("No decision here"), "")
+        self.empty = EmptyState("checkcircle", _("No decisions found"), "")
         self._stack = make_stack(self.table, make_centred_panel(self.empty))
         self._list = wrap_in_card(self._stack)
         self._filters = Panel("window", margins=(0,), spacing=8)
@@ -477,17 +477,17 @@ class DecisionsView(MeetingSubview):
             _("Decisions"),
             ngettext("{count} decision is overdue", "{count} decisions are overdue", late)
             if late
-            else _("None is late"),
+            else _("No overdue decisions"),
         )
         self._update_buttons(self.table.current_row())
 
     def _update_empty_state(self) -> None:
         assert self._loaded is not None
         if self._loaded.decisions and (self.chips.current() != ALL or self._meeting or self.committee_filter.value()):
-            self.empty.set_texts(_("No decision here"), _("Change the filter to see the others."))
+            self.empty.set_texts(_("No decisions found"), _("Change the filter to see the others."))
         else:
             self.empty.set_texts(
-                _("No decision yet"), _("Write down what was decided: who carries it out, and until when.")
+                _("No decision yet"), _("Record decisions with a person in charge and a due date to follow them up.")
             )
         self.empty.set_actions([button(_("New decision"), on=self.new_decision)])
 
@@ -522,7 +522,7 @@ class DecisionsView(MeetingSubview):
         if loaded is None:
             return
         if not loaded.meetings:
-            self._context.notify(_("Create the meeting first: a decision belongs to one."), kind="refused")
+            self._context.notify(_("A decision belongs to a meeting. Create the meeting first."), kind="refused")
             return
         last_held_id = next((meeting.id for meeting in loaded.meetings if meeting.held_on <= loaded.today), None)
         self._open_side(self.editor)
@@ -606,7 +606,7 @@ class DecisionsView(MeetingSubview):
         menu = self.build_next_agenda_menu()
         if menu is None:
             self._context.notify(
-                _("No meeting to come has open decisions of its body to follow up: create the meeting first."),
+                _("No upcoming meeting can follow up these decisions. Create the next meeting first."),
                 kind="refused",
             )
             return

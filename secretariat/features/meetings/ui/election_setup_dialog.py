@@ -88,12 +88,12 @@ class ElectionSetupDialog(ModalDialog):
         self.form.add("seats", _("Seats to fill"), seats, 4, required=True, check=self._check_seat_count)
         self.form.add("body_id", _("Body"), body := ComboField(), 8)
         kinds = [(election_kind, _(ELECTION_KIND_LABELS[election_kind])) for election_kind in ElectionKind]
-        self.form.add("kind", _("Way of voting"), method_field := ComboField(kinds), 5)
-        self.form.add("rounds", _("Rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 2)
+        self.form.add("kind", _("Voting method"), method_field := ComboField(kinds), 5)
+        self.form.add("rounds", _("Number of rounds"), ComboField([(count, str(count)) for count in (1, 2, 3)]), 2)
         self.form.add("is_secret", _("Secret ballot"), QCheckBox(_("Yes")), 2)
         terms = [(12 * count, ngettext("{count} year", "{count} years", count)) for count in range(1, 7)]
-        self.form.add("term_months", _("Mandates of"), ComboField([(0, _("no set length")), *terms]), 3)
-        self.other_methods = button(_("Other ways of voting…"), "link", compact=True, on=self._offer_other_methods)
+        self.form.add("term_months", _("Term of office"), ComboField([(0, _("not set")), *terms]), 3)
+        self.other_methods = button(_("Other voting methods…"), "link", compact=True, on=self._offer_other_methods)
         self.error_strip = ResultStrip("bad", "")
         self.count = label("", "group")
         holder = QWidget()
@@ -225,7 +225,9 @@ class ElectionSetupDialog(ModalDialog):
             if all(e.kind is not kind for e in loaded.committees)
         ]
         typed = self.form.build_draft()  # read before the "to be made" committee leaves the options
-        body.set_options([*options, *((kind, _("{body} (to be made)", body=_(kind.label))) for kind in missing_kinds)])
+        body.set_options(
+            [*options, *((kind, _("{body} (to be created)", body=_(kind.label))) for kind in missing_kinds)]
+        )
         self.person.set_choices(loaded.people)
         self.delete_button.setVisible(election is not None)
         if is_first:

@@ -114,17 +114,17 @@ class MinuteBookView(MeetingSubview):
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened
-        self.print_button = button(_("Print the register"), icon="printer", on=self.print_minute_book)
-        self.check = button(_("Verify"), "primary", icon="checkcircle", on=self.verify)
+        self.print_button = button(_("Print the minute book"), icon="printer", on=self.print_minute_book)
+        self.check = button(_("Verify the minute book"), "primary", icon="checkcircle", on=self.verify)
         super().__init__(_("Register of minutes"), self.print_button, self.check, parent=parent)
         self.context = context
         self._live = LiveQuery(self, context, lambda app: (app.minute_book.entries(), app.zone), self._show)
         self.result = ResultStrip()
-        self.forget = button(_("Forget it…"), "link", compact=True, on=self._forget_local_record)
+        self.forget = button(_("Dismiss this warning…"), "link", compact=True, on=self._forget_local_record)
         self.result.add_action(self.forget)
         self.forget.hide()
-        self.compare = button(_("Compare with a paper…"), icon="upload", on=self.compare_with_document)
-        self.fingerprint_field = make_placeholder_edit(_("or type its fingerprint, then Enter"), max_width=280)
+        self.compare = button(_("Compare with a document…"), icon="upload", on=self.compare_with_document)
+        self.fingerprint_field = make_placeholder_edit(_("or enter its fingerprint"), max_width=280)
         self.fingerprint_field.returnPressed.connect(lambda: self.verify(self.fingerprint_field.text()))
         self.search = SearchField(_("Meeting, number, fingerprint…"), widths=(248, 280))
         self.model = RowTableModel(
@@ -132,7 +132,9 @@ class MinuteBookView(MeetingSubview):
             search=lambda row: search_key(str(row.number), row.title, row.reference, row.printed, row.fingerprint),
         )
         self.table = RowTableView(self.model, row_height=46, name=_("Register of minutes"))
-        empty_state = EmptyState("lock", _("Nothing is sealed yet"), _("Signed minutes are entered here when sealed."))
+        empty_state = EmptyState(
+            "lock", _("The minute book is empty"), _("Finished notes and sealed minutes appear here.")
+        )
         self._stack = make_stack(self.table, make_centred_panel(empty_state))
         card = wrap_in_card(self._stack)
         self.open_button = button(_("Open the archived PDF"), icon="file", on=self.open_pdf)
@@ -163,13 +165,13 @@ class MinuteBookView(MeetingSubview):
             on_done=self._on_verified,
             on_refused=self._on_error,
             owner=self,
-            title=_("Verifying the register"),
+            title=_("Verifying the minute book"),
         )
 
     def compare_with_document(self) -> None:
         """Ask for a document that was sent out earlier, and verify the minute book against it."""
         kinds = ((_("Minutes, convocation, extract or e-mail"), "*.pdf *.eml *.tsr"),)
-        if (path := self._context.ask_open(self, _("Compare with a paper"), kinds)) is not None:
+        if (path := self._context.ask_open(self, _("Compare with a document"), kinds)) is not None:
             self.verify(path)
 
     def print_minute_book(self) -> None:
@@ -204,7 +206,7 @@ class MinuteBookView(MeetingSubview):
         self.print_button.setEnabled(bool(rows))
         self.open_button.setEnabled(self.table.current_row() is not None)
         self.header.set_texts(
-            _("Register of minutes"), ngettext("{count} paper sealed", "{count} papers sealed", len(rows))
+            _("Register of minutes"), ngettext("{count} sealed document", "{count} sealed documents", len(rows))
         )
 
     def _on_verified(self, verification: MinuteBookVerification) -> None:
@@ -235,10 +237,10 @@ class MinuteBookView(MeetingSubview):
 
     def _forget_local_record(self) -> None:
         message = _(
-            "Only if you know why, for example because a backup was put back on purpose. This computer will no longer "
-            "tell of it; the papers that left still will."
+            "Do this only if you know the cause, such as a restored backup. This computer will not show the warning "
+            "again."
         )
-        if self._context.ask(self, _("Forget what this computer saw?"), message, verb=_("Discard the draft")):
+        if self._context.ask(self, _("Dismiss this warning?"), message, verb=_("Discard the draft")):
             register = self._app.minute_book
             act(
                 self._context,

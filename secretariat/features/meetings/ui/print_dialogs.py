@@ -276,7 +276,7 @@ class PrefecturePackDialog(ModalDialog):
             *(build_icon_row("file", "text2", name) for name, _bytes in pack.files),
         )
         if pack.missing:
-            listed.add(8, label(_("Still to complete"), "strong"))
+            listed.add(8, label(_("To be completed"), "strong"))
             listed.add(*(build_icon_row("alert", "warn", text) for text in pack.missing))
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)

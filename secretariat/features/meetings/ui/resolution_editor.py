@@ -32,14 +32,14 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 def add_question_fields(form: FormWidget) -> None:
     """Add the voting method fields to a form. Each field is visible only for the methods that use it."""
     method_field = ComboField([(method, _(method.label)) for method in (VotingMethod.FOR_AGAINST, *MIN_PROPOSALS)])
-    form.add("way", _("Way of voting"), method_field)
+    form.add("way", _("Voting method"), method_field)
     form.add(
         "proposals",
         _("Proposals (one per line)"),
         QPlainTextEdit(),
         help=_("The proposals will be labelled A, B, C… in this order."),
     )
-    form.add("has_final_vote", _("Final vote"), QCheckBox(_("Vote also on the one retained, for or against")))
+    form.add("has_final_vote", _("Final vote"), QCheckBox(_("Add a for-or-against vote on the selected version")))
     form.add("mentions", _("The five grades, from best to worst"), QLineEdit())
     missing = [(False, _("counts as the worst grade")), (True, _("spoils the ballot"))]
     form.add("missing_is_null", _("Missing grade on a ballot"), ComboField(missing))
@@ -85,7 +85,7 @@ class VotingMethodEditor(RecordEditor):
         form = FormWidget()
         add_question_fields(form)
         super().__init__(
-            form, parse_question_values, title=_("Way of voting"), verb=_("Save"), drafts=drafts, parent=parent
+            form, parse_question_values, title=_("Voting method"), verb=_("Save"), drafts=drafts, parent=parent
         )
 
     def open_question(self, resolution: ResolutionRow, question: VoteQuestion) -> None:
@@ -111,7 +111,7 @@ class ResolutionEditor(RecordEditor):
         add_question_fields(form)
         form.add(
             "method",
-            _("How it is voted"),
+            _("Voting procedure"),
             ComboField([(method, _(METHOD_LABELS[method])) for method in VoteProcedure]),
             6,
         )
@@ -123,8 +123,8 @@ class ResolutionEditor(RecordEditor):
             12,
         )
         form.add("article", _("Article of the statutes"), QLineEdit(), 6)
-        form.add("explanation", _("Why it is put to the vote though not on the convocation"), QLineEdit())
-        other_methods = button(_("Other ways of voting…"), "link", compact=True)
+        form.add("explanation", _("Reason for this vote, which was not in the convocation"), QLineEdit())
+        other_methods = button(_("Other voting methods…"), "link", compact=True)
         form.add_widget(wrap_layout(row(other_methods, None)))
         super().__init__(form, self._build_command, title=_("Resolution"), verb=_("Save"), drafts=drafts, parent=parent)
         self.other_methods = other_methods

@@ -47,9 +47,9 @@ class SaveResolution:
         fraction = self.rule.fraction if self.rule is not None else None
         if self.rule is not None and fraction is not None:
             if not 0 < fraction <= 1:
-                check.add_error("rule", N_("A majority is a fraction between 0 and 1, such as 2/3."))
+                check.add_error("rule", N_("Enter the majority as a fraction between 0 and 1, such as 2/3."))
             elif fraction == 1 and self.rule.is_strict:
-                check.add_error("rule", N_("Nothing is more than all the votes: choose “at least” for unanimity."))
+                check.add_error("rule", N_("A majority cannot exceed all the votes. For unanimity, choose “at least”."))
         check.finish()
         if self.question is not None:
             object.__setattr__(self, "question", self.question.validate())
@@ -72,11 +72,11 @@ class RecordCounts:
         channels = {count.counted_as for count in self.counts}
         if len(set(keys)) < len(keys):
             raise ValidationError(
-                {"counts": UserError(N_("The same votes are counted twice: keep one line of each kind."))}
+                {"counts": UserError(N_("The same votes are counted twice. Remove the duplicate line."))}
             )
         if VoteChannel.ALL in channels and channels & {VoteChannel.ROOM, VoteChannel.REMOTE, VoteChannel.PROXY}:
             raise ValidationError(
-                {"counts": UserError(N_("Count the votes all together, or by way of taking part: not both at once."))}
+                {"counts": UserError(N_("Enter either the total votes or the breakdown by attendance mode."))}
             )
 
 
@@ -89,7 +89,7 @@ class RecordNamedVotes:
 
     def __post_init__(self) -> None:
         if not self.choices:
-            raise ValidationError({"choices": UserError(N_("Nobody was called: name at least one voter."))})
+            raise ValidationError({"choices": UserError(N_("Name at least one voter."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -132,11 +132,11 @@ class SaveElection:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if self.seats < 1:
-            check.add_error("seats", N_("An election fills at least one seat."))
+            check.add_error("seats", N_("Enter at least one seat to fill."))
         if not self.body_id:
-            check.add_error("body_id", N_("Choose the body whose seats are filled."))
+            check.add_error("body_id", N_("Choose the committee to elect."))
         if self.rounds not in (1, 2, 3):
-            check.add_error("rounds", N_("An election has one, two or three rounds."))
+            check.add_error("rounds", N_("Choose one, two or three rounds."))
         check.finish()
 
 
@@ -162,7 +162,7 @@ class SaveCandidate:
 
     def __post_init__(self) -> None:
         if self.person_id is None and self.organisation_id is None and not self.name.strip():
-            raise ValidationError({"name": UserError(N_("Choose who stands, or give a name."))})
+            raise ValidationError({"name": UserError(N_("Choose a candidate or enter a name."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -92,7 +92,7 @@ def check_undo_does_not_reopen_vote(unit: WriteUnit) -> None:
     for meeting_id, opened_at in _iter_opened_votes(unit) if unit.kind == "undo" else ():
         live_meeting = find_record_by(unit.session, LiveMeeting.meeting_id, meeting_id)
         if live_meeting is not None and live_meeting.closed_at and opened_at and opened_at < live_meeting.closed_at:
-            raise UserError(N_("The sitting is closed: undo that first, or correct this vote in the minutes."))
+            raise UserError(N_("The meeting is closed. Correct this vote in the minutes, or undo the closing first."))
 
 
 def _iter_opened_votes(unit: WriteUnit) -> Iterator[tuple[int, datetime | None]]:
@@ -129,7 +129,10 @@ def _sync_with_agenda_items(unit: WriteUnit) -> Iterator[str]:
             if election.title == before["title"]:
                 election.title = after["title"]
             elif election.title != after["title"]:
-                yield _("The election “{title}” keeps its title: change it too.", title=election.title)
+                yield _(
+                    "The title of the election “{title}” has not changed. Remember to edit it too.",
+                    title=election.title,
+                )
         for resolution in _load_pending_resolutions(unit, item_id) if before else ():
             changes = {
                 resolution_field: (before[item_field], after[item_field])
@@ -145,19 +148,22 @@ def _sync_with_agenda_items(unit: WriteUnit) -> Iterator[str]:
             )
             if has_own_text and resolution.election_id is None:
                 yield _(
-                    "Resolution {number} has its own words, which are those put to the vote: change it too.",
+                    "The text of resolution {number} has not changed. Remember to edit it too, as it is the one put "
+                    "to the vote.",
                     number=resolution.number,
                 )
     for item_id, (before, after) in unit.find_changed_rows(MeetingAgendaItem, MeetingAgendaItem.ballot.key).items():
         for election in _load_unclosed_elections(unit, item_id) if before and after["ballot"] == Ballot.NONE else ():
-            yield _("The election “{title}” is still to be held: remove it too.", title=election.title)
+            yield _("The election “{title}” is still planned. Remember to remove it too.", title=election.title)
         for resolution in _load_pending_resolutions(unit, item_id) if before else ():
             if after["ballot"] == Ballot.NONE:
-                yield _("Resolution {number} is still to be voted: remove it too.", number=resolution.number)
+                yield _(
+                    "Resolution {number} is still to be voted on. Remember to remove it too.", number=resolution.number
+                )
             elif after["ballot"] != Ballot.SECRET and resolution.method is VoteProcedure.SECRET:
                 resolution.method = VoteProcedure.SHOW_OF_HANDS
         for title in _make_secret(unit, item_id) if before and after["ballot"] == Ballot.SECRET else ():
-            yield _("The vote “{title}” does not become secret: votes were cast in it openly.", title=title)
+            yield _("The vote “{title}” cannot become secret because open votes were already cast.", title=title)
     unit.session.flush()
 
 
@@ -192,13 +198,13 @@ def _build_changed_question_notices(unit: WriteUnit) -> Iterator[str]:
             resolution = unit.get(Resolution, id_)
             if resolution.state is ResolutionState.PENDING:
                 yield _(
-                    "Resolution {number} holds votes cast on its former text: before the vote opens, the chair"
-                    " decides whether they still count.",
+                    "Votes were already cast on the former text of resolution {number}. The chair will decide whether"
+                    " they count.",
                     number=resolution.number,
                 )
     for before, after in unit.find_changed_rows(Candidate, Candidate.election_id.key).values():
         if not before and has_imported_ballots(unit.session, OnlineBox.election_id, after["election_id"]):
-            yield _("Votes were cast in advance in this election before {name} stood.", name=after["name"])
+            yield _("Votes were cast in advance in this election before {name} became a candidate.", name=after["name"])
 
 
 def _build_lapsed_proxy_notices(unit: WriteUnit) -> Iterator[str]:
@@ -219,8 +225,8 @@ def _build_lapsed_proxy_notices(unit: WriteUnit) -> Iterator[str]:
         for giver, holder in map_givers_to_holders(unit.session.scalars(query)).items():
             if (meeting_id, giver) in touched and load_proxy_holders(unit.session, meeting_id).get(giver) != holder:
                 yield _(
-                    "The votes of {name} were cast by proxy in a file: take that file in again with “Replace”, or"
-                    " the chair decides before the vote whether they still count.",
+                    "A proxy vote was already imported for {name}. Import the file again to replace it, or the chair "
+                    "will decide whether this vote counts.",
                     name=unit.get(Party, giver).name,
                 )
 

@@ -27,7 +27,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import Proposal
 
 TIE_BREAK_LABELS: Mapping[TieBreak, str] = {
     TieBreak.OLDEST: N_("the eldest"),
-    TieBreak.LONGEST_MEMBER: N_("the one who has been a member longest"),
+    TieBreak.LONGEST_MEMBER: N_("the longest-standing member"),
     TieBreak.LOT: N_("the one drawn by lot"),
 }
 
@@ -53,7 +53,7 @@ class RoundSummary:
 def format_round_majority(summary: RoundSummary) -> str:
     """Format the majority required in an election round, e.g. « Majorité absolue : 8 voix. »."""
     if summary.is_approved:
-        return _("Those who have more yes than no are elected, up to the number of seats.")
+        return _("Candidates with more yes than no votes are elected, up to the number of seats.")
     if summary.is_absolute:
         return _("Absolute majority: {votes}.", votes=format_vote_count(summary.needed))
     return _("Relative majority: the most votes win.")
@@ -75,7 +75,7 @@ def format_tie_break(summary: RoundSummary) -> str:
     if not summary.preferred:
         return ""
     return _(
-        "Several candidates having as many votes, {rule} is preferred: {names}.",
+        "In a tie, {rule} is elected: {names}.",
         rule=_(TIE_BREAK_LABELS[summary.tie_break]),
         names=format_list(summary.preferred),
     )
@@ -90,7 +90,7 @@ def format_round_explanation(row: RoundRow, election: ElectionRow) -> tuple[str,
     if figures is None:
         return ()
     blank = ngettext("{count} blank", "{count} blank", row.blank_count)
-    null = ngettext("{count} null", "{count} null", row.null_count)
+    null = ngettext("{count} spoilt", "{count} spoilt", row.null_count)
     ballots = ngettext("{count} ballot", "{count} ballots", row.ballot_count)
     cast = ngettext("{count} vote cast", "{count} votes cast", figures.expressed)
     summary = copy_fields(
@@ -116,7 +116,7 @@ def format_advance_vote_issue(issue: AdvanceVoteIssue) -> str:
     if issue.giver_id is None:
         return _("The text of “{title}” was changed after {votes}.", title=issue.title, votes=votes)
     return _(
-        "On “{title}”, the proxy given by {name} fell after {votes} with it.",
+        "On “{title}”, the proxy given by {name} ended after being used for {votes}.",
         title=issue.title,
         name=issue.giver,
         votes=votes,
@@ -133,7 +133,7 @@ def format_chair_ruling(issue: AdvanceVoteIssue, *, are_counted: bool) -> str:
         ruling = ngettext("The chair sets this vote aside.", "The chair sets these votes aside.", issue.votes)
     else:
         ruling = _(
-            "As this choice cannot be told from the others, the chair sets aside all {count} votes cast in advance.",
+            "This vote cannot be removed on its own, so the chair sets aside all {count} votes cast in advance.",
             count=issue.set_aside,
         )
     return f"{format_advance_vote_issue(issue)} {ruling}"
@@ -178,13 +178,13 @@ def format_outcome_title(stage: VoteStage, result: VoteResult) -> str:
     if ranking is None:
         return _("Resolution adopted") if result.is_adopted else _("Resolution rejected")
     if ranking.retained:
-        return _("{proposal} retained", proposal=format_proposal_name(stage.voting_method, ranking.retained))
+        return _("{proposal} selected", proposal=format_proposal_name(stage.voting_method, ranking.retained))
     if stage.voting_method is VotingMethod.MENTIONS:
         if ranking.level:
-            return _("{letters} are perfectly equal", letters=format_proposal_letters(ranking.level))
-        return _("No proposal is retained")
+            return _("{letters} are exactly tied", letters=format_proposal_letters(ranking.level))
+        return _("No proposal is selected")
     if ranking.level and not ranking.staying:
-        return _("{letters} have as many votes", letters=format_proposal_letters(ranking.level))
+        return _("{letters} are tied", letters=format_proposal_letters(ranking.level))
     if result.needed and result.verdict is not Verdict.NOBODY:
         return _("No version has {votes}", votes=format_vote_count(result.needed))
     return _("No version has the majority")
@@ -195,7 +195,7 @@ def format_unexpressed_votes(tally: VoteTally) -> str:
     parts = (
         (ngettext("{count} abstention", "{count} abstentions", tally.abstention_count), tally.abstention_count),
         (ngettext("{count} blank", "{count} blank", tally.blank_count), tally.blank_count),
-        (ngettext("{count} null", "{count} null", tally.null_count), tally.null_count),
+        (ngettext("{count} spoilt", "{count} spoilt", tally.null_count), tally.null_count),
     )
     return ", ".join(text for text, count in parts if count)
 
@@ -239,7 +239,7 @@ def explain_majority_judgment(stage: VoteStage, result: VoteResult) -> tuple[str
         return format_percent(Fraction(votes, total)) if result.by_college else str(votes)
 
     reached = format_list([format_amount(sum(profiles[letter][: best + 1])) for letter in ahead])
-    base = _("of the votes weighed by college") if result.by_college else _("out of {count}", count=total)
+    base = _("of the votes weighted by college") if result.by_college else _("out of {count}", count=total)
     judged = (
         _("“{mention}” or better", mention=grade_labels[best]) if best else _("“{mention}”", mention=grade_labels[best])
     )
@@ -256,21 +256,22 @@ def explain_majority_judgment(stage: VoteStage, result: VoteResult) -> tuple[str
     if difference is None:
         return (
             *steps,
-            _("{letters} have the same votes for each mention.", letters=format_proposal_letters(ranking.level)),
+            _("{letters} have the same votes for each grade.", letters=format_proposal_letters(ranking.level)),
         )
     if len(ahead) == 1:
-        return (*steps, _("No other proposal reaches this mention."))
+        return (*steps, _("No other proposal reaches this grade."))
     if difference.is_below:
         mention = difference.first
         message = _(
-            "Between equals the least criticised wins. Votes below “{mention}”: {own} for {first}, {other} for"
-            " {second}."
+            "In a tie, the proposal with fewer low grades wins. Votes below “{mention}”: {own} for {first}, {other} "
+            "for {second}."
         )
         own, other = (sum(profiles[letter][mention + 1 :]) for letter in (first, second))
     else:
         mention = difference.second
         message = _(
-            "Between equals the best supported wins. Votes above “{mention}”: {own} for {first}, {other} for {second}."
+            "In a tie, the proposal with more high grades wins. Votes above “{mention}”: {own} for {first}, {other} "
+            "for {second}."
         )
         own, other = (sum(profiles[letter][:mention]) for letter in (first, second))
     values = {
@@ -291,7 +292,7 @@ def format_belenios_ranking(result: VoteResult) -> str:
     if belenios_order == rank_by_majority_judgment(result.ranking.profiles):
         return ""
     return _(
-        "Belenios, which takes the higher of the two mentions in the middle, ranks them {letters}.",
+        "Belenios calculates the majority grade differently and ranks them {letters}.",
         letters=", ".join(belenios_order),
     )
 
@@ -300,7 +301,7 @@ def format_short_outcome(stage: VoteStage, result: VoteResult) -> str:
     """Format a vote's result for a list or table, e.g. « version B retenue »."""
     title = format_outcome_title(stage, result)
     is_decided = result.ranking is None or bool(result.ranking.retained)
-    return title[:1].lower() + title[1:] if is_decided else _("no text retained")
+    return title[:1].lower() + title[1:] if is_decided else _("no text selected")
 
 
 def format_turnout(voter_count: int, votes: int) -> str:
@@ -344,7 +345,7 @@ def format_advance_ballot_count(count: int, channel: VoteChannel) -> str:
 
 def format_late_count_note(at: datetime, zone: tzinfo) -> str:
     """Format the note that votes were counted after the meeting closed."""
-    return _("These votes were counted after the sitting, on {day}.", day=format_day_month(at.astimezone(zone)))
+    return _("These votes were counted after the meeting, on {day}.", day=format_day_month(at.astimezone(zone)))
 
 
 def _format_period(first: datetime, last: datetime, held_on: date) -> str:

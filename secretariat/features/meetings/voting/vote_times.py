@@ -108,8 +108,8 @@ def _check_proceedings_change(session: Session, change: RowChange, values: Mappi
     if decided_at is not None and any(timestamp < decided_at for timestamp in timestamps):
         raise LaterVoteConflictError(
             N_(
-                "A vote was decided since and its figures stay:"
-                " record what changed from now on, or undo the vote first."
+                "A result was declared since and cannot change. Record this change at the current time, or undo the "
+                "vote first."
             )
         )
 
@@ -126,7 +126,7 @@ def _check_roll_change(session: Session, change: RowChange) -> None:
         for correction in from_journal_value(column, (side or {}).get("history")) or ()
     ]
     if decided_at is not None and (not times or max(times) <= decided_at):
-        raise LaterVoteConflictError(N_("A vote was decided on this roll: it no longer changes."))
+        raise LaterVoteConflictError(N_("The roll cannot be changed because a vote was already held."))
 
 
 def _check_vote_state_change(session: Session, change: RowChange, values: Mapping[str, Any]) -> None:
@@ -147,7 +147,7 @@ def _check_vote_state_change(session: Session, change: RowChange, values: Mappin
         if (vote.table, vote.id) != (change.table, change.first_id)
     ]
     if any(vote.is_open or vote.opened_at > opened_at for vote in others):
-        raise LaterVoteConflictError(N_("Another vote was opened since: undo that one first, or let the result stand."))
+        raise LaterVoteConflictError(N_("Another vote was opened since. Undo it first to change this result."))
 
 
 def _load_opened_votes(session: Session, meeting_id: int) -> list[_VoteTimes]:

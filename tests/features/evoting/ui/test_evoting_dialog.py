@@ -120,7 +120,7 @@ def test_the_result_stands_there_at_once_unless_a_line_may_change_it(held: Held,
     voted_online(held)
     dialog = drop(held.page, held.settle, FILES / "framadate.csv")
     assert "Cette ligne ne change aucun résultat" in texts(dialog.import_view.bar)
-    assert "4 pour, 1 contre, 0 abstention 3 requises" in texts(dialog.import_view.result)
+    assert "4 pour, 1 contre, 0 abstention 3 voix requises" in texts(dialog.import_view.result)
     drop(dialog, held.settle, written(tmp_path, "Nom;Rapport moral", "Lucie Vannier;Pour", "Yann K.;Contre"))
     assert "peut changer : Résolution 1" in texts(dialog.import_view.bar)
     assert "pour" not in texts(dialog.import_view.result)
@@ -161,7 +161,7 @@ def test_the_meaning_of_a_column_is_chosen_above_it(held: Held, tmp_path: Path) 
     assert "Aucune colonne ne dit qui vote" in texts(dialog.import_view.note)
     assert not record(dialog, held.settle)
     assert dialog.focusWidget() is dialog.import_view.lines.combos[0]
-    meanings = "Qui\u00a0: numéro", "Résolution 2", "Résolution 1"
+    meanings = "Numéro du votant", "Résolution 2", "Résolution 1"
     for combo, text in zip(dialog.import_view.lines.combos, meanings, strict=True):
         combo.setCurrentIndex(combo.findText(text))
         combo.activated.emit(combo.currentIndex())
@@ -185,7 +185,7 @@ def test_votes_cast_in_advance_open_the_sitting_and_are_not_taken_twice(held: He
     assert record(dialog, held.settle)
     assert held.page.opening.open.isEnabled()
     dialog = drop(held.page, held.settle, FILES / "limesurvey.csv")
-    assert "Déjà relevé le 20 mai : 5 votes" in texts(dialog.import_view.note)
+    assert "Déjà importé le 20 mai : 5 votes" in texts(dialog.import_view.note)
     dialog.import_view.note.action.click()
     assert record(dialog, held.settle)
     assert kept(held) == [(4, 1, 1), (3, 2, 1)]
@@ -371,7 +371,7 @@ def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(h
 
 def test_a_line_is_not_said_to_change_a_result_that_is_not_known_yet(held: Held) -> None:
     dialog = drop(held.page, held.settle, FILES / "zoom-sondage.csv")
-    assert "D’autres peuvent encore voter : chaque ligne compte." in texts(dialog.import_view.bar)
+    assert "Le vote n’est pas terminé. Chaque ligne peut changer le résultat." in texts(dialog.import_view.bar)
 
 
 @pytest.mark.parametrize("is_on", [True, False])

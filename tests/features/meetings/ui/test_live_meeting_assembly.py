@@ -218,7 +218,7 @@ def test_a_sitting_whose_quorum_went_before_any_vote_ends_as_failed(assembly: He
     assert assembly.app.meetings.detail(assembly.meeting).state is MeetingState.OPEN
     assembly.page.header.end.click()
     assembly.settle()
-    assert asked == ["Constater le défaut de quorum\u202f?"] * 2
+    assert asked == ["Lever la séance faute de quorum ?"] * 2
     assert assembly.app.meetings.detail(assembly.meeting).state is MeetingState.QUORUM_FAILED
     assert assembly.page.closed.second.isVisible()
 

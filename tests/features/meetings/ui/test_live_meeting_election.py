@@ -191,7 +191,7 @@ def test_a_further_round_is_given_up_after_a_question(held: Held) -> None:  # no
     asked = answer(held)
     held.page.election.end.click()
     held.settle()
-    assert asked == [("Clore l’élection sans autre tour ?", "1 siège reste vacant.")]
+    assert asked == [("Terminer l’élection sans autre tour ?", "1 siège reste vacant.")]
     assert held.app.voting.election(election).is_closed
     assert held.page.election.strip.detail.text() == "1 siège reste vacant."
 
@@ -221,7 +221,7 @@ def test_closing_the_sitting_says_which_seats_stay_vacant(held: Held) -> None:  
     held.settle()
     ((title, text),) = asked
     assert title == "Lever la séance ?"
-    assert "Pas d’autre tour, des sièges restent vacants : Élection au bureau." in text
+    assert "Des sièges resteront vacants, car il n’y aura pas d’autre tour : Élection au bureau." in text
     assert "Pas encore voté : " in text
     assert "Pas encore voté : Élection" not in text
     row = held.app.voting.election(election)

@@ -97,11 +97,8 @@ def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  
     live, votes = held.page.live, [point for point in held.page.points if point.poll]
     assert live is not None
     live.advance_polls = {1: {votes[0].poll}, 2: {point.poll for point in votes}}
-    assert (
-        plain(format_arrival_advance_warning(live, 1, votes))
-        == f"a déjà voté au point {votes[0].number}, vote aux autres"
-    )
-    assert format_arrival_advance_warning(live, 2, votes) == "a déjà voté, ne revote pas"
+    assert plain(format_arrival_advance_warning(live, 1, votes)) == f"a déjà voté, seulement au point {votes[0].number}"
+    assert format_arrival_advance_warning(live, 2, votes) == "a déjà voté à l’avance"
 
 
 def test_a_second_round_begins_at_its_first_version(held: Held) -> None:  # noqa: F811
@@ -125,7 +122,7 @@ def test_an_officer_without_a_capital_is_pointed_at() -> None:
 
 def test_the_screen_of_the_room_fits_the_only_screen(held: Held) -> None:  # noqa: F811
     held.page.show_screen()
-    (shown,) = (window for window in QGuiApplication.topLevelWindows() if window.title() == "Écran de salle")
+    (shown,) = (window for window in QGuiApplication.topLevelWindows() if window.title() == "Projeter")
     assert shown.width() <= shown.screen().availableSize().width()
     shown.close()
 

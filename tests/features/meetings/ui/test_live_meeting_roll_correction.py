@@ -83,7 +83,10 @@ def test_a_correction_is_given_up_by_escape(assembly: Held, size: tuple[int, int
 def test_only_who_is_outside_the_base_is_said_not_to_count(assembly: Held) -> None:  # noqa: F811
     set_assembly_rules(assembly, quorum=Fraction(1, 2), quorum_base="roll")
     check_in_members(assembly, "Abeille", "Brume", "Amie")
-    assert assembly.page.opening.strip.detail.text() == "2 sur 3 requis. 1 présent sans voix n’est pas compté."
+    assert (
+        assembly.page.opening.strip.detail.text()
+        == "2 sur 3 requis. 1 personne présente sans droit de vote n’est pas comptée."
+    )
 
 
 def test_the_door_says_that_its_reason_is_as_old_as_the_frozen_roll(assembly: Held) -> None:  # noqa: F811

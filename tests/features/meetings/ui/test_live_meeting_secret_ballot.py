@@ -21,7 +21,7 @@ def test_voters_who_are_enough_get_a_secret_ballot_from_the_keyboard(held: Held,
     held.key(Qt.Key.Key_S)
     panel = held.page.centre.secrecy
     assert panel.isVisible()
-    assert panel.rule.text() == "Scrutin secret de droit si 3 votants sur 17 le demandent (art. 9)."
+    assert panel.rule.text() == "Le scrutin secret est obligatoire si 3 votants sur 17 le demandent (art. 9)."
     held.type("2")
     held.key(Qt.Key.Key_Return)
     assert panel.isVisible()
@@ -41,7 +41,7 @@ def test_the_menu_of_ways_of_voting_says_who_may_impose_secrecy(held: Held) -> N
     detail = held.app.voting.vote_detail(held.app.voting.resolutions(held.meeting)[0].id)
     menu = build_vote_method_menu(held.page, detail, lambda _method: None, held.page.vote.request_secret_ballot)
     last = menu.actions()[-1]
-    assert last.text() == "Scrutin secret de droit si 1 votant sur 9 le demande…"
+    assert last.text() == "Le scrutin secret est obligatoire si 1 votant sur 9 le demande…"
     last.trigger()
     assert held.page.centre.secrecy.isVisible()
     held.page.on_escape()

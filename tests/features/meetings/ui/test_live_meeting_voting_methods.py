@@ -77,7 +77,7 @@ def test_versions_go_to_a_second_round_and_to_a_final_vote(
     hands.wait()
     count_keys(hands, "a5 b7 c3 sr")
     assert read_result_strip(page) == (
-        "Aucune version n’a 8 voix",
+        "Aucune version n’obtient 8 voix",
         "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.",
         "Second tour entre B et A",
     )
@@ -175,7 +175,7 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Sim
     count_boxes(hands, 0)
     assert card.order == ballot[::-1]
     states = [plain(card.lines[candidate_id].state.text) for candidate_id in card.order]
-    assert states == ["Élue", "Élu", "3e pour 2 sièges", "Plus de non"]
+    assert states == ["Élue", "Élu", "3e pour 2 sièges", "Majorité de non"]
     assert [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order] == [
         False,
         False,

@@ -69,7 +69,7 @@ def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
     assert [line.number for line in view.model.shown_rows()] == [1, 2]
     view.verify()
     settle()
-    assert view.result.text.text() == "Le registre est conforme à ce fichier\u00a0: 2 pièces signées vérifiées."
+    assert view.result.text.text() == "Aucune anomalie dans le registre : 2 documents signés vérifiés."
     assert "a pu le réécrire" in view.result.detail.text()
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)

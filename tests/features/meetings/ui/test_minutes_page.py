@@ -210,7 +210,7 @@ def test_three_letters_name_who_spoke_those_present_first(
     click_below(view, hands, HUGO)
     hands.type("del")
     assert [(suggestion.text, suggestion.detail) for suggestion in suggestions.suggestions] == [
-        ("Hugo Delmas", "pas là à cette heure")
+        ("Hugo Delmas", "n’était pas là à cette heure")
     ]
     hands.press("Esc")
     assert view.isVisible()
@@ -325,13 +325,13 @@ def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
     with app.store.write("No text") as unit:
         unit.get(Resolution, app.voting.resolutions(meeting)[2].id).text = ""
     settle()
-    assert view.missing.title.text() == "Il manque 4 choses"
+    assert view.missing.title.text() == "4 informations manquantes"
     assert view.outline.numbers["opening"] == (1, 2, 3)
     write_below(view, hands, HUGO, "Je m’arrête")
     hands.press("F4", "Space")
     assert "Choisissez" in submit_fact_dialog(settle, sent_on=date(2027, 6, 1)).form.fields["way"].message
     submit_fact_dialog(settle, way="email")
-    assert "Convocation de la présidente adressée le 1er juin 2027 par courriel." in editor_text(view)
+    assert "Convocation de la présidente envoyée le 1er juin 2027 par e-mail." in editor_text(view)
     hands.press("F4")
     hands.type("Ordre du jour : le budget.")
     hands.wait(600)
@@ -365,7 +365,7 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     page.activateWindow()
     settle()
     view, guide = page.minutes, page.minutes.guide
-    assert "Aucune séance enregistrée." in visible_text(view)
+    assert "Le procès-verbal n’est pas commencé." in visible_text(view)
     hands.click(view.begin)
     assert [section.title for section in view.outline.sections] == [
         "Ouverture, présences",
@@ -373,7 +373,7 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     ]
     guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.suggestion))
     assert view.missing.first_button is not None
-    assert view.missing.first_button.text() == "Reprendre ce texte"
+    assert view.missing.first_button.text() == "Utiliser ce texte"
     hands.press("Space")
     assert app.voting.resolutions(past)[0].text == get_standard_resolution_text(
         AgendaSubject.BUDGET, app.meetings.detail(past).kind
@@ -430,7 +430,7 @@ def test_what_the_file_does_not_take_stays_on_this_computer_until_it_does(
         patch.setattr(Store, "write", cut)
         write_below(view, hands, HUGO, "Un")
     assert "Un" in (context.drafts.get(f"minutes:{meeting}") or {})["body"]
-    assert view.outline.saved.whole_text() == "Gardé sur ce poste seulement"
+    assert view.outline.saved.whole_text() == "Enregistré seulement sur cet ordinateur"
     hands.type(" mot")
     hands.wait(600)
     assert (typed(app, meeting), context.drafts.names()) == (["Un mot"], ())
@@ -483,7 +483,7 @@ def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
     page.resize(911, 440)
     settle()
     assert (view.outline.isVisible(), view.missing.isVisible(), page.width()) == (False, False, 911)
-    assert view.side_button.text() == "Il manque 3 choses"
+    assert view.side_button.text() == "3 informations manquantes"
     hands.click(view.outline_button)
     hands.press("End", "Return")
     assert (view.text.hasFocus(), view.outline.isVisible()) == (True, False)

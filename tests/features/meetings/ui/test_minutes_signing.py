@@ -77,7 +77,7 @@ def test_minutes_are_signed_then_approved_then_sealed(
     september, october = board(app, date(2027, 9, 14)), board(app, date(2027, 10, 12))
     clock.instant = at(18, 0).replace(month=9, day=22)
     header, panel = shown(page, settle, meeting)
-    assert [step.partition(",")[0] for step in steps(header)] == ["Brouillon", "Signer", "Approuver", "Sceller"]
+    assert [step.partition(",")[0] for step in steps(header)] == ["Brouillon", "Signer", "Approuver", "Ajouter"]
     assert (header.sign.isVisible(), header.seal.isVisible(), panel.isVisible()) == (True, False, False)
     header.sign.click()
     settle()
@@ -95,7 +95,7 @@ def test_minutes_are_signed_then_approved_then_sealed(
     assert len(app.minute_book.approval(meeting).documents) == 1
     assert steps(header)[1:3] == ["Signé, faite, le 24 juin", "Approuver, étape en cours, le 14 sept."]
     assert (header.sign.isVisible(), header.seal.isVisible(), header.pdf.text()) == (False, False, "PDF signé")
-    assert "proposée à l’ordre du jour de la réunion du 14 sept." in visible_text(panel)
+    assert "sera proposée à l’ordre du jour de la réunion du 14 sept." in visible_text(panel)
     assert_accessible(page.minutes)
     assert_no_cut_text(page.minutes, allow_elided=True)
     header.rail.setFocus()
@@ -116,7 +116,7 @@ def test_minutes_are_signed_then_approved_then_sealed(
     settle()
     ((title, text),) = asked
     assert (app.meetings.detail(meeting).title in title, "rectificatif" in text) == (True, True)
-    assert "Procès-verbal scellé sous le n°\u00a01 du registre" in notice_texts
+    assert "Procès-verbal ajouté au registre sous le n° 1" in notice_texts
     assert (steps(header)[-1], "N° 1 du registre" in visible_text(panel)) == ("Scellé, faite, n° 1", True)
     header.pdf.click()
     settle()
@@ -132,7 +132,7 @@ def test_statutes_without_approval_show_no_such_step(
     save_complete_minutes(app, meeting)
     app.minute_book.sign(meeting)
     header, panel = shown(page, settle, meeting)
-    assert [step.partition(",")[0] for step in steps(header)] == ["Brouillon", "Signé", "Sceller"]
+    assert [step.partition(",")[0] for step in steps(header)] == ["Brouillon", "Signé", "Ajouter"]
     assert (header.seal.isVisible(), "Approbation" in visible_text(panel)) == (True, False)
 
 

@@ -58,7 +58,7 @@ POUVOIRS = (
 FAILURE = (
     "Le 25 mars 2027 à 19 h,",
     "en assemblée générale extraordinaire.",
-    "Convocation du conseil d’administration adressée le 1er mars 2027 par courriel.",
+    "Convocation du conseil d’administration envoyée le 1er mars 2027 par e-mail.",
     "13 membres présents, 3 représentés et 9 absents.",  # 25 - 13 - 3 = 9
     *POUVOIRS,
     "Le quorum est fixé aux deux tiers au moins des membres (art. 18)."
@@ -71,7 +71,7 @@ MINUTES = (
     "Le 15 avril 2027 à 18 h 35,",
     "La séance est présidée par Mme Odile Bastide. M. Marc Bastide assure le secrétariat de séance.",
     "Le quorum n’a pas été atteint à la première réunion, le 25 mars 2027.",
-    "Seconde convocation du conseil d’administration adressée le 26 mars 2027 par courriel.",
+    "Seconde convocation du conseil d’administration envoyée le 26 mars 2027 par e-mail.",
     "10 membres présents, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
     *POUVOIRS,
     "Le quorum est atteint : 13 présents ou représentés sur 25 (minimum : 9)."
@@ -81,9 +81,9 @@ MINUTES = (
     "À l’article 3, le siège est fixé à Castres.",
     "Résolution adoptée par 8 voix pour, 4 contre et une abstention.",
     "Chorale Jonquières (Mme Agnès Carrel) quitte la séance à 19 h 05 et n’a pas pris part au vote.",
-    "Le mandat est porté à six ans. Le quorum demeure atteint : 12 présents ou représentés sur 25, pour 9 requis.",
+    "Le mandat est porté à six ans. Le quorum reste atteint : 12 présents ou représentés sur 25, pour 9 requis.",
     "Résolution rejetée : 7 voix pour, 4 contre et une abstention. La majorité requise n’est"
-    " pas atteinte : 8 voix pour étaient nécessaires.",
+    "il fallait  pas atteinte : 8 voix pour.",
     "La séance est levée à 19 h 30.",
 )
 

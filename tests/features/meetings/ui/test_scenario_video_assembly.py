@@ -56,7 +56,7 @@ MINUTES = (
     " dont le siège est 4, rue des Lices, 49100 Angers, se sont réunis en assemblée générale ordinaire.",
     "La réunion se tient à distance, par visioconférence.",
     "La séance est présidée par Mme Léa Roux. M. Hugo Perrin assure le secrétariat de séance.",
-    "Convocation du bureau adressée le 1er mars 2027 par courriel.",
+    "Convocation du bureau envoyée le 1er mars 2027 par e-mail.",
     "11 membres présents à distance, 2 représentés et 4 absents.",  # 17 - 11 - 2 = 4
     "M. Hugo Perrin détient le pouvoir de M. Sami Khelif",
     "Mme Léa Roux détient le pouvoir de Mme Eva Lacombe",
@@ -70,7 +70,7 @@ MINUTES = (
     "Conseil d’administration : les candidats sont soumis ensemble à un seul vote.",
     "Candidats : Mme Léa Roux, M. Hugo Perrin, Mme Inès Garnier, M. Noé Blanchard, Mme Zoé Marchal, M. Élie Tessier,"
     " Mme Maud Colin, M. Yanis Ferrand et Mme Alice Vidal.",
-    "Le quorum demeure atteint : 14 présents ou représentés sur 17, pour 9 requis.",
+    "Le quorum reste atteint : 14 présents ou représentés sur 17, pour 9 requis.",
     "Les neuf candidats sont élus ensemble par 12 voix pour, une contre et une abstention.",
     "Les mandats prennent fin le 20 mars 2029.",  # two years
     "La séance est levée à 11 h 10.",
@@ -114,7 +114,7 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     hands.wait(1000)
     hands.press("Return")
     names = [member.split()[-1] for member in MEMBERS[:9]]
-    office.enter_candidates(*names, seats="9", kind="Toute la liste d’un coup")
+    office.enter_candidates(*names, seats="9", kind="Liste entière")
     count_keys(hands, "c1 a1 pr")
     assert read_result_strip(office.live_meeting)[0] == "Les 9 candidats sont élus"
     hands.press("Return")

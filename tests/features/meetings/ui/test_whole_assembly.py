@@ -71,7 +71,7 @@ FACTS = (
     "Le 17 juin 2027 à 18 h 35, les membres de l’association Arvenne"
     " Numérique, dont le siège est 8, place des Ateliers, 63000 Clermont-Ferrand, se sont réunis en assemblée générale"
     " ordinaire",
-    "Convocation de la présidente adressée le 20 mai 2027 par courriel, par courrier et en main propre.",
+    "Convocation de la présidente envoyée le 20 mai 2027 par e-mail, par courrier et en main propre.",
     "Lieu : Amphi Cassin, Clermont-Ferrand.",
     "La séance est présidée par Mme Claire Aubert-Aubert. M. Basile Bonneau-Aubert assure le secrétariat de séance.",
     "Également à l’ordre du jour : 12. Questions diverses.",
@@ -91,7 +91,7 @@ FACTS = (
     "Troisième résolution.",
     "18 h 56 Kiosque Conseil (Mme Claire Évrard-Delmas) quitte la séance à 18 h 56 et n’a pas pris part au vote.",
     "Quatrième résolution. L’assemblée générale approuve les comptes de l’exercice écoulé tels qu’ils lui"
-    " ont été présentés. Le quorum demeure atteint : 127 présents ou représentés sur 180, pour 45 requis.",
+    " ont été présentés. Le quorum reste atteint : 127 présents ou représentés sur 180, pour 45 requis.",
     "Résolution adoptée par 120 voix pour, 3 contre et 4 abstentions.",
     "Cinquième résolution.",
     "par 125 voix pour, une contre et une abstention.",
@@ -166,7 +166,7 @@ class Secretary:
         strike(self.focused(), text)
 
     def fill(self, control: QWidget, text: str) -> None:
-        """Go to a field, select what stands there and type."""
+        """Go to item a field, select what stands there and type."""
         control.setFocus()
         if isinstance(control, (QLineEdit, QPlainTextEdit)):
             control.selectAll()
@@ -318,7 +318,7 @@ class Secretary:
         self.settle()
 
     def hold_votes(self, counts: tuple[tuple[int, int], ...], between: dict[int, Callable[[], None]]) -> None:
-        """Point by point to the end of the agenda; ``between`` happens before the resolution of that number."""
+        """Item by point to the end of the agenda; ``between`` happens before the resolution of that number."""
         for _point in range(3 * len(counts)):
             point = self.live_meeting.current_point()
             if point is None:

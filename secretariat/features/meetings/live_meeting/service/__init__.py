@@ -146,7 +146,7 @@ class NoteActions(LiveMeetingServiceBase):
         with self._store.write("") as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             check_meeting_editable(meeting)
-            unit.label(N_("Note taken in “{title}”"), title=meeting.title)
+            unit.label(N_("Note added to “{title}”"), title=meeting.title)
             timestamp = {"at": unit.now} if command.note_id is None else {}
             return unit.save(LiveMeetingNote, command.note_id, command, **timestamp).id
 
@@ -179,11 +179,11 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         """Open a meeting and freeze its roll. A missing quorum does not prevent the opening."""
         with self._store.write("") as unit:
             meeting = lock_meeting(unit, command.meeting_id)
-            unit.label(N_("Sitting of “{title}” opened"), title=meeting.title)
+            unit.label(N_("Meeting “{title}” opened"), title=meeting.title)
             check_meeting_editable(meeting)
             live_meeting = self._ensure_live_meeting(unit, meeting)
             if live_meeting.opened_at is not None:
-                raise LiveMeetingStateError(N_("The sitting of “{title}” is open already."), title=meeting.title)
+                raise LiveMeetingStateError(N_("The meeting “{title}” is already open."), title=meeting.title)
             live_meeting.opened_at = self._resolve_time(unit, meeting, command.at)
             # Blank proxies stay with the chair of the opening, even after a handover.
             live_meeting.president_id = command.chair_id or live_meeting.president_id
@@ -199,7 +199,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         """Let votes go on without a quorum, until one is decided with it. The minutes give the reason."""
         if not reason.strip():
             raise ValidationError({"reason": UserError(N_("Give the reason. It is printed in the minutes."))})
-        with self._store.write(N_("Voting goes on without a quorum")) as unit:
+        with self._store.write(N_("Voting continues without a quorum")) as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
             self._ensure_live_meeting(unit, meeting).no_quorum_reason = reason.strip()
 
@@ -211,7 +211,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         """
         with self._store.write("") as unit:
             meeting = lock_meeting(unit, command.meeting_id)
-            unit.label(N_("Officers of the sitting of “{title}” recorded"), title=meeting.title)
+            unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
             check_meeting_editable(meeting)
             live_meeting = self._ensure_live_meeting(unit, meeting)
             if live_meeting.opened_at is None:
@@ -228,9 +228,9 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         """Suspend the meeting."""
         with self._store.write("") as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
-            unit.label(N_("Sitting of “{title}” suspended"), title=meeting.title)
+            unit.label(N_("Meeting “{title}” suspended"), title=meeting.title)
             if _find_running_pause(unit, meeting_id) is not None:
-                raise LiveMeetingStateError(N_("The sitting is suspended already."))
+                raise LiveMeetingStateError(N_("The meeting is already suspended."))
             live_meeting = self._ensure_live_meeting(unit, meeting)
             from_at = self._resolve_time(unit, meeting, at, live_meeting.opened_at)
             self._check_after_last_vote(unit, meeting, from_at)
@@ -240,10 +240,10 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
         """Resume a suspended meeting."""
         with self._store.write("") as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
-            unit.label(N_("Sitting of “{title}” resumed"), title=meeting.title)
+            unit.label(N_("Meeting “{title}” resumed"), title=meeting.title)
             pause = _find_running_pause(unit, meeting_id)
             if pause is None:
-                raise LiveMeetingStateError(N_("The sitting is not suspended."))
+                raise LiveMeetingStateError(N_("The meeting is not suspended."))
             pause.to_at = self._resolve_time(unit, meeting, at, pause.from_at)
 
     def close_meeting(self, meeting_id: int, at: datetime | None = None, *, without_quorum: bool = False) -> None:
@@ -256,12 +256,10 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
 
         with self._store.write("") as unit:
             meeting = self._lock_open_meeting(unit, meeting_id)
-            unit.label(N_("Sitting of “{title}” closed"), title=meeting.title)
+            unit.label(N_("Meeting “{title}” closed"), title=meeting.title)
             live_meeting = self._ensure_live_meeting(unit, meeting)
             if load_voting_progress(unit.session, meeting_id).is_open:
-                raise LiveMeetingStateError(
-                    N_("A vote is open: proclaim its result, or record why it was not put to the vote.")
-                )
+                raise LiveMeetingStateError(N_("A vote is open. Declare its result, or record why it was not held."))
             last = queries.find_last_movement_time(unit.session, meeting_id)
             opened_at = live_meeting.opened_at
             closed_at = self._resolve_time(unit, meeting, at, max(filter(None, (last, opened_at)), default=None))
@@ -280,7 +278,7 @@ class LiveMeetingService(MeetingCheckInActions, NoteActions):
     def _lock_open_meeting(self, unit: WriteUnit, meeting_id: int) -> Meeting:
         meeting = lock_meeting(unit, meeting_id)
         if meeting.state is not MeetingState.OPEN:
-            raise LiveMeetingStateError(N_("The sitting of “{title}” is not open."), title=meeting.title)
+            raise LiveMeetingStateError(N_("The meeting “{title}” is not open."), title=meeting.title)
         check_minutes_not_signed(meeting)
         return meeting
 

@@ -95,7 +95,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
                 raise NotFoundError(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
             if code is not None and code.meeting and not accepts_proxy_forms:
                 raise CodeRejectedError(
-                    N_("This is the proxy form of {name}: record it under “Proxies”. Scan a card or type a name here."),
+                    N_("This is the proxy form of {name}, not a membership card. Record it under “Proxies”."),
                     name=unit.get(Party, party_id).name,
                 )
             return party_id
@@ -114,7 +114,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             party_id = codes.bearers.get(number, party_id)
             if party_id not in {entry.party_id for entry in self._load_roll(unit, meeting).entries}:
                 raise NotOnRollError(
-                    N_("This is the card of {name}, who is not expected here: look for the name, or add a guest."),
+                    N_("This card belongs to {name}, who is not on the list. Search for the name or add a guest."),
                     name=unit.get(Party, party_id).name,
                 )
             contact = member_queries.find_contact_by_card_number(unit.session, party_id, number)
@@ -135,7 +135,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             unit.label(N_("Departure of {name} recorded"), name=name)
             last = queries.find_last_movement(unit.session, meeting.id, command.party_id)
             if last is None or last.kind is not MovementKind.ARRIVED:
-                raise NotPresentError(N_("{name} is not in the sitting: there is no departure to record."), name=name)
+                raise NotPresentError(N_("Cannot record this departure: {name} is not present."), name=name)
             movement = self._build_movement(unit, meeting, command, MovementKind.LEFT, last.mode, last)
             movement.person = last.person
             unit.add(movement)
@@ -180,7 +180,9 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
             roll = meeting_queries.load_roll_record(unit.session, meeting_id)
             entries = load_missing_roll_entries(unit.session, meeting, statutes, self._today(unit))
             if roll is None or not entries:
-                raise NotOnRollError(N_("Every member is on the roll. Record a new one under “Members” first."))
+                raise NotOnRollError(
+                    N_("All members are already on the roll. Add the new member under “Members” first.")
+                )
             unit.label(
                 N_("{name} added to the roll") if len(entries) == 1 else N_("{count} members added to the roll"),
                 name=entries[0].name,
@@ -197,7 +199,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         rules = meeting_queries.load_meeting_statutes(unit.session, meeting)
         if command.mode is ParticipationMode.REMOTE and not rules.allows_remote:
             raise RemoteAttendanceForbiddenError(
-                N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),
+                N_("The statutes do not allow attending by video. {name} must be in the room or give a proxy."),
                 name=line.name,
             )
         last = queries.find_last_movement(unit.session, meeting.id, command.party_id)
@@ -227,7 +229,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         self._check_after_last_vote(unit, meeting, when)
         if last is not None and when < last.at:
             raise InvalidMeetingTimeError(
-                N_("Something was recorded at {time} for the same person: give a later hour."),
+                N_("An arrival or departure of this person is already recorded at {time}. Enter a later time."),
                 time=format_meeting_local_time(last.at, meeting),
             )
         rank = last.rank + 1 if last is not None else 1
@@ -242,7 +244,7 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         name = unit.get(Party, holder_id).name
         if holder is None or holder.kind is not MovementKind.ARRIVED:
             raise NotPresentError(
-                N_("{name} is not in the sitting and cannot hold a proxy: choose somebody present."), name=name
+                N_("{name} is not present and cannot hold a proxy. Choose someone who is present."), name=name
             )
         proxy = unit.add(
             Proxy(
@@ -258,7 +260,10 @@ class MeetingCheckInActions(LiveMeetingServiceBase):
         status = next(result.standing for result in evaluated if result.proxy_id == proxy.id)
         if status is not ProxyStatus.COUNTS:
             raise DepartureProxyError(
-                N_("{name} cannot hold this proxy ({reason}): choose another holder, or record the departure alone."),
+                N_(
+                    "{name} cannot hold this proxy ({reason}). Choose another holder, or record the departure "
+                    "without a proxy."
+                ),
                 name=name,
                 reason=_(status.label),
             )
@@ -273,7 +278,7 @@ def _load_roll_line(unit: WriteUnit, meeting: Meeting, party_id: int) -> RollLin
     line = unit.session.scalar(query)
     if line is None:
         raise NotOnRollError(
-            N_("{name} is not on the roll of “{title}”: record a guest in the attendance list instead."),
+            N_("{name} is not on the roll of “{title}”. Add them as a guest in the attendance list."),
             name=unit.get(Party, party_id).name,
             title=meeting.title,
         )
@@ -282,5 +287,5 @@ def _load_roll_line(unit: WriteUnit, meeting: Meeting, party_id: int) -> RollLin
 
 def _build_already_present_error(name: str, at: datetime, meeting: Meeting) -> AlreadyPresentError:
     return AlreadyPresentError(
-        N_("{name} was checked in at {time} already."), name=name, time=format_meeting_local_time(at, meeting)
+        N_("{name} was already checked in at {time}."), name=name, time=format_meeting_local_time(at, meeting)
     )

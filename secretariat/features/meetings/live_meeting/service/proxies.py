@@ -67,7 +67,7 @@ class ProxiesService(LiveMeetingServiceBase):
             )
             if row.standing not in _ACCEPTED_STATUSES and not even_if_void:
                 raise InvalidProxyError(
-                    N_("The proxy of {name} does not count: {reason}."),
+                    N_("The proxy of {name} is not valid: {reason}."),
                     name=giver,
                     reason=_(row.standing.label),
                 )
@@ -84,7 +84,7 @@ class ProxiesService(LiveMeetingServiceBase):
             before = next(row for row in self._load_proxies_detail(unit, meeting).rows if row.id == proxy_id)
             if before.standing not in ASSIGNABLE_STATUSES:
                 raise InvalidProxyError(
-                    N_("The proxy of {name} is not to be given: {reason}."),
+                    N_("The proxy of {name} cannot be assigned: {reason}."),
                     name=giver,
                     reason=_(before.standing.label),
                 )
@@ -126,7 +126,7 @@ class ProxiesService(LiveMeetingServiceBase):
                 shared += 1
             if not shared:
                 raise NoProxyToDistributeError(
-                    N_("No proxy could be shared: none waits for a holder, or nobody present may hold one more.")
+                    N_("No proxy was shared. Either none is left to assign, or those present already hold the maximum.")
                 )
             return shared
 
@@ -137,7 +137,7 @@ class ProxiesService(LiveMeetingServiceBase):
             check_meeting_editable(unit.get(Meeting, proxy.meeting_id))
             unit.label(N_("Proxy of {name} withdrawn"), name=unit.get(Party, proxy.giver_id).name)
             if proxy.withdrawn_at is not None:
-                raise InvalidProxyError(N_("This proxy was withdrawn already."))
+                raise InvalidProxyError(N_("This proxy was already withdrawn."))
             proxy.withdrawn_at, proxy.withdrawal_reason = unit.now, reason.strip()
 
     def remove(self, proxy_id: int, version: int | None = None) -> None:
@@ -151,7 +151,8 @@ class ProxiesService(LiveMeetingServiceBase):
             decided_at = load_voting_progress(unit.session, meeting.id).decided_at
             if decided_at is not None and proxy.received_at < decided_at:
                 raise InvalidProxyError(
-                    N_("A vote was decided since the proxy of {name} came: withdraw it instead."), name=name
+                    N_("The proxy of {name} cannot be deleted because a vote was held since. Withdraw it instead."),
+                    name=name,
                 )
             for assignment in proxy_queries.load_assignment_records(unit.session, proxy_id):
                 unit.delete(assignment)

@@ -62,12 +62,12 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
             return unit.now
         if since is not None and at < since:
             raise InvalidMeetingTimeError(
-                N_("Something was recorded at {time} already: give that hour or a later one."),
+                N_("The latest event of the meeting is recorded at {time}. Enter that time or a later one."),
                 time=format_meeting_local_time(since, meeting),
             )
         if at > unit.now:
             raise InvalidMeetingTimeError(
-                N_("{time} is still to come: give the hour at which it happened."),
+                N_("It is not {time} yet. Correct the time."),
                 time=format_meeting_local_time(at, meeting),
             )
         return at
@@ -77,7 +77,7 @@ class LiveMeetingServiceBase(MeetingsServiceBase):
         decided_at = load_voting_progress(unit.session, meeting.id).decided_at
         if decided_at is not None and at < decided_at:
             raise VoteDecidedError(
-                N_("A vote was decided at {time} and its figures stay: give that hour or a later one."),
+                N_("A result was declared at {time}. Enter that time or a later one."),
                 time=format_meeting_local_time(decided_at, meeting),
             )
 

@@ -139,7 +139,9 @@ def _check_last_signature(session: Session, signature_changes: Sequence[RowChang
     is_last = last is not None and last.id in {change.first_id for change in signature_changes}
     is_next = values["previous"] == (last.fingerprint if last else "")
     if not (is_last or is_next) or values["after_seal"] != (seal.number if seal else 0):
-        raise SignatureUndoError(N_("This signature stays as it is: other minutes were signed or sealed since."))
+        raise SignatureUndoError(
+            N_("This signature cannot be undone because other minutes were signed or sealed since.")
+        )
 
 
 def _group_tables_by_meeting(session: Session, changes: Sequence[RowChange]) -> dict[int, set[str]]:
@@ -297,7 +299,7 @@ def _build_quotes(*documents: Seal | SignedDocument | None) -> dict[str, str]:
 
 def reject_unsealing(unit: WriteUnit, values: Mapping[str, Any]) -> NoReturn:
     raise SealUndoError(
-        N_("No. {number} of the register stays: what is sealed is corrected by an erratum, never taken back."),
+        N_("Entry no. {number} cannot be removed from the minute book. To correct it, add an erratum."),
         number=values["number"],
     )
 
@@ -341,18 +343,18 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             unit.label(N_("Minutes of “{title}” signed"), title=meeting.title)
             _check_formal(session, meeting)
             if meeting.minutes_state in LOCKED_MINUTES:
-                raise MinutesStateError(N_("The minutes of “{title}” are signed already."), title=meeting.title)
+                raise MinutesStateError(N_("The minutes of “{title}” are already signed."), title=meeting.title)
             _ensure_held(unit, meeting, today, is_held=is_held)
             if (day := on or today) < meeting.held_on:
                 raise MinutesStateError(
-                    N_("Minutes are signed after their meeting: choose {date} or a later day."),
+                    N_("Minutes cannot be signed before the meeting. Choose {date} or a later date."),
                     date=format_date(meeting.held_on),
                 )
             facts = minutes_queries.load_meeting_facts(session, meeting, now=unit.now, today=today)
             checks = load_checks_for_facts(session, meeting, facts, today)
             if lacking := [check.text for check in checks if check.is_required and not check.is_met]:
                 raise MinutesIncompleteError(
-                    N_("The minutes are not signed without this: {things}."), things=format_list(lacking)
+                    N_("Complete the minutes before signing them. Missing: {things}."), things=format_list(lacking)
                 )
             minutes = get_or_create_minutes(unit, meeting)
             is_generated, minutes.rewordings = is_linked_to_facts(facts, minutes.body), extract_rewordings(minutes.body)
@@ -379,15 +381,15 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             check_minutes_not_sealed(meeting)
             check_minutes_signed(meeting)
             if meeting.minutes_state is MinutesState.APPROVED:
-                raise MinutesStateError(N_("The minutes of “{title}” are approved already."), title=meeting.title)
+                raise MinutesStateError(N_("The minutes of “{title}” are already approved."), title=meeting.title)
             later = None if in_meeting_id is None else unit.get(Meeting, in_meeting_id)
             if later is not None and (later.id == meeting.id or later.held_on < meeting.held_on):
                 raise MinutesStateError(
-                    N_("Minutes are approved by a later meeting: “{title}” is not one."), title=later.title
+                    N_("“{title}” cannot approve these minutes. Choose a later meeting."), title=later.title
                 )
             if (day := on or (later.held_on if later else self._today(unit))) < meeting.held_on:
                 raise MinutesStateError(
-                    N_("Minutes are approved after their meeting: choose {date} or a later day."),
+                    N_("Minutes cannot be approved before the meeting. Choose {date} or a later date."),
                     date=format_date(meeting.held_on),
                 )
             minutes = _load_minutes(unit, meeting)
@@ -403,11 +405,11 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
             meeting, today = unit.load(Meeting, meeting_id), self._today(unit)
             unit.label(N_("Minutes of “{title}” sealed"), title=meeting.title)
             if meeting.minutes_state is MinutesState.SEALED:
-                raise MinutesStateError(N_("The minutes of “{title}” are sealed already."), title=meeting.title)
+                raise MinutesStateError(N_("The minutes of “{title}” are already sealed."), title=meeting.title)
             check_minutes_signed(meeting)
             if load_approval_row(unit.session, meeting, today).next_step is not MinutesState.SEALED:
                 raise MinutesStateError(
-                    N_("The minutes of “{title}” are sealed once a later meeting has approved them."),
+                    N_("The minutes of “{title}” must be approved by a later meeting before they are sealed."),
                     title=meeting.title,
                 )
             _ensure_held(unit, meeting, today, is_held=is_held)
@@ -422,7 +424,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
     def add_erratum(self, meeting_id: int, text: str) -> SignedDocumentRow:
         """Archive a correction of signed minutes, and seal it if the minutes are sealed."""
         if not text.strip():
-            raise EmptyErratumError(N_("Write what the erratum corrects."))
+            raise EmptyErratumError(N_("Enter the text of the erratum."))
         with self._store.write("") as unit:
             meeting, today = unit.load(Meeting, meeting_id), self._today(unit)
             unit.label(N_("Erratum to “{title}” added"), title=meeting.title)
@@ -478,13 +480,11 @@ def _ensure_held(unit: WriteUnit, meeting: Meeting, today: date, *, is_held: boo
     if meeting.state in HELD_MEETING_STATES:
         return
     if meeting.state is MeetingState.CANCELLED:
-        raise MinutesStateError(N_("“{title}” was cancelled: it has no minutes."), title=meeting.title)
+        raise MinutesStateError(N_("“{title}” was cancelled and has no minutes."), title=meeting.title)
     if awaits_closing(meeting.state, meeting.minutes_state):
-        raise MinutesStateError(N_("The sitting of “{title}” is still open: close it first."), title=meeting.title)
+        raise MinutesStateError(N_("The meeting “{title}” is still open. Close it first."), title=meeting.title)
     if not is_held and meeting.held_on <= today:
-        raise MeetingNotHeldError(
-            N_("“{title}” is not recorded as held: say first that it took place."), title=meeting.title
-        )
+        raise MeetingNotHeldError(N_("Mark “{title}” as held first."), title=meeting.title)
     mark_meeting_ended(unit, meeting, MeetingState.CLOSED, today)
 
 

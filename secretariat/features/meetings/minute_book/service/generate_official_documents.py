@@ -72,7 +72,7 @@ def check_minutes_signed(meeting: Meeting) -> None:
     """Raise ``MinutesNotSignedError`` if the minutes are still editable."""
     if meeting.minutes_state not in LOCKED_MINUTES:
         raise MinutesNotSignedError(
-            N_("The minutes of “{title}” are still a draft: have them signed first."), title=meeting.title
+            N_("The minutes of “{title}” are still a draft. Have them signed first."), title=meeting.title
         )
 
 
@@ -114,7 +114,9 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             is_signed = meeting.minutes_state in LOCKED_MINUTES
         state = _("Copy of the signed minutes. The signed PDF is the original.") if is_signed else document.state
         if errata:
-            state += " " + ngettext("One erratum corrects it.", "{count} errata correct it.", len(errata))
+            state += " " + ngettext(
+                "These minutes have one erratum.", "These minutes have {count} errata.", len(errata)
+            )
         write_minutes_docx(target, replace(document, state=state, mark=state))
 
     def print_extract(
@@ -170,9 +172,9 @@ class MinutesOutputActions(MeetingsServiceBase, LetterServiceBase):
             statutes = association_queries.load_statute_text(session, max(day, today) if tasks.amending else day)
             has_statutes = statutes is not None and not (tasks.amending and statutes.effective_on < day)
             if statutes is None:
-                missing.append(_("The statutes are not in the file: join their PDF."))
+                missing.append(_("The statutes are not stored in the program. Add their PDF to the folder."))
             elif not has_statutes:
-                missing.append(_("The statutes in the file are those of before this meeting: join the updated ones."))
+                missing.append(_("The stored statutes predate this meeting. Add the updated ones to the folder."))
             else:
                 files.append((_("Statutes") + ".pdf", load_attachment_content(session, statutes.digest)))
         named = [(safe_file_name(f"{rank:02d} {name}"), content) for rank, (name, content) in enumerate(files, start=1)]
@@ -361,7 +363,7 @@ def _list_missing_officer_details(change: OfficersDiff) -> list[str]:
     """Report officers without the profession, nationality or domicile required for filing (AG-38)."""
     officers = (*change.incoming, *change.changed, *change.unchanged)
     if not officers:
-        return [_("Nobody is recorded as in charge on that day: enter the board under “Bodies”.")]
+        return [_("No officer is recorded on that date. Enter the board members first.")]
     names = [
         f"{officer.first_name} {officer.last_name}".strip()
         for officer in officers
@@ -369,4 +371,4 @@ def _list_missing_officer_details(change: OfficersDiff) -> list[str]:
     ]
     if not names:
         return []
-    return [_("Profession, nationality or domicile is missing for: {names}.", names=format_list(names))]
+    return [_("Occupation, nationality or address is missing for: {names}.", names=format_list(names))]

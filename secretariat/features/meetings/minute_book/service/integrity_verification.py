@@ -78,7 +78,7 @@ class MinuteBookVerificationActions(BaseService):
 def _find_broken_link(session: Session, seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
     broken = find_first_broken_link(seals, queries.count_issued_seal_numbers(session), signed)
     if broken is None and (title := find_missing_sealed_meeting(session)) is not None:
-        message = N_("The minutes of “{title}” are marked as sealed and are not in the register.")
+        message = N_("The minutes of “{title}” are marked as sealed but are not in the minute book.")
         return BrokenLink(number=len(seals) + 1, reason=(message, {"title": title}))
     return broken
 
@@ -86,13 +86,13 @@ def _find_broken_link(session: Session, seals: Sequence[ChainLink], signed: Sequ
 def _read_source(source: Path | str, progress: Progress | None) -> tuple[str, list[FingerprintEvidence]]:
     """Return the display name of a source and the fingerprints that it contains."""
     if isinstance(source, str):
-        return _("What was typed"), [parse_typed_fingerprint(source)]
+        return _("The fingerprint entered"), [parse_typed_fingerprint(source)]
     text = extract_text_and_stamps(source, progress)
     fingerprints = [evidence for page in text.pages for evidence in extract_fingerprints(page)]
     fingerprints += [FingerprintEvidence(fingerprint=digest) for digest in text.stamped]
     if not fingerprints:
         raise NoFingerprintError(
-            N_("No fingerprint can be read in “{file}”. If it is a scan, type the signs that follow “SHA-256” on it."),
+            N_("No fingerprint was found in “{file}”. If it is a scan, enter the characters after “SHA-256”."),
             file=source.name,
         )
     return _("“{file}”", file=source.name), fingerprints
@@ -120,21 +120,27 @@ def _compare_source(
                 ).pages
             if not any(equal_ignoring_whitespace(evidence.page, page) for page in archived[link.pdf_digest]):
                 message = _(
-                    "{paper}: {witness} bears its fingerprint, and does not have the words of the archived PDF.",
+                    "{paper}: {witness} has the right fingerprint, but its text differs from the archived PDF.",
                     paper=link.name,
                     witness=source_name,
                 )
                 return EvidenceCheck(agrees=False, text=message)
         matched.append(link)
-    message = _("{witness} agrees with this file, up to: {meeting}.", witness=source_name, meeting=matched[-1].meeting)
+    message = _(
+        "{witness} matches the minute book. Last meeting verified: {meeting}.",
+        witness=source_name,
+        meeting=matched[-1].meeting,
+    )
     return EvidenceCheck(agrees=True, text=message)
 
 
 def _format_unknown_fingerprint(session: Session, source_name: str, fingerprint: str) -> str:
     values = {"witness": source_name, "fingerprint": format_fingerprint(fingerprint[:MIN_FINGERPRINT_DIGITS])}
     if any(undone.startswith(fingerprint) for undone in load_undone_fingerprints(session)):
-        return _("{witness} bears the fingerprint {fingerprint}…, of a signature that was undone since.", **values)
-    return _("{witness} bears the fingerprint {fingerprint}…, which this file does not know.", **values)
+        return _(
+            "{witness} has the fingerprint {fingerprint}…, which belongs to a signature that was undone.", **values
+        )
+    return _("{witness} has the fingerprint {fingerprint}…, which is not in the minute book.", **values)
 
 
 def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> Iterator[EvidenceCheck]:
@@ -146,11 +152,11 @@ def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> It
     gone = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
     undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys() if gone else set()
     if lost := next((entry for entry in gone if entry.fingerprint not in undone), None):
-        message = _("This computer saw “{name}”, which is no longer in the file as it was.", name=lost.about)
+        message = _("“{name}” was changed or deleted since this computer last read it.", name=lost.about)
         yield EvidenceCheck(agrees=False, text=message, is_workstation=True)
     elif logged:
         yield EvidenceCheck(
-            agrees=True, text=_("What this computer saw of it before is still there."), is_workstation=True
+            agrees=True, text=_("The documents read earlier on this computer are unchanged."), is_workstation=True
         )
         for entry in gone:
             yield EvidenceCheck(

@@ -124,7 +124,7 @@ def _iter_tally_counts(stage: VoteStage, tally: VoteTally, retained: str) -> Ite
         labels = (
             stage.question.mentions if stage.voting_method is VotingMethod.MENTIONS else (_(BallotChoice.FOR.label),)
         )
-        result = pgettext("proposal", "Retained") if letter == retained else pgettext("proposal", "Not retained")
+        result = pgettext("proposal", "Selected") if letter == retained else pgettext("proposal", "Not selected")
         for label, votes in zip(labels, stage.get_profile(tally, letter), strict=True):
             yield _Count(stage.number, f"{letter}. {stage.question.get_proposal_text(letter)}", label, votes, result)
     for choice in BallotChoice:
@@ -150,7 +150,7 @@ def build_resolution_ballots(
 ) -> tuple[PrintedBallot, ...]:
     """Build one ballot per resolution and voter; ``votes`` gives each voter's weight, printed on it."""
     return tuple(
-        replace(ballot, notice=_("This paper is worth {votes}.", votes=format_vote_count(weight)))
+        replace(ballot, notice=_("This ballot is worth {votes}.", votes=format_vote_count(weight)))
         for ballot in (_build_ballot(draft, resolution) for resolution in resolutions)
         for weight in votes
     )
@@ -165,12 +165,13 @@ def _build_ballot(draft: MinutesDraft, fact: ResolutionFact) -> PrintedBallot:
             title=fact.title,
         ),
         choices=(_("For"), _("Against"), _("Abstention")),
-        notes=(_("A paper without a cross is blank; one with several crosses is null."),),
+        notes=(_("A ballot without a cross is blank. A ballot with several crosses is spoilt."),),
     )
     stage = fact.stage
     if fact.election is not None:
         return replace(
-            ballot, lead=_("One vote for all: {names}.", names=join_formatted_names(fact.election.candidates))
+            ballot,
+            lead=_("One vote for all the candidates: {names}.", names=join_formatted_names(fact.election.candidates)),
         )
     if stage.is_final:
         return replace(ballot, lead=_format_proposals(stage)[0])
@@ -179,11 +180,11 @@ def _build_ballot(draft: MinutesDraft, fact: ResolutionFact) -> PrintedBallot:
     if stage.voting_method is VotingMethod.MENTIONS:
         question = stage.question
         missing = (
-            _("A paper on which a mention is missing is null.")
+            _("A ballot with a missing grade is spoilt.")
             if question.missing_is_null
-            else _("A proposal without a mention counts as “{mention}”.", mention=question.mentions[-1])
+            else _("A proposal without a grade counts as “{mention}”.", mention=question.mentions[-1])
         )
-        notes = (_("Tick one mention for each proposal; a paper without a cross is blank."), missing)
+        notes = (_("Tick one grade for each proposal. A ballot without a cross is blank."), missing)
         return replace(ballot, choices=_format_proposals(stage), answers=question.mentions, has_texts=True, notes=notes)
     return ballot
 
@@ -215,17 +216,17 @@ def build_election_ballots(
     notice_parts = [ngettext("One seat to fill", "{count} seats to fill", seats)]
     if kind is ElectionKind.APPROVAL:
         notes = (
-            _("Tick yes or no for each candidate; a line without a cross gives no opinion."),
-            _("Those who have more yes than no are elected, up to the number of seats."),
+            _("Tick yes or no for each candidate. A line without a cross is not counted."),
+            _("Candidates with more yes than no votes are elected, up to the number of seats."),
         )
         ballot = replace(ballot, answers=(_("Yes"), _("No")), notes=notes)
     elif kind is ElectionKind.LIST:
-        ballot = replace(ballot, has_texts=True, notes=(_("Tick one list; a ballot with several crosses is null."),))
+        ballot = replace(ballot, has_texts=True, notes=(_("Tick one list. A ballot with several crosses is spoilt."),))
     else:
         notice_parts.append(ngettext("one name at most", "{count} names at most", name_limit))
         null = ngettext(
-            "A ballot with more than one name is null; one without a name is blank.",
-            "A ballot with more than {count} names is null; one with fewer is valid.",
+            "A ballot with more than one name is spoilt. A ballot without a name is blank.",
+            "A ballot with more than {count} names is spoilt. You may choose fewer.",
             name_limit,
         )
         ballot = replace(ballot, notes=(null,))

@@ -125,7 +125,7 @@ class _FilledAttendanceBuilder:
     def build(self, base_document: AttendanceSheetContent) -> AttendanceSheetContent:
         """Fill in the attendance sheet's rows and matching totals."""
         opened = _(
-            "The votes are those of the opening, at {hour}; who came or went later has the hours beside the name.",
+            "Votes are counted at the opening, at {hour}. Later arrivals and departures are shown beside the name.",
             hour=self._format_time(self._opened_at),
         )
         missing = self._find_absentees()
@@ -227,7 +227,7 @@ class _FilledAttendanceBuilder:
         if period.span.end is not None:
             hour = self._format_time(period.span.end)
             if period.ending is ProxyStatus.FALLEN:
-                notes.append(pgettext("proxy", "fell at {hour}", hour=hour))
+                notes.append(pgettext("proxy", "cancelled at {hour}", hour=hour))
             elif period.ending is ProxyStatus.LAPSED:
                 notes.append(pgettext("proxy", "lapsed at {hour}", hour=hour))
             else:
@@ -254,13 +254,13 @@ class _FilledAttendanceBuilder:
         values = {"people": people, "votes": format_vote_count(moment.votes), "total": total}
         if not later:
             return _(
-                "This attendance sheet, which shows {people} at the opening of the sitting, that is {votes} of {total},"
-                " is certified true by the officers of the meeting.",
+                "This attendance sheet, which shows {people} at the opening of the meeting, that is {votes} of "
+                "{total}, is certified true by the officers of the meeting.",
                 **values,
             )
         return _(
-            "This attendance sheet, which shows {people} at the opening of the sitting, that is {votes} of {total},"
-            " then {later}, is certified true by the officers of the meeting.",
+            "This attendance sheet, which shows {people} at the opening of the meeting, that is {votes} of {total}, "
+            "then {later}, is certified true by the officers of the meeting.",
             later=format_list(later),
             **values,
         )
@@ -361,7 +361,7 @@ def _format_proxies(givers: Sequence[str]) -> str:
 
 def _build_totals(opening: PresenceSnapshot, came: int, represented: int) -> tuple[tuple[str, str], ...]:
     room = sum(mode is ParticipationMode.ROOM for mode in opening.all_present.values())
-    later = ((pgettext("total", "Came later"), came), (pgettext("total", "Represented later"), represented))
+    later = ((pgettext("total", "Arrived later"), came), (pgettext("total", "Represented later"), represented))
     return (
         (pgettext("total", "Present at the opening"), str(room)),
         (pgettext("total", "Remote at the opening"), str(len(opening.all_present) - room)),

@@ -106,7 +106,7 @@ def format_quorum_update(quorum: QuorumFact, *, has_new_rule: bool = False) -> s
         figures = _("There are {figures}.", figures=format_quorum_numbers(quorum))
         return " ".join(part for part in (format_quorum_rule_sentence(quorum), figures) if part)
     if quorum.is_reached:
-        return _("The quorum remains reached: {figures}.", figures=format_quorum_numbers(quorum))
+        return _("The quorum is still reached: {figures}.", figures=format_quorum_numbers(quorum))
     return _("The quorum is no longer reached: {figures}.", figures=format_quorum_numbers(quorum))
 
 
@@ -154,7 +154,7 @@ def format_movement_sentence(fact: MovementFact) -> str:
             of_names=_format_givers(fact.brought),
         )
     if fact.fallen_holder is not None:
-        parts.append(_("the proxy given to {holder} falls", holder=fact.fallen_holder.text))
+        parts.append(_("the proxy given to {holder} ends", holder=fact.fallen_holder.text))
     parts += _format_proxy_clauses(fact)
     return join_clauses(parts) + "."
 
@@ -163,15 +163,15 @@ def _format_main_clause(fact: MovementFact) -> str:
     name, hour = fact.who.text, format_time(fact.at)
     if fact.moved is MovementFactKind.JOINED:
         if fact.is_remote:
-            return _("{name} joins the sitting remotely at {hour}", name=name, hour=hour)
-        return _("{name} joins the sitting at {hour}", name=name, hour=hour)
+            return _("{name} joins the meeting remotely at {hour}", name=name, hour=hour)
+        return _("{name} joins the meeting at {hour}", name=name, hour=hour)
     if fact.moved is MovementFactKind.CAME_BACK:
         if fact.is_remote:
-            return _("{name} is back in the sitting, remotely, at {hour}", name=name, hour=hour)
-        return _("{name} is back in the sitting at {hour}", name=name, hour=hour)
+            return _("{name} is back in the meeting, remotely, at {hour}", name=name, hour=hour)
+        return _("{name} is back in the meeting at {hour}", name=name, hour=hour)
     if fact.moved is MovementFactKind.PASSED:
         if fact.is_remote:
-            return _("{name} leaves the room and goes on remotely at {hour}", name=name, hour=hour)
+            return _("{name} leaves the room and continues remotely at {hour}", name=name, hour=hour)
         return _("{name}, who was remote, comes into the room at {hour}", name=name, hour=hour)
     if fact.moved is MovementFactKind.GAVE and fact.gives_to is not None:
         return _("{name} gives a proxy to {holder} at {hour}", name=name, holder=fact.gives_to.text, hour=hour)
@@ -184,19 +184,19 @@ def _format_main_clause(fact: MovementFact) -> str:
         )
         return capitalise_first(clause)
     if fact.moved is MovementFactKind.TOOK_CHAIR:
-        return _("At {hour}, {name} takes the chair of the sitting", hour=hour, name=name)
+        return _("At {hour}, {name} takes the chair of the meeting", hour=hour, name=name)
     if fact.moved is MovementFactKind.TOOK_MINUTES:
-        return _("At {hour}, {name} takes over the minutes of the sitting", hour=hour, name=name)
+        return _("At {hour}, {name} takes over the minutes of the meeting", hour=hour, name=name)
     if fact.gives_to is not None:
         return _(
-            "{name} leaves the sitting at {hour} and gives a proxy to {holder}",
+            "{name} leaves the meeting at {hour} and gives a proxy to {holder}",
             name=name,
             hour=hour,
             holder=fact.gives_to.text,
         )
     if fact.missed_vote:
-        return _("{name} leaves the sitting at {hour} and took no part in the vote", name=name, hour=hour)
-    return _("{name} leaves the sitting at {hour}", name=name, hour=hour)
+        return _("{name} leaves the meeting at {hour} and took no part in the vote", name=name, hour=hour)
+    return _("{name} leaves the meeting at {hour}", name=name, hour=hour)
 
 
 def _format_proxy_clauses(fact: MovementFact) -> list[str]:
@@ -222,8 +222,8 @@ def _format_proxy_clauses(fact: MovementFact) -> list[str]:
     if fact.to_reassign:
         parts.append(
             ngettext(
-                "the proxy {of_names} waits for another holder",
-                "the proxies {of_names} wait for another holder",
+                "the proxy {of_names} needs another holder",
+                "the proxies {of_names} need another holder",
                 len(fact.to_reassign),
                 of_names=_format_givers(fact.to_reassign),
             )
@@ -255,7 +255,7 @@ def build_opening_blocks(facts: MeetingFacts) -> list[str]:
     if facts.seat and not facts.has_organisations:
         name = _("{association}, based {address},", association=name, address=facts.seat)
     elif facts.seat:
-        name = _("{association}, whose seat is {address},", association=name, address=facts.seat)
+        name = _("{association}, whose registered office is at {address},", association=name, address=facts.seat)
     members = drop_repeated_association(_format_members(facts.kind, facts.body, name))
     when = format_date(facts.held_on)
     if (hour := facts.opened_at or facts.starts) is not None:
@@ -330,9 +330,9 @@ def _format_venue(facts: MeetingFacts) -> str:
 def _format_officers(facts: MeetingFacts) -> str:
     sentences = []
     if facts.chair is not None:
-        sentences.append(_("The sitting is chaired by {name}.", name=facts.chair.text))
+        sentences.append(_("The meeting is chaired by {name}.", name=facts.chair.text))
     if facts.secretary is not None:
-        sentences.append(_("{name} keeps the minutes.", name=facts.secretary.text))
+        sentences.append(_("{name} takes the minutes.", name=facts.secretary.text))
     if facts.tellers:
         sentences.append(_("Tellers: {names}.", names=facts.tellers))
     return " ".join(sentences)
@@ -437,7 +437,9 @@ def format_attendance_counts(attendance: AttendanceFact) -> str:
     if attendance.excused:
         parts.append(ngettext("one excused", "{count} excused", len(attendance.excused)))
     if attendance.advance:
-        parts.append(ngettext("one who only voted before", "{count} who only voted before", len(attendance.advance)))
+        parts.append(
+            ngettext("one who only voted in advance", "{count} who only voted in advance", len(attendance.advance))
+        )
     if attendance.absent:
         parts.append(ngettext("one absent", "{count} absent", len(attendance.absent)))
     if attendance.without_vote and parts:
@@ -455,8 +457,8 @@ def _format_attendance_names(attendance: AttendanceFact) -> list[str]:
         (attendance.excused, pgettext("women", "Excused"), pgettext("men", "Excused")),
         (
             attendance.advance,
-            pgettext("women", "Voted before the sitting"),
-            pgettext("men", "Voted before the sitting"),
+            pgettext("women", "Voted before the meeting"),
+            pgettext("men", "Voted before the meeting"),
         ),
         (attendance.absent, pgettext("women", "Absent"), pgettext("men", "Absent")),
         (attendance.guests, pgettext("women", "Guests"), pgettext("men", "Guests")),
@@ -483,9 +485,7 @@ def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
     """Format the opening quorum's rule and figures, and whether the meeting may deliberate (AG-22, 13.6)."""
     body = format_deciding_committee(facts.kind, facts.body)
     if quorum.threshold is None and facts.rank == 2 and facts.kind in ASSEMBLIES:
-        return _(
-            "On second convocation, {body} can validly deliberate whatever the number of members there.", body=body
-        )
+        return _("On second convocation, {body} can validly deliberate however many members attend.", body=body)
     if facts.is_quorum_unknown:
         return ""
     if quorum.threshold is None:
@@ -499,14 +499,14 @@ def format_opening_quorum(quorum: QuorumFact, facts: MeetingFacts) -> str:
     elif facts.has_failed:
         return join_sentences(rule, format_quorum_failure(quorum, facts))
     else:
-        verdict = _("The quorum is not reached. The meeting is held all the same.")
+        verdict = _("The quorum is not reached. The meeting is held anyway.")
     return join_sentences(rule, _("There are {figures}.", figures=figures), add_reason(verdict, quorum.reason))
 
 
 def format_quorum_failure(quorum: QuorumFact, facts: MeetingFacts) -> str:
     """State that the quorum was not reached and that a new meeting will be convened (13.6)."""
     text = _(
-        "The quorum not being reached ({figures}), {body} cannot validly deliberate.",
+        "As the quorum is not reached ({figures}), {body} cannot validly deliberate.",
         figures=format_quorum_numbers(quorum),
         body=format_deciding_committee(facts.kind, facts.body),
     )
@@ -518,9 +518,9 @@ def format_quorum_failure(quorum: QuorumFact, facts: MeetingFacts) -> str:
 def format_suspension(pause: PauseFact) -> str:
     """Format the minutes' sentence on when the meeting was suspended and resumed."""
     if pause.to_at is None:
-        return _("The sitting is suspended at {hour}.", hour=format_time(pause.from_at))
+        return _("The meeting is suspended at {hour}.", hour=format_time(pause.from_at))
     return _(
-        "The sitting, suspended at {hour}, resumes at {until}.",
+        "The meeting, suspended at {hour}, resumes at {until}.",
         hour=format_time(pause.from_at),
         until=format_time(pause.to_at),
     )
@@ -532,9 +532,9 @@ def build_closing_blocks(facts: MeetingFacts) -> list[str]:
         return []
     start, hour = min(filter(None, (facts.starts, facts.opened_at)), default=time.min), format_time(facts.closed_at)
     if facts.closed_at >= start:
-        return [_("The sitting is closed at {hour}.", hour=hour)]
+        return [_("The meeting is closed at {hour}.", hour=hour)]
     day = compute_end_datetime(facts.held_on, start, facts.closed_at).date()
-    return [_("The sitting is closed on {day} at {hour}.", day=format_date(day), hour=hour)]
+    return [_("The meeting is closed on {day} at {hour}.", day=format_date(day), hour=hour)]
 
 
 def format_signing_line(place: str, day: date) -> str:

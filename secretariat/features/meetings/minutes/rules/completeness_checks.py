@@ -157,7 +157,7 @@ _SIGNING = (N_("who chaired"),)
 _ADVISED = (
     N_("the address of the association"),
     N_("the place of the meeting"),
-    N_("the day on which the convocation was sent"),
+    N_("the date the convocation was sent"),
     N_("how the convocation was sent"),
     N_("who kept the minutes"),
     N_("the hour of the closing"),
@@ -175,7 +175,7 @@ def _build_check(
 
 
 def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCheck]:
-    opening, settings = _("Opening"), _("in the settings of the association")
+    opening, settings = _("Opening"), _("in the association’s settings")
     yield _build_check(
         N_("the name of the association"), facts.association, MinutesFixTarget.ASSOCIATION, hint=settings
     )
@@ -185,9 +185,7 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     )
     # The user may have typed the convocation's day and way as text.
     is_dated = facts.convened_on or _CONVENED_ON.search(text)
-    yield _build_check(
-        N_("the day on which the convocation was sent"), is_dated, MinutesFixTarget.CONVOCATION, hint=opening
-    )
+    yield _build_check(N_("the date the convocation was sent"), is_dated, MinutesFixTarget.CONVOCATION, hint=opening)
     has_channel = (
         facts.channels
         or facts.is_convened_verbally
@@ -200,7 +198,7 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
     yield _build_check(N_("who kept the minutes"), facts.secretary, MinutesFixTarget.OPENING, hint=opening)
     attendance_hint = _("in the attendance list")
     yield _build_check(
-        N_("who attended"), facts.attendance.is_recorded, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
+        N_("the list of attendees"), facts.attendance.is_recorded, MinutesFixTarget.ATTENDANCE, hint=attendance_hint
     )
     if facts.attendance.is_recorded:
         yield _build_check(
@@ -213,7 +211,7 @@ def _build_rewording_check(entry: MinutesEntry) -> MinutesCheck:
     proposed = re.sub(r"[*#|\\]|-{3,}", "", " ".join(entry.proposed or ()))
     return MinutesCheck(
         reason=(
-            N_("a new reading of your text, as the facts changed: “{text}”"),
+            N_("your text to review, as the facts have changed: “{text}”"),
             {"text": shorten(proposed, 50, placeholder="…")},
         ),
         is_met=False,
@@ -228,9 +226,11 @@ def _iter_notice_checks(facts: MeetingFacts, last_on: date) -> Iterator[MinutesC
     """Warn about a late convocation. It may be true, so it does not block signing."""
     sent_on = min(facts.convened_on, default=None)
     if sent_on is not None and sent_on > last_on:
-        message = _("sent on {date}; the last day was {last}", date=format_date(sent_on), last=format_date(last_on))
+        message = _(
+            "sent on {date}, after the deadline of {last}", date=format_date(sent_on), last=format_date(last_on)
+        )
         yield replace(
-            _build_check(N_("the notice of the statutes"), False, MinutesFixTarget.TEXT, hint=message),
+            _build_check(N_("the notice period set by the statutes"), False, MinutesFixTarget.TEXT, hint=message),
             is_required=False,
         )
 
@@ -281,7 +281,7 @@ def _iter_resolution_checks(
     if fact.is_missing:
         yield replace(base_check, goal=MinutesFixTarget.RESULT)
     else:
-        yield replace(base_check, hint=_format_item_hint(item, _("not put to the vote? To be confirmed")))
+        yield replace(base_check, hint=_format_item_hint(item, _("confirm if it was not put to the vote")))
     if fact.state is ResolutionState.ADOPTED and fact.id in context.amending_ids:
         titles = (*facts.documents, *(annex.title for annex in facts.annexes))
         yield replace(
@@ -303,7 +303,7 @@ def _iter_resolution_checks(
 
 def _build_no_quorum_check(base_check: MinutesCheck, item: ItemFact, reason: Reason) -> MinutesCheck:
     """Warn about a vote left without a quorum by a correction. It may be true, so signing is allowed."""
-    hint = _format_item_hint(item, _("check the arrivals and departures before it"))
+    hint = _format_item_hint(item, _("check the arrivals and departures before this vote"))
     return replace(base_check, reason=reason, is_met=False, is_required=False, goal=MinutesFixTarget.TEXT, hint=hint)
 
 
@@ -331,7 +331,7 @@ def _iter_election_checks(
             )
         return
     base_check = MinutesCheck(
-        reason=(N_("the end of the election “{title}”, which was voted"), {"title": fact.title}),
+        reason=(N_("the declaration of the winners of “{title}”"), {"title": fact.title}),
         is_met=fact.is_ended,
         goal=MinutesFixTarget.SITTING,
         key=build_entry_key(MinutesEntryKind.ELECTION, fact.id),
@@ -371,7 +371,7 @@ def _iter_winner_checks(
     for record_id, name, reasons in context.ineligible.get(fact.id, ()):
         yield replace(
             advised,
-            reason=(N_("the right of {name} to be elected"), {"name": name}),
+            reason=(N_("the eligibility of {name}"), {"name": name}),
             is_met=False,
             goal=MinutesFixTarget.PERSON,
             subject_id=record_id,
@@ -381,7 +381,7 @@ def _iter_winner_checks(
         usual = context.usual_ends.get(fact.id)
         yield replace(
             advised,
-            reason=(N_("the end of the mandates"), {}),
+            reason=(N_("the end date of the mandates"), {}),
             is_met=fact.mandate_ends_on is not None,
             suggestion=usual,
             goal=MinutesFixTarget.MANDATES,
@@ -414,7 +414,7 @@ def _iter_free_text_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesCh
             elif resolution.state in _VOTED and not _mentions_result(resolution, text):
                 omissions.append((N_("in the text: the result of resolution {number}"), values))
     if facts.closed_at is not None and _normalize_for_search(format_time(facts.closed_at)) not in text:
-        omissions.append((N_("in the text: the hour of the closing"), {}))
+        omissions.append((N_("in the text: the time of the closing"), {}))
     if facts.kind in ASSEMBLIES and facts.chair is not None and _normalize_for_search(facts.chair.text) not in text:
         omissions.append((N_("in the text: who chaired"), {}))
     return (MinutesCheck(reason=reason, is_met=False, goal=MinutesFixTarget.TEXT) for reason in omissions)

@@ -341,7 +341,7 @@ def _format_late_item_note(item: ItemFact) -> str:
     if item.announced_on is None or item.last_sending_on is None:
         return sentence
     corrected = _(
-        "A corrected convocation announced it on {date}, after {last}, the last day of sending of the statutes.",
+        "A corrected convocation announced it on {date}, after the deadline of {last} set by the statutes.",
         date=format_date(item.announced_on),
         last=format_date(item.last_sending_on),
     )

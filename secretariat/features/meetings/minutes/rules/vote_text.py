@@ -97,7 +97,7 @@ def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
     elif not (listed or set(fact.elected)).issuperset(fact.candidates):
         sentences.append(format_candidates_sentence(fact))
     elif not (fact.candidates or fact.elected or fact.is_missing):
-        sentences.append(_("Nobody stands."))
+        sentences.append(_("There are no candidates."))
     blocks.append(join_sentences(*sentences))
     for round_ in fact.rounds:
         # After the last round, seats stay vacant.
@@ -106,11 +106,11 @@ def build_election_blocks(fact: ElectionFact, heading: str = "") -> list[str]:
             reported_round, of_several=len(fact.rounds) > 1, is_secret=bool(fact.is_secret)
         )
     if fact.is_missing:
-        blocks.append(_("The result is not entered."))
+        blocks.append(_("The result was not entered."))
     elif fact.rounds or fact.elected:
         blocks.append(format_election_winners(fact))
     elif fact.candidates:
-        blocks.append(_("This election is not put to the vote."))
+        blocks.append(_("This election is not held."))
     return [block for block in blocks if block]
 
 
@@ -145,7 +145,7 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
         counts = (
             (fact.ballot_count, ngettext("{count} ballot", "{count} ballots", fact.ballot_count)),
             (fact.blank_count, ngettext("{count} blank", "{count} blank", fact.blank_count)),
-            (fact.null_count, ngettext("{count} null", "{count} null", fact.null_count)),
+            (fact.null_count, ngettext("{count} spoilt", "{count} spoilt", fact.null_count)),
         )
         if known := ", ".join(text for count, text in counts if count):
             blocks.append(_("**{title}**: {counts}.", title=_("Count"), counts=known))
@@ -161,7 +161,7 @@ def build_election_round_blocks(fact: RoundFact, *, of_several: bool = True, is_
             title=title,
             ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),
             blank=ngettext("{count} blank", "{count} blank", fact.blank_count),
-            null=ngettext("{count} null", "{count} null", fact.null_count),
+            null=ngettext("{count} spoilt", "{count} spoilt", fact.null_count),
             expressed=expressed,
         )
     )
@@ -318,17 +318,17 @@ def format_stage_title(stage: VoteStage) -> str:
 def format_majority_judgment_rule(question: VoteQuestion) -> str:
     """Explain how majority judgment decides and how a missing grade is counted."""
     missing = (
-        _("a ballot on which a mention is missing is null")
+        _("a ballot on which a grade is missing is spoilt")
         if question.missing_is_null
-        else _("a missing mention counts as “{mention}”", mention=question.mentions[-1])
+        else _("a missing grade counts as “{mention}”", mention=question.mentions[-1])
     )
-    return join_clauses((_("each proposal is given a mention, and the best majority mention wins"), missing)) + "."
+    return join_clauses((_("each proposal is given a grade, and the best majority grade wins"), missing)) + "."
 
 
 def format_grades_table(stage: VoteStage, tally: VoteTally, figures: VoteFigures | None = None) -> str:
     """Format a Markdown table of each proposal's votes by grade, with its median grade if ``figures``."""
     ranking = figures.ranking if figures is not None else None
-    titles = [_("Proposal"), *stage.question.mentions, *([_("Majority mention")] if ranking else [])]
+    titles = [_("Proposal"), *stage.question.mentions, *([_("Majority grade")] if ranking else [])]
     rows = [titles, ["---", *["---:"] * len(stage.question.mentions), *([":---:"] if ranking else [])]]
     for letter in ranking.order if ranking else stage.letters:
         mention = [format_majority_grade(stage, ranking, letter)] if ranking else []
@@ -360,19 +360,19 @@ def format_proposal_result(stage: VoteStage, figures: VoteFigures, chair_phrase:
     assert ranking is not None
     sentences = []
     if ranking.retained and ranking.level:
-        by = _("the lot")
+        by = _("a drawing of lots")
         if figures.verdict is Verdict.CASTING_FOR:
             by = _("the casting vote {of_chair}", of_chair=chair_phrase)
         sentences.append(
-            _("{letters} being equal, {by} decides.", letters=format_proposal_letters(ranking.level), by=by)
+            _("{letters} are tied, and {by} decides.", letters=format_proposal_letters(ranking.level), by=by)
         )
     if stage.voting_method is VotingMethod.MENTIONS:
         if not ranking.retained:
-            return _("Nobody having judged the proposals, none is retained: this resolution is **rejected**.")
+            return _("Nobody graded the proposals. This resolution is **rejected**.")
         mention = format_majority_grade(stage, ranking, ranking.retained)
         sentences.append(
             _(
-                "Proposal {letter} obtains the mention “{mention}”. It is **retained**.",
+                "Proposal {letter} obtains the grade “{mention}”. It is **selected**.",
                 letter=ranking.retained,
                 mention=mention,
             )
@@ -383,10 +383,10 @@ def format_proposal_result(stage: VoteStage, figures: VoteFigures, chair_phrase:
             _("{count} for {letter}", count=format_version_share(ranking, letter), letter=letter)
             for letter in ranking.order
         ]
-        sentences.append(_("Weighed by college, the votes cast make {shares}.", shares=format_list(shares)))
+        sentences.append(_("Weighted by college, the votes cast make {shares}.", shares=format_list(shares)))
     if ranking.retained:
         retained = _(
-            "Version {letter} is **retained** by {votes}, against {others}",
+            "Version {letter} is **selected** by {votes}, against {others}",
             letter=ranking.retained,
             votes=format_vote_count(tally.get_votes(ranking.retained)),
             others=format_votes_by_version(tally, ranking.order[1:]),
@@ -407,7 +407,7 @@ def format_proposal_result(stage: VoteStage, figures: VoteFigures, chair_phrase:
     if ranking.staying:
         staying = format_proposal_letters(letter for letter in ranking.order if letter in ranking.staying)
         return " ".join((*sentences, _("Another round is held between {letters}.", letters=staying)))
-    return " ".join((*sentences, _("None is retained: this resolution is **rejected**.")))
+    return " ".join((*sentences, _("None is selected: this resolution is **rejected**.")))
 
 
 _WAYS: Mapping[VoteProcedure, str] = {
@@ -420,7 +420,7 @@ _WAYS: Mapping[VoteProcedure, str] = {
 _VOTED = (ResolutionState.ADOPTED, ResolutionState.REJECTED)
 _BASES: Mapping[MajorityBase, str] = {
     MajorityBase.EXPRESSED: N_("of the votes cast"),
-    MajorityBase.BALLOTS: N_("of the votes cast, blank and null ones included"),
+    MajorityBase.BALLOTS: N_("of the votes cast, blank and spoilt ones included"),
     MajorityBase.VOTERS: N_("of those who take part in the vote"),
     MajorityBase.PRESENT_AND_REPRESENTED: N_("of those present or represented"),
     MajorityBase.PRESENT: N_("of those present"),
@@ -510,9 +510,9 @@ def build_resolution_text_blocks(fact: ResolutionFact) -> list[str]:
     if not fact.presented_text:
         return escape_markdown_lines(fact.text)
     changed = (
-        _("**Text changed in the sitting**, as proposed by {name}:", name=fact.amended_by)
+        _("**Text changed in the meeting**, as proposed by {name}:", name=fact.amended_by)
         if fact.amended_by
-        else _("**Text changed in the sitting**:")
+        else _("**Text changed in the meeting**:")
     )
     return [
         _("**Text presented**:"),
@@ -567,7 +567,7 @@ def format_required_majority(fact: ResolutionFact) -> str:
         return _("more votes than all other versions together")
     base = _(_BASES[fact.base])
     if fact.colleges:
-        base = _("of the votes weighed by college")
+        base = _("of the votes weighted by college")
     if fact.fraction == 1:
         return _("unanimity {base}", base=base)
     if fact.is_strict:
@@ -594,8 +594,8 @@ def _describe_voters(fact: ResolutionFact) -> list[str]:
         if fact.postal_count:
             parts.append(ngettext("one cast by post", "{count} cast by post", fact.postal_count))
         early = ngettext(
-            "One vote was cast before the sitting, on the text presented.",
-            "{count} votes were cast before the sitting, on the text presented.",
+            "One vote was cast before the meeting, on the text presented.",
+            "{count} votes were cast before the meeting, on the text presented.",
             fact.unamended_count,
         )
         return [_("{votes}: {parts}.", votes=votes, parts=format_list(parts)), *[early] * bool(fact.unamended_count)]
@@ -618,15 +618,13 @@ def _describe_non_voters(fact: ResolutionFact) -> list[str]:
         if reason:
             sentences.append(
                 _(
-                    "{name} steps aside ({reason}) and takes part neither in the debate nor in the vote.",
+                    "{name} takes no part in the debate or the vote ({reason}).",
                     name=voter.text,
                     reason=reason,
                 )
             )
         else:
-            sentences.append(
-                _("{name} steps aside and takes part neither in the debate nor in the vote.", name=voter.text)
-            )
+            sentences.append(_("{name} takes no part in the debate or the vote.", name=voter.text))
     if fact.not_voting:
         sentences.append(
             ngettext(
@@ -645,9 +643,9 @@ def _format_college_result(fact: CollegeFact, empty_boxes: Sequence[BallotChoice
     if fact.tally.total:
         counts = format_vote_counts(fact.tally, is_in_brackets=True, empty_boxes=empty_boxes)
     if fact.is_lost and fact.tally.total:
-        counts = join_clauses((counts, _("no vote being cast, its weight is lost")))
+        counts = join_clauses((counts, _("with no vote cast, this college is not counted")))
     elif fact.is_lost:
-        counts = join_clauses((counts, _("its weight is lost")))
+        counts = join_clauses((counts, _("this college is not counted")))
     return _("{college}: {counts}", college=capitalise_first(label), counts=counts)
 
 
@@ -676,7 +674,7 @@ def format_vote_counts(
     if tally.blank_count:
         blank_and_null.append(ngettext("one blank", "{count} blank", tally.blank_count))
     if tally.null_count:
-        blank_and_null.append(ngettext("one null", "{count} null", tally.null_count))
+        blank_and_null.append(ngettext("one spoilt", "{count} spoilt", tally.null_count))
     if not parts:
         return ", ".join(blank_and_null)
     text = format_list(parts)
@@ -693,7 +691,7 @@ def format_abstentions(count: int) -> str:
 def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None = None) -> str:
     """Format the minutes' sentence stating that a resolution was adopted, rejected, withdrawn or skipped."""
     if fact.is_missing:
-        return _("The result is not entered.")
+        return _("The result was not entered.")
     formatter = {
         ResolutionState.ADOPTED: _format_adopted,
         ResolutionState.REJECTED: _format_rejected,
@@ -733,9 +731,9 @@ def _format_no_quorum(quorum: QuorumFact, *, has_new_rule: bool) -> str:
     figures = format_quorum_numbers(quorum)
     if not has_new_rule:
         return _(
-            "The quorum being no longer reached ({figures}), this resolution is not put to the vote.", figures=figures
+            "As the quorum is no longer reached ({figures}), this resolution is not put to the vote.", figures=figures
         )
-    failed = _("The quorum not being reached ({figures}), this resolution is not put to the vote.", figures=figures)
+    failed = _("As the quorum is not reached ({figures}), this resolution is not put to the vote.", figures=figures)
     return " ".join(part for part in (format_quorum_rule_sentence(quorum), failed) if part)
 
 
@@ -757,14 +755,13 @@ def _format_adopted(fact: ResolutionFact, chair: FormattedName | None) -> str:
         return _("Resolution **adopted** ({counts}).", counts=counts)
     if fact.verdict is Verdict.CASTING_FOR:
         return _(
-            "The votes being equally divided ({counts}), the casting vote {of_chair} decides: this resolution is"
-            " **adopted**.",
+            "The vote is tied ({counts}). The casting vote {of_chair} decides: this resolution is **adopted**.",
             counts=format_vote_counts(tally, is_in_brackets=True),
             of_chair=format_chair_possessive(chair),
         )
     if fact.colleges and not tally.is_unanimous:
         return _(
-            "Resolution **adopted**: weighed by college, the votes for make {score} ({counts}).",
+            "Resolution **adopted**: weighted by college, the votes for make {score} ({counts}).",
             score=fact.score,
             counts=format_vote_counts(tally, is_in_brackets=True),
         )
@@ -783,21 +780,20 @@ def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
         return _("Resolution **rejected**: {counts}.", counts=counts)
     if fact.verdict is Verdict.CASTING_AGAINST:
         return _(
-            "The votes being equally divided ({counts}), the casting vote {of_chair} decides: this resolution is"
-            " **rejected**.",
+            "The vote is tied ({counts}). The casting vote {of_chair} decides: this resolution is **rejected**.",
             counts=counts,
             of_chair=format_chair_possessive(chair),
         )
     if fact.colleges and fact.verdict is not Verdict.NOBODY:
         return _(
-            "Resolution **rejected**: weighed by college, the votes for make {score} ({counts}).",
+            "Resolution **rejected**: weighted by college, the votes for make {score} ({counts}).",
             score=fact.score,
             counts=counts,
         )
     if fact.verdict is Verdict.TIE:
-        return _("The votes being equally divided ({counts}), this resolution is **rejected**.", counts=counts)
+        return _("The vote is tied ({counts}): this resolution is **rejected**.", counts=counts)
     if fact.verdict is Verdict.NOBODY:
-        return _("Nobody having voted for or against ({counts}), this resolution is **rejected**.", counts=counts)
+        return _("Nobody voted for or against ({counts}): this resolution is **rejected**.", counts=counts)
     text = _("Resolution **rejected**: {counts}.", counts=format_vote_counts(tally))
     if fact.needed and tally.against_count < tally.for_count < fact.needed:
         needed = ngettext("one vote for was needed", "{count} votes for were needed", fact.needed)
@@ -808,8 +804,8 @@ def _format_rejected(fact: ResolutionFact, chair: FormattedName | None) -> str:
 def format_chair_possessive(chair: FormattedName | None) -> str:
     """Return the phrase « of the chair » in the chair's gender, e.g. « de la présidente de séance »."""
     if chair is not None and chair.gender is Gender.WOMAN:
-        return _("of the chairwoman of the sitting")
-    return _("of the chairman of the sitting")
+        return _("of the chairwoman of the meeting")
+    return _("of the chairman of the meeting")
 
 
 def format_short_result(fact: ResolutionFact) -> str:

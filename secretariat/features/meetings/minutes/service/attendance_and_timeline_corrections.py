@@ -64,14 +64,14 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             before = self._load_live_detail(unit, meeting)
             elector = next((other for other in before.electors if other.party_id == command.party_id), None)
             if elector is None:
-                raise NotOnRollError(N_("This person is not on the roll of the meeting: add an observer instead."))
+                raise NotOnRollError(N_("This person is not on the meeting’s roll. Add them as an observer."))
             is_arrival = command.kind is MovementKind.ARRIVED
             label = N_("Arrival of {name} recorded") if is_arrival else N_("Departure of {name} recorded")
             unit.label(label, name=elector.name)
             may_connect = before.statutes.allows_remote
             if is_arrival and command.mode is ParticipationMode.REMOTE and not may_connect:
                 raise RemoteAttendanceForbiddenError(
-                    N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),
+                    N_("The statutes do not allow attending by video. {name} must be in the room or give a proxy."),
                     name=elector.name,
                 )
             _check_within_meeting(meeting, live_meeting, command.at, is_check_in=True)
@@ -131,7 +131,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
             ]
             if conflicts:
                 raise InvalidMeetingTimeError(
-                    N_("A vote or another suspension is recorded at {time}: check the two hours."),
+                    N_("A vote or another suspension is recorded at {time}. Check both times."),
                     time=format_meeting_local_time(min(conflicts), meeting),
                 )
             pause = (
@@ -173,7 +173,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         """Correct a meeting's chair, secretary, tellers, room, and opening and closing times."""
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
-            unit.label(N_("Officers of the sitting of “{title}” recorded"), title=meeting.title)
+            unit.label(N_("Officers of meeting “{title}” recorded"), title=meeting.title)
             if command.over is not None:
                 facts = load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
                 check_value_unchanged(command.over, get_opening_values(facts, self._load_live_detail(unit, meeting)))
@@ -217,17 +217,17 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         event_times = [at for at in votes if at <= (live_meeting.closed_at or at)]
         if late := [at for at in votes if at not in event_times and at <= closed_at]:
             raise InvalidMeetingTimeError(
-                N_("A vote was taken at {time}, after the sitting: the closing comes before it."),
+                N_("A vote was recorded after the meeting, at {time}. Enter an earlier closing time."),
                 time=format_meeting_local_time(min(late), meeting),
             )
         event_times += [at for pause in before.pauses for at in (pause.from_at, pause.to_at) if at is not None]
         outside = [at for at in event_times if not opened_at <= at <= closed_at]
         outside += [movement.at for movement in before.movements if movement.at > closed_at]
         if closed_at <= opened_at:
-            raise InvalidMeetingTimeError(N_("The sitting is closed after it was opened: check the two hours."))
+            raise InvalidMeetingTimeError(N_("The closing time must be after the opening time."))
         if outside:
             raise InvalidMeetingTimeError(
-                N_("Something is recorded at {time}, which would not be in the sitting: check the two hours."),
+                N_("An event recorded at {time} would fall outside the meeting. Check the opening and closing times."),
                 time=format_meeting_local_time(outside[0], meeting),
             )
         live_meeting.opened_at, live_meeting.closed_at = opened_at, closed_at
@@ -240,7 +240,10 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         )
         if live_meeting is None or live_meeting.closed_at is None:
             raise NoClosedLiveMeetingError(
-                N_("No sitting of “{title}” was closed here: record this in the sitting, or write it."),
+                N_(
+                    "The meeting “{title}” was not closed in this program. Record this during the meeting, or "
+                    "write it in the text."
+                ),
                 title=meeting.title,
             )
         return meeting, live_meeting
@@ -303,7 +306,7 @@ def _check_within_meeting(
 def build_outside_meeting_error(meeting: Meeting, opened_at: datetime, closed_at: datetime) -> InvalidMeetingTimeError:
     """Build the error for a time that is not between a meeting's opening and closing."""
     return InvalidMeetingTimeError(
-        N_("The sitting lasted from {start} to {end}: give an hour between them."),
+        N_("The meeting lasted from {start} to {end}. Enter a time in between."),
         start=format_meeting_local_time(opened_at, meeting),
         end=format_meeting_local_time(closed_at, meeting),
     )
@@ -316,10 +319,18 @@ def _check_movement_order(unit: WriteUnit, meeting: Meeting, party_id: int, name
         values = {"name": name, "time": format_meeting_local_time(movement.at, meeting)}
         if movement.kind is MovementKind.LEFT and mode is None:
             raise InvalidMeetingTimeError(
-                N_("{name} would leave at {time} without being there: correct the other line first."), **values
+                N_(
+                    "{name} cannot leave at {time} without being present. Correct their arrival or other "
+                    "departure first."
+                ),
+                **values,
             )
         if movement.kind is MovementKind.ARRIVED and mode is movement.mode:
             raise InvalidMeetingTimeError(
-                N_("{name} would arrive at {time} while there already: correct the other line first."), **values
+                N_(
+                    "{name} cannot arrive at {time} while already present. Correct their other arrival or "
+                    "departure first."
+                ),
+                **values,
             )
         mode = movement.mode if movement.kind is MovementKind.ARRIVED else None

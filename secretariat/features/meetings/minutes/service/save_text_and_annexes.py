@@ -65,7 +65,7 @@ class MinutesTextActions(MeetingsServiceBase):
         """Generate a meeting's minutes from its records, keeping draft text that repeats no fact."""
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, meeting_id)
-            unit.label(N_("Minutes of “{title}” written from what is recorded"), title=meeting.title)
+            unit.label(N_("Minutes of “{title}” generated from the records"), title=meeting.title)
             minutes = get_or_create_minutes(unit, meeting)
             if not has_references(minutes.body):
                 facts = queries.load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
@@ -85,10 +85,12 @@ class MinutesTextActions(MeetingsServiceBase):
             unit.label(N_("{title} convened"), title=meeting.title)
             if command.sent_on > meeting.held_on:
                 raise ValidationError(
-                    {"sent_on": UserError(N_("A meeting is convened before it is held: give an earlier day."))}
+                    {"sent_on": UserError(N_("The convocation must be sent before the meeting. Correct the date."))}
                 )
             if command.sent_on > today:
-                raise ValidationError({"sent_on": UserError(N_("This day is still to come: give an earlier day."))})
+                raise ValidationError(
+                    {"sent_on": UserError(N_("This date is in the future. Enter the date it was sent."))}
+                )
             # The agenda of a past meeting is typed afterwards, which does not make its items late.
             if meeting.state is MeetingState.DRAFT and meeting.held_on >= today:
                 mark_convened(unit, meeting, command.sent_on, issued_at=unit.now)
@@ -106,7 +108,7 @@ class MinutesTextActions(MeetingsServiceBase):
             if duplicates := [
                 existing for existing in queries.load_annexes(unit.session, meeting.id) if existing.digest == digest
             ]:
-                raise DuplicateAnnexError(N_("This file is annex {number} already."), number=duplicates[0].number)
+                raise DuplicateAnnexError(N_("This file is already annex {number}."), number=duplicates[0].number)
             annex = Annex(
                 meeting_id=meeting.id, title=collapse_spaces(command.title), file_name=command.file_name, digest=digest
             )

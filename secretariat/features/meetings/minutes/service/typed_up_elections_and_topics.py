@@ -56,7 +56,9 @@ class TypedUpActions(MinutesTextActions):
         with self._store.write("") as unit:
             meeting = lock_unsigned_meeting(unit, command.meeting_id)
             if meeting.state in _NOT_HELD or meeting.held_on > self._today(unit):
-                raise VoteStateError(N_("A vote is added here only to a meeting that was held to its end."))
+                raise VoteStateError(
+                    N_("Cannot add a vote: the meeting has not taken place, was cancelled or had no quorum.")
+                )
             _check_counts(unit, meeting, command)
             with reapply_office_elections(unit, meeting.held_on):
                 election = _save_election(unit, meeting, command)
@@ -219,7 +221,10 @@ def _check_counts(unit: WriteUnit, meeting: Meeting, command: TypeUpElection) ->
             raise InconsistentCountsError(N_("There are more votes than voters. Correct the figures."))
         if 0 < present < (count := max(needed, ballots.ballot_count or 0)):
             raise InconsistentCountsError(
-                N_("{count} votes are typed, but only {present} are present. Correct the figures or the attendance."),
+                N_(
+                    "You entered {count} votes, but those present have only {present}. Correct the figures or the"
+                    " attendance."
+                ),
                 count=count,
                 present=present,
             )

@@ -74,7 +74,7 @@ from secretariat.features.meetings.voting.service.resolution_setup import add_re
 from secretariat.features.meetings.voting.service.vote_count_entry import recount_named_votes, replace_counts
 from secretariat.features.meetings.voting.service.vote_reset import start_next_round
 
-_VOTE_NOT_OVER_MESSAGE = N_("This vote is not over: count it in the sitting.")
+_VOTE_NOT_OVER_MESSAGE = N_("This vote is not over. Enter the votes on the live meeting screen.")
 
 
 class RecountActions(MinutesTextActions):
@@ -242,13 +242,15 @@ class VoteCorrectionActions(MinutesTextActions):
             )
             is_roll_call = any(vote.counted_as not in ADVANCE_CHANNELS for vote in named)
             if is_roll_call or (stored is None and (stage.tally_keys or resolution.election_id)):
-                raise VoteStateError(N_("This vote is not one of plain counts: write its correction below it."))
+                raise VoteStateError(
+                    N_("The figures of this vote cannot be edited here. Write the correction below it.")
+                )
             check_counts_fit_ballot(stage, command.counts)
             resolution.text = command.text.strip() or resolution.text
             replace_counts(unit, resolution.id, command.counts, keep=ADVANCE_CHANNELS)
             figures = compute_vote_figures_at(unit, meeting, resolution, command.at, command.casting)
             if not figures.tally.total:
-                raise VoteStateError(N_("No vote is counted: type how many voted for and against."))
+                raise VoteStateError(N_("Enter the number of votes for and against."))
             save_corrected_result(unit, resolution, figures)
             resolution.opened_at = min(resolution.opened_at or command.at, command.at)
             self._touch_minutes(unit, meeting, build_entry_key(MinutesEntryKind.VOTE, resolution.id), command.spot)
@@ -262,7 +264,7 @@ class VoteCorrectionActions(MinutesTextActions):
             unit.label(N_("End of the mandates of “{title}” recorded"), title=election.title)
             if ends_on <= meeting.held_on:
                 raise ValidationError(
-                    {"ends_on": UserError(N_("Mandates end after the meeting that gives them: give a later day."))}
+                    {"ends_on": UserError(N_("Mandates must end after the meeting. Enter a later date."))}
                 )
             election.mandate_ends_on = ends_on
             for candidate in election_queries.load_candidates(unit.session, election_id):
@@ -279,12 +281,12 @@ def _save_stated_vote(
 ) -> None:
     """Store a result typed up afterwards. A missing quorum is left to the checks of the minutes."""
     if resolution.figures is not None and resolution.stated is None:
-        raise VoteStateError(N_("What became of resolution {number} is recorded already."), number=resolution.number)
+        raise VoteStateError(N_("The outcome of resolution {number} is already recorded."), number=resolution.number)
     was_decided, tally = resolution.state in _DECIDED, sum((count.tally for count in command.counts), VoteTally())
     outcome = command.outcome or (ResolutionState.ADOPTED if stated.is_unanimous else None)
     if outcome is not None and outcome not in _DECIDED and (tally.total or stated.is_unanimous):
         raise VoteStateError(
-            N_("This vote did not take place but has a result. Empty the boxes, or change the result.")
+            N_("A vote that did not take place cannot have figures. Clear the boxes, or change the result.")
         )
     if stated.is_unanimous and (tally.for_count if outcome is ResolutionState.REJECTED else tally.against_count):
         raise VoteStateError(N_("These figures are not unanimous. Correct them, or untick “Unanimously”."))
@@ -326,7 +328,7 @@ def _apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: R
         is_open = BallotChoice.FOR in empty
     if outcome is None and is_open:
         raise VoteStateError(
-            N_("These figures are not enough to tell the result. Complete them, or choose the result.")
+            N_("These figures are not enough to determine the result. Complete them, or choose the result.")
         )
     is_adopted = figures.is_adopted if outcome is None else outcome is ResolutionState.ADOPTED
     if is_adopted != figures.is_adopted and not is_open:
@@ -339,7 +341,7 @@ def _apply_stated_outcome(figures: VoteFigures, stated: StatedResult, outcome: R
 
 def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote, today: date) -> None:
     if meeting.state in _UNDECIDED:
-        raise VoteStateError(N_("A vote is added here only to a meeting that was held to its end."))
+        raise VoteStateError(N_("Cannot add a vote: the meeting has not taken place, was cancelled or had no quorum."))
     live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
     if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
         if not live_meeting.opened_at <= command.at <= live_meeting.closed_at:

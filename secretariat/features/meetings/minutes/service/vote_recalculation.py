@@ -46,12 +46,10 @@ _CHANNEL_BY_PRESENCE = {
     AttendanceStatus.REPRESENTED: VoteChannel.PROXY,
 }
 WINNERS_DIFFER_MESSAGE = N_(
-    "With these figures, those elected would not be those who were proclaimed: check them, or write the correction"
-    " below the election."
+    "These figures would change who was elected. Check them, or write the correction below the election."
 )
 ROUNDS_DIFFER_MESSAGE = N_(
-    "With these figures, the rounds would not be those that were held: check them, or write the correction below the"
-    " vote."
+    "These figures would change the rounds that were held. Check them, or write the correction below the vote."
 )
 
 
@@ -71,10 +69,7 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
         recomputed = compute_vote_figures_at(unit, meeting, resolution, stored.at, stored.casting)
         if (recomputed.is_adopted, recomputed.ranking) != (stored.is_adopted, stored.ranking):
             raise ResultWouldChangeError(
-                N_(
-                    "With this, resolution {number} would have another result than was proclaimed: correct"
-                    " its vote first."
-                ),
+                N_("This would change the result of resolution {number}. Correct its vote first."),
                 number=resolution.number,
             )
         figures = replace(
@@ -92,8 +87,8 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
                 if round_.ballot_count > votes:
                     raise TooManyVotesError(
                         N_(
-                            "“{title}” counts {count} ballots, and only {votes} could then have been cast:"
-                            " check the hour."
+                            "“{title}” has {count} ballots, but only {votes} could have been cast at that time. Check"
+                            " the time."
                         ),
                         title=election.title,
                         count=round_.ballot_count,
@@ -160,8 +155,8 @@ def check_tally_within_votes(resolution: Resolution, tally: VoteTally, votes: in
     if tally.total > votes:
         raise TooManyVotesError(
             N_(
-                "Resolution {number} counts {count} votes, and only {votes} could then be cast: correct the count, or"
-                " who was there."
+                "Resolution {number} has {count} votes, but only {votes} could be cast at that time. Correct the "
+                "count or the attendance."
             ),
             number=resolution.number,
             count=tally.total,

@@ -232,7 +232,7 @@ class LiveVoteActions:
             and not is_explicit
             and not self._context.ask(
                 page,
-                _("End the election without a further round?"),
+                _("End the election without another round?"),
                 format_vacant_seats(election),
                 verb=_("End the election"),
                 is_final=False,
@@ -285,7 +285,7 @@ class LiveMeetingActions(LiveVoteActions):
         page, service = self._page, self._app.live_meeting
         command = MeetingCheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=mode, card=card)
         name = page.live.name(party_id) if page.live is not None else ""
-        page.presence.check_in.show_status("neutral", name, _("being checked in…"))
+        page.presence.check_in.show_status("neutral", name, _("checking in…"))
 
         def on_done(result: MeetingCheckInResult) -> None:
             live = page.live
@@ -467,9 +467,9 @@ class LiveMeetingActions(LiveVoteActions):
 
         if self._context.ask(
             self._page,
-            _("Record that the quorum fails?"),
-            _("The sitting ends without deciding anything, and a second meeting is called."),
-            verb=_("Record that the quorum fails"),
+            _("Close the meeting for lack of quorum?"),
+            _("The meeting will close without any vote. You will need to convene a second meeting."),
+            verb=_("Close for lack of quorum"),
             is_final=True,
         ):
             self._run_action(work, then=self._focus_after_reload)
@@ -501,14 +501,16 @@ class LiveMeetingActions(LiveVoteActions):
         if unvoted:
             warnings.append(_("Not voted yet: {titles}.", titles=", ".join(unvoted)))
         if unfinished:
-            warnings.append(_("No further round, seats stay vacant: {titles}.", titles=", ".join(unfinished)))
+            warnings.append(
+                _("There will be no further round, so seats will stay vacant: {titles}.", titles=", ".join(unfinished))
+            )
         if always_confirm and not warnings:  # Enter steps through the items and is easily pressed once too often.
-            warnings.append(_("Nothing can be put to the vote afterwards."))
+            warnings.append(_("No vote will be possible afterwards."))
         if warnings and not self._context.ask(
             page,
-            _("Close the sitting?"),
+            _("Close the meeting?"),
             " ".join(warnings),
-            verb=_("Close the sitting"),
+            verb=_("Close the meeting"),
             is_final=True,
         ):
             return

@@ -38,7 +38,7 @@ def format_point_status(point: AgendaPoint) -> str:
     """Describe a point's result or voting method, noting if it was not on the agenda sent (AG-10)."""
     is_late = point.resolution is not None and point.resolution.is_late
     status = _format_progress(point)
-    return _("{said}, not on the agenda sent", said=status) if is_late else status
+    return _("{said}, not in the convocation", said=status) if is_late else status
 
 
 def _format_progress(point: AgendaPoint) -> str:
@@ -136,7 +136,7 @@ class NoteField(QPlainTextEdit):
     def __init__(self) -> None:
         super().__init__()
         self.setAccessibleName(_("Note for the minutes"))
-        self.setPlaceholderText(_("Note for the minutes, then Enter"))
+        self.setPlaceholderText(_("Type a note for the minutes, then Enter"))
         self.setTabChangesFocus(True)
         self.setFixedHeight(84)
 
@@ -181,7 +181,7 @@ class NotesCard(QFrame):
     def show_notes(self, notes: Sequence[MeetingNoteRow], live: LiveMeetingState) -> None:
         """Show the two latest notes."""
         lines = [_("“{text}” {time}", text=note.text, time=live.format_time(note.at)) for note in notes[-2:]]
-        self.text.setText("\n".join(lines) if lines else _("None yet on this point."))
+        self.text.setText("\n".join(lines) if lines else _("No notes on this item."))
 
     def start_note(self) -> None:
         """Show and focus the field for a new note."""

@@ -37,16 +37,20 @@ def format_quorum_caption(quorum: QuorumCount) -> str:
     """Format the caption of the quorum gauge, e.g. « voix, 45 requises »."""
     needed = quorum.threshold
     if needed is None:
-        return _("votes, no quorum") if quorum.counts_votes else _("counted, no quorum")
+        return _("votes, no quorum required") if quorum.counts_votes else _("counted, no quorum required")
     if quorum.counts_votes:
         return ngettext("votes, {count} required", "votes, {count} required", needed)
-    return ngettext("there, {count} required (person)", "there, {count} required (persons)", needed)
+    return ngettext("counted, {count} required (person)", "counted, {count} required (people)", needed)
 
 
 def format_votes_held(snapshot: PresenceSnapshot, party_id: int, proxy_count: int) -> str:
     """Format an attendee's own votes and proxies, e.g. « 1 voix + 2 pouvoirs »."""
     elector = snapshot.electors.get(party_id)
-    own = format_vote_count(elector.votes) if elector is not None and party_id in snapshot.present else _("no vote")
+    own = (
+        format_vote_count(elector.votes)
+        if elector is not None and party_id in snapshot.present
+        else _("no voting right")
+    )
     if not proxy_count:
         return own
     return _("{votes} + {proxies}", votes=own, proxies=ngettext("{count} proxy", "{count} proxies", proxy_count))
@@ -177,7 +181,7 @@ def format_uncounted_attendees(live: LiveMeetingState) -> str:
     """State how many attendees without a vote are excluded from the quorum; empty if none."""
     count = len(live.snapshot.guests.keys() - live.detail.figures.non_voter_ids)
     text = ngettext(
-        "{count} present without a vote is not counted.", "{count} present without a vote are not counted.", count
+        "{count} attendee without a vote is not counted.", "{count} attendees without a vote are not counted.", count
     )
     return text if count else ""
 
@@ -186,10 +190,11 @@ def format_arrival_proxy_notice(before: PresenceSnapshot, now: PresenceSnapshot,
     """Explain which proxies are cancelled or lapsed when a member arrives; empty if none."""
     if (holder := now.electors.get(before.represented.get(party_id, 0))) is not None:
         votes = format_vote_count(now.votes_of(holder.party_id))
-        return _("The proxy that was given falls: {name} has {votes} now.", name=holder.name, votes=votes)
+        return _("Their proxy is cancelled: {name} now has {votes}.", name=holder.name, votes=votes)
     if any(proxy.holder_id == party_id and proxy.standing is ProxyStatus.LAPSED for proxy in now.evaluated_proxies):
         return _(
-            "The proxies held before leaving have lapsed. If your statutes give them back, say so in the settings."
+            "The proxies this person held before leaving have lapsed. If your statutes restore them, change this in "
+            "the settings."
         )
     return ""
 
@@ -203,14 +208,14 @@ def format_arrival_advance_warning(live: LiveMeetingState, party_id: int, points
         )
         if voted_numbers and any(point.poll not in live.advance_polls[party_id] for point in waiting):
             return ngettext(
-                "has voted on point {numbers} only",
-                "has voted on points {numbers} only",
+                "has already voted on item {numbers} only",
+                "has already voted on items {numbers} only",
                 len(voted_numbers),
                 numbers=format_list(voted_numbers),
             )
-        return _("has voted in advance, and does not vote again")
+        return _("has already voted in advance")
     names = [live.name(giver) for giver in live.snapshot.givers_of(party_id) if giver in live.advance_polls]
-    return _("does not vote for {names}: voted in advance", names=format_list(names)) if names else ""
+    return _("does not vote for {names} (vote already received)", names=format_list(names)) if names else ""
 
 
 def format_advance_voters_present(detail: VoteDetail, snapshot: PresenceSnapshot) -> str:
@@ -220,8 +225,8 @@ def format_advance_voters_present(detail: VoteDetail, snapshot: PresenceSnapshot
     ]
     return (
         ngettext(
-            "{names} has voted in advance, and does not vote again.",
-            "{names} have voted in advance, and do not vote again.",
+            "{names} voted in advance and does not vote again.",
+            "{names} voted in advance and do not vote again.",
             len(names),
             names=format_list(names),
         )

@@ -42,11 +42,11 @@ class _CandidateLine(QWidget):
     def __init__(self, name: str, detail: str, warning: str, *, is_approved: bool) -> None:
         super().__init__()
         self.rule, self.state = divider_line(), Pill(small=True)
-        yes = _("Yes to {name}", name=name) if is_approved else _("Votes of {name}", name=name)
+        yes = _("Yes for {name}", name=name) if is_approved else _("Votes of {name}", name=name)
         self.fields = [VoteCountField(yes, _FIELD_WIDTH)]
         self.bars = [StackBar(thickness=6, sentence=yes)]
         if is_approved:
-            self.fields.append(VoteCountField(no := _("No to {name}", name=name), _FIELD_WIDTH))
+            self.fields.append(VoteCountField(no := _("No for {name}", name=name), _FIELD_WIDTH))
             self.bars.append(StackBar(thickness=6, sentence=no))
         labels = [label(name, "medium", wrap=True), *([label(detail, "small", wrap=True)] if detail else [])]
         labels += [label(warning, "small", tone="warn", wrap=True)] if warning else []
@@ -216,12 +216,12 @@ class CandidateVoteCountsCard(CardPanel):
     ) -> tuple[str, str, str]:
         """Return the status (text, tone, sign) that explains why a candidate has no seat; the text may be empty."""
         if candidate_id in scores.tied_ids:
-            return _("As many votes"), "warn", "act"
+            return _("Tied"), "warn", "act"
         is_counted = all(field.text() for field in self.lines[candidate_id].fields)
         if scores.no and is_counted and (scores.is_round_closed or scores.has_preview):
             yes, no = scores.yes[candidate_id], scores.no[candidate_id]
             if yes <= no:
-                return _("More no") if yes < no else _("As many no"), "bad", "none"
+                return _("More no votes") if yes < no else _("Yes and no tied"), "bad", "none"
             if is_sorted:
                 rank = self.order.index(candidate_id) + 1
                 text = ngettext("No. {rank} for {count} seat", "No. {rank} for {count} seats", seats, rank=rank)
@@ -268,7 +268,7 @@ class CandidateVoteCountsCard(CardPanel):
             self._rows.addWidget(candidate_line)
         self.order = list(self.lines)
         if not listed:
-            self._rows.addWidget(wrap_layout(row(label(_("Nobody stands yet."), "muted"), margins=(20, 4, 8, 8))))
+            self._rows.addWidget(wrap_layout(row(label(_("No candidates yet."), "muted"), margins=(20, 4, 8, 8))))
         self.set_compact(self._is_compact)
         show_added_widgets(self._rows)
 

@@ -53,12 +53,12 @@ class NewResolutionEditor(RecordEditor):
         form = FormWidget()
         form.add_widget(self.late_warning)
         form.add("title", _("Title"), QLineEdit(), required=True)
-        form.add("item", _("Item of the agenda"), ComboField())
+        form.add("item", _("Agenda item"), ComboField())
         form.add("text", _("Text of the resolution"), QPlainTextEdit())
-        form.add("explanation", _("Why it is put to the vote though not on the convocation"), QLineEdit())
+        form.add("explanation", _("Reason for this vote, which was not in the convocation"), QLineEdit())
         form.add(
             "method",
-            _("How it is voted"),
+            _("Voting procedure"),
             ComboField([(method, _(METHOD_LABELS[method])) for method in VoteProcedure]),
             6,
         )
@@ -85,10 +85,10 @@ class NewResolutionEditor(RecordEditor):
         items = self.form.fields["item"].control
         assert isinstance(items, ComboField)
         items.set_options(
-            [(0, _("None: it was not on the agenda sent"))]
+            [(0, _("None (not in the convocation)"))]
             + [(item.id, f"{item.position}. {item.title}") for item in detail.agenda]
         )
-        self.late_warning.setText(_("It was not on the agenda sent: the window and the minutes say so."))
+        self.late_warning.setText(_("This resolution was not in the convocation. The minutes will say so."))
         self.form.fields["part"].setVisible(len(rules) > 1)
         part = next(iter(rules))
         self.begin(
@@ -127,7 +127,7 @@ class NewResolutionEditor(RecordEditor):
         self.default_rule_label.setText(
             join_clauses(
                 (
-                    _("Proposed by the statutes: {rule}", rule=live_meeting_text.format_majority_name(rule).lower()),
+                    _("Rule set by the statutes: {rule}", rule=live_meeting_text.format_majority_name(rule).lower()),
                     _(MAJORITY_BASE_LABELS[rule.base]).lower(),
                     rule.article,
                 )
@@ -139,7 +139,7 @@ class NewResolutionEditor(RecordEditor):
         assert detail is not None
         if detail.kind in ASSEMBLIES and not (values["item"] or values["explanation"]) and values["title"]:
             raise ValidationError(
-                {"explanation": UserError(N_("Say why: only what was on the agenda sent is voted otherwise."))}
+                {"explanation": UserError(N_("Enter the reason for this vote, as it was not in the convocation."))}
             )
         part = values["part"] if len(self._rules) > 1 else next(iter(self._rules))
         proposed, rule = self._default_rule, None

@@ -70,39 +70,50 @@ def assess_round_counts(
     ticked on the voter list.
     """
     if not ballots:
-        return False, "neutral", _("Round open"), _("Type the ballots, then the votes of each candidate.")
+        return False, "neutral", _("Round open"), _("Enter the number of ballots, then each candidate’s votes.")
     if ballots > present:
-        text = _("{ballots} ballots for {present} votes present: count again.", ballots=ballots, present=present)
+        text = _(
+            "There are {ballots} ballots for {present} votes present. Count again.", ballots=ballots, present=present
+        )
         return False, "warn", text, ""
     if expressed < 0:
-        return False, "warn", _("More blank and null ballots than ballots: count again."), ""
+        return False, "warn", _("There are more blank and spoilt ballots than ballots. Count again."), ""
     if max(votes, default=0) > expressed:
-        return False, "warn", _("A candidate has more votes than were cast: count again."), ""
+        return False, "warn", _("A candidate has more votes than were cast. Count again."), ""
     if preview is not None and preview.obstacle:
         return False, "warn", preview.obstacle, ""
     if asks_age:
-        return False, "warn", _("As many votes for the last seat: the eldest is elected."), _("Ask who that is.")
+        return (
+            False,
+            "warn",
+            _("Tie for the last seat: the eldest is elected."),
+            _("Ask the candidates for their dates of birth."),
+        )
     if preview is not None and preview.outcome is not None and preview.outcome.tie is not None:
         if preview.outcome.tie.may_wait:
-            return True, "warn", _("A tie: draw lots, or vote again."), ""
-        return False, "warn", _("As many votes for the last seat: draw lots."), ""
+            return True, "warn", _("There is a tie. Draw lots or vote again."), ""
+        return False, "warn", _("There is a tie for the last seat. Draw lots."), ""
     if marked and ballots > marked:
         text = _(
-            "{ballots} ballots for {marked} on the list of those who voted: count again.",
+            "There are {ballots} ballots for {marked} on the voters’ list. Count again.",
             ballots=ballots,
             marked=format_vote_count(marked),
         )
-        return True, "warn", text, _("The round can be closed all the same.")
+        return True, "warn", text, _("You can still close the round.")
     if sum(votes) < expressed and not is_approved:
         text = _(
-            "The candidates have {total} in all, for {cast} cast: count again.",
+            "The candidates have {total} in all, but {cast} were cast. Count again.",
             total=format_vote_count(sum(votes)),
             cast=expressed,
         )
-        return True, "warn", text, _("The round can be closed all the same.")
+        return True, "warn", text, _("You can still close the round.")
     missing = present - ballots
-    detail = ngettext("{count} vote present is not in the box.", "{count} votes present are not in the box.", missing)
-    return True, "info", _("The counts agree"), detail if missing else ""
+    detail = ngettext(
+        "{count} vote of those present is not in the ballot box.",
+        "{count} votes of those present are not in the ballot box.",
+        missing,
+    )
+    return True, "info", _("The totals are consistent"), detail if missing else ""
 
 
 def find_tie_needing_birth_dates(
@@ -138,8 +149,8 @@ def format_advance_ballots_hint(round_: RoundRow | None) -> str:
     if round_ is None or not round_.online_ballots:
         return ""
     return ngettext(
-        "Type the room alone: {count} ballot cast in advance is added.",
-        "Type the room alone: {count} ballots cast in advance are added.",
+        "Enter only the votes in the room. {count} advance ballot will be added.",
+        "Enter only the votes in the room. {count} advance ballots will be added.",
         round_.online_ballots,
     )
 
@@ -158,7 +169,7 @@ def format_seats_filled(election: ElectionRow, filled: int) -> tuple[str, str, s
 def format_mandates_end(election: ElectionRow) -> str:
     """State when the mandates of the elected candidates end, or that no end is set."""
     if election.ends_on is None:
-        return _("No end is set to these mandates.")
+        return _("These mandates have no end date.")
     return _("Mandates until {date}.", date=format_date(election.ends_on))
 
 
@@ -268,7 +279,7 @@ class ElectionView(QWidget):
         )
         self.candidates_button = build_candidates_link(self.candidates_requested.emit)
         self.slate_button = button(
-            _("A seat for each: vote the whole list at once"),
+            _("There is a seat for each candidate: vote on the whole list"),
             "link",
             icon="people",
             compact=True,
@@ -371,7 +382,7 @@ class ElectionView(QWidget):
         self.title.setText(election.title)
         seats = ngettext("{count} seat to fill", "{count} seats to fill", election.seats)
         body = _("{seats} in “{body}”.", seats=seats, body=election.body)
-        approved = _("Those who have more yes than no are elected, up to the number of seats.")
+        approved = _("Candidates with more yes than no votes are elected, up to the number of seats.")
         self.description.setText(f"{body} {approved}" if self._is_approval_election else body)
         if self.candidates.show_candidates(election, round_):
             self._baseline = None
@@ -506,7 +517,7 @@ class ElectionView(QWidget):
         """Move the focus between count fields, then to the button. Step 0 jumps there, or proclaims."""
         fields = [self.ballots, self.blank, self.null, *self.candidates.boxes]
         index = fields.index(field) + step
-        if not step and self.main.text() == _("Proclaim the election"):
+        if not step and self.main.text() == _("Declare the election"):
             self.act()
         elif step and 0 <= index < len(fields):
             fields[index].setFocus()
@@ -603,12 +614,12 @@ class ElectionView(QWidget):
     def _build_final_prompt(self, election: ElectionRow) -> _ElectionPrompt | None:
         """Return the prompt of an election that is closed or only remains to be ended, else ``None``."""
         if election.is_closed:
-            action = _("Go to {number}", number=self._following) if self._following else _("Finish")
+            action = _("Go to item {number}", number=self._following) if self._following else _("Finish")
             detail = format_vacant_seats(election) or format_mandates_end(election)
             return _ElectionPrompt("ok", format_elected_names(election), detail, action)
         if self._open_round is None and self._has_no_next_round:
             has_elected = any(map(keeps_seat, election.candidates))
-            tone, action = ("ok", _("Proclaim those elected")) if has_elected else ("neutral", self.end.text())
+            tone, action = ("ok", _("Declare the winners")) if has_elected else ("neutral", self.end.text())
             return _ElectionPrompt(tone, format_elected_names(election), format_vacant_seats(election), action)
         return None
 
@@ -622,11 +633,11 @@ class ElectionView(QWidget):
         if self._lacks_quorum(live):
             tone, text, detail = (
                 "bad",
-                _("The quorum is lost"),
+                _("The quorum is no longer reached"),
                 live_meeting_text.format_quorum_progress(live.snapshot.quorum),
             )
         elif self._is_paused:
-            tone, text, detail = "warn", _("The sitting is suspended"), _("Resume it to go on.")
+            tone, text, detail = "warn", _("The meeting is suspended"), _("Resume the meeting to continue.")
         else:
             return None
         return _ElectionPrompt(tone, text, detail, _("Close the round"), is_enabled=False)
@@ -636,7 +647,7 @@ class ElectionView(QWidget):
     ) -> _ElectionPrompt:
         """Check the counts typed for the open round, and return the prompt to close that round."""
         counts = self._build_command(round_)
-        action = _("On to round {number}", number=round_.number + 1) if self._may_leave_tie else _("Close the round")
+        action = _("Go to round {number}", number=round_.number + 1) if self._may_leave_tie else _("Close the round")
         is_enabled, tone, text, detail = assess_round_counts(
             0 if awaits_room else counts.ballot_count,
             expressed,
@@ -653,9 +664,9 @@ class ElectionView(QWidget):
         self, prompt: _ElectionPrompt, election: ElectionRow, outcome: RoundOutcome | None
     ) -> _ElectionPrompt:
         """Adapt the prompt of an open round to a yes/no election: ask for missing counts, or show the seats filled."""
-        action = prompt.action if outcome is not None and outcome.vacant else _("Proclaim the election")
+        action = prompt.action if outcome is not None and outcome.vacant else _("Declare the election")
         if self.ballots.number and not all(field.text() for field in self._fields.values() if field.isEnabled()):
-            detail = _("Type the yes and the no of each candidate; R gives the rest.")
+            detail = _("Enter each candidate’s yes and no votes. R fills in the remaining votes.")
             return _ElectionPrompt("neutral", _("Round open"), detail, action, is_enabled=False)
         is_complete = not self.ballots.number or all(field.text() for field in self.candidates.boxes)
         if prompt.tone == "info" and outcome is not None and is_complete:

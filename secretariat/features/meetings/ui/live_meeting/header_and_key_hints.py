@@ -51,17 +51,19 @@ class LiveMeetingHeader(QFrame):
         self.setProperty("panel", "surface")
         self._association = association
         self._live: LiveMeetingState | None = None
-        self.leave = button(_("Leave the sitting"), "quiet", icon="back", on=self.leave_requested.emit, tip=_("Escape"))
+        self.leave = button(
+            _("Leave the live meeting screen"), "quiet", icon="back", on=self.leave_requested.emit, tip=_("Escape")
+        )
         self.title = ElidedLabel("", "strong")
         self.venue = ElidedLabel("", "small")
         self.pill = Pill()
         self.clock = label("", "sub")
         self.agenda = icon_button("list", _("Agenda"), on=self.agenda_requested.emit, kind="secondary", key="F4")
-        self.projector_button = button(_("Screen of the room"), icon="video", on=self.screen_requested.emit)
+        self.projector_button = button(_("Projector view"), icon="video", on=self.screen_requested.emit)
         self.pause = button(_("Suspend"), icon="pause", on=self.pause_requested.emit)
-        self.end = button(_("Close the sitting"), icon="check", on=self.close_requested.emit)
-        self.end.setToolTip(shortcut_hint(_("Close the sitting"), "F9"))
-        self.officers = icon_button("people", _("Officers of the sitting"), on=self.officers_requested.emit)
+        self.end = button(_("Close the meeting"), icon="check", on=self.close_requested.emit)
+        self.end.setToolTip(shortcut_hint(_("Close the meeting"), "F9"))
+        self.officers = icon_button("people", _("Officers of the meeting"), on=self.officers_requested.emit)
         separator = divider_line(vertical=True)
         separator.setFixedHeight(24)
         bar = row(
@@ -107,7 +109,7 @@ class LiveMeetingHeader(QFrame):
             since = next(pause.from_at for pause in detail.pauses if pause.to_at is None)
             self.pill.set_state(_("Suspended since {time}", time=live.format_time(since)), "warn", "part")
         elif detail.opened_at is not None:
-            self.pill.set_state(_("Sitting opened at {time}", time=live.format_time(detail.opened_at)), "ok", "done")
+            self.pill.set_state(_("Meeting opened at {time}", time=live.format_time(detail.opened_at)), "ok", "done")
         else:
             self.pill.set_state(_("Check-in"), "info", "part")
         for control in (self.pause, self.end, self.officers):
@@ -145,11 +147,11 @@ class LiveMeetingHeader(QFrame):
             meeting = self._live.detail.meeting
             self.title.setText(format_short_title(meeting) if self._is_narrow else meeting.title)
         self.agenda.setVisible(self._is_narrow)
-        self.leave.setText("" if self._is_narrow else _("Leave the sitting"))
-        self.leave.setAccessibleName(_("Leave the sitting"))
-        self.projector_button.setText("" if self._is_narrow else _("Screen of the room"))
-        self.projector_button.setAccessibleName(_("Screen of the room"))
-        self.projector_button.setToolTip(_("Screen of the room"))
+        self.leave.setText("" if self._is_narrow else _("Leave the live meeting screen"))
+        self.leave.setAccessibleName(_("Leave the live meeting screen"))
+        self.projector_button.setText("" if self._is_narrow else _("Projector view"))
+        self.projector_button.setAccessibleName(_("Projector view"))
+        self.projector_button.setToolTip(_("Projector view"))
         self.venue.setVisible(not self._is_narrow)
         pause_text = _("Resume") if self._live is not None and self._live.is_paused else _("Suspend")
         self.pause.setText("" if self._is_narrow else pause_text)
@@ -208,8 +210,8 @@ def list_key_hints(live: LiveMeetingState, point: AgendaPoint | None) -> tuple[t
     common = (*check_in_hints, ("Ctrl+N", pgettext("key", "note")), ("Ctrl+Z", pgettext("key", "undo")))
     if point is None:
         return (("F9", pgettext("key", "close")), *common)
-    method, number = ("M", pgettext("key", "way of voting")), ("0 – 9", pgettext("key", "number"))
-    rest = pgettext("key", "rest")
+    method, number = ("M", pgettext("key", "voting method")), ("0 – 9", pgettext("key", "number"))
+    rest = pgettext("key", "remaining votes")
     if point.is_done or point.is_discussion:
         return ((enter, pgettext("key", "next")), *common)
     if point.resolution is None:
@@ -226,6 +228,6 @@ def list_key_hints(live: LiveMeetingState, point: AgendaPoint | None) -> tuple[t
     if stage.voting_method is VotingMethod.VERSIONS:
         counts = ((letters, pgettext("key", "version")), ("S", pgettext("key", "abstention")))
     elif stage.voting_method is VotingMethod.MENTIONS:
-        counts = ((letters, pgettext("key", "proposal")), ("Tab", pgettext("key", "next mention")))
+        counts = ((letters, pgettext("key", "proposal")), ("Tab", pgettext("key", "next grade")))
     before = (method,) if point.slate is not None else (("T", pgettext("key", "amend")),)
     return (*(() if point.is_running else before), *counts, number, ("R", rest), *common)

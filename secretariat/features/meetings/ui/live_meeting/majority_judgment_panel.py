@@ -148,7 +148,7 @@ class MajorityJudgmentPanel(QWidget):
         self.cells: dict[BallotChoice | str, _GradeCell] = {}
         self._layout_key: tuple[object, ...] = ()
         self._last_arguments: tuple[VoteCountEntryModel, VoteResult | None, bool] | None = None
-        self.legend, self.half = Legend(), label(_("the upright line marks half of the votes"), "small")
+        self.legend, self.half = Legend(), label(_("the vertical line marks half of the votes"), "small")
         self.college = with_accessible_name(ComboField(), _("College"), max_width=220)
         self.college.activated.connect(lambda _index: self._last_arguments and self.show_entry(*self._last_arguments))
         self._rows = column(spacing=0)
@@ -173,7 +173,7 @@ class MajorityJudgmentPanel(QWidget):
             )
             for index, step_label in enumerate(self.step_labels, start=1)
         ]
-        self.steps.add(label(_("The computation"), "strong"), *self._steps)
+        self.steps.add(label(_("How it is calculated"), "strong"), *self._steps)
         self.setLayout(column(card))
 
     @property

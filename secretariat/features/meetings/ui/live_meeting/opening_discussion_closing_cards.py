@@ -91,9 +91,9 @@ class OpeningCard(CardPanel):
         self._actor = ""
         self.title = label(_("Open the sitting"), "title")
         self.hint = label("", "muted", wrap=True)
-        self.chair = VoterPicker(_("Three letters, then Enter"), _("Answers"), parent=self)
+        self.chair = VoterPicker(_("Type a name, then press Enter"), _("Answers"), parent=self)
         self.chair.hide()  # Its field and results are placed in the grid.
-        self.chair.field.setAccessibleName(_("Chair of the sitting"))
+        self.chair.field.setAccessibleName(_("Chair of the meeting"))
         self.chair.max_rows = 3
         # ↓ enters the results; Tab skips them.
         self.chair.results.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
@@ -102,10 +102,10 @@ class OpeningCard(CardPanel):
         self.secretary, self.tellers = QLineEdit(), QLineEdit()
         grid = QGridLayout()
         set_layout_spacing(grid, spacing=12)
-        self.chair_row = FieldRow(_("Chair of the sitting"), self.chair.field)
+        self.chair_row = FieldRow(_("Chair of the meeting"), self.chair.field)
         grid.addWidget(self.chair_row, 0, 0, 1, 2)
         grid.addLayout(column(self.chair.message_label, self.chair.results, spacing=4), 1, 0, 1, 2)
-        grid.addWidget(FieldRow(_("Secretary of the sitting"), self.secretary), 2, 0)
+        grid.addWidget(FieldRow(_("Secretary of the meeting"), self.secretary), 2, 0)
         grid.addWidget(FieldRow(_("Tellers"), self.tellers), 2, 1)
         self.name_warning = label("", "small", tone="warn", wrap=True)
         self.name_warning.hide()
@@ -113,15 +113,15 @@ class OpeningCard(CardPanel):
         self.strip = ResultStrip()
         self.unsent = ResultStrip(
             "warn",
-            _("No sending of convocations is noted"),
-            _("What is decided without a convocation may be annulled."),
+            _("No convocation is recorded as sent"),
+            _("Decisions taken without a convocation may be annulled."),
         )
         self.open = button(_("Open the sitting"), "primary", icon="play", large=True, on=self.act)
         self.anyway = button(_("Open anyway…"), icon="play", large=True, on=self._request_open_anyway)
-        self.failed = button(_("Record that the quorum fails"), icon="x", large=True, on=self._request_quorum_failure)
+        self.failed = button(_("Close for lack of quorum"), icon="x", large=True, on=self._request_quorum_failure)
         self.save_button = button(_("Record the officers"), "primary", large=True, on=self._submit_officers)
         self.back = button(_("Back"), "quiet", on=self.back_requested.emit)
-        self.advance = button(_("Take in the votes"), icon="download", on=self.advance_import_requested.emit)
+        self.advance = button(_("Import the votes"), icon="download", on=self.advance_import_requested.emit)
         self.premarked_strip = ResultStrip("info")
         self.check_in_button = button(_("Check them in"), icon="check", compact=True, on=self._check_in_premarked)
         self.premarked_strip.add_action(self.check_in_button)
@@ -165,9 +165,9 @@ class OpeningCard(CardPanel):
             self.secretary.setText(self._find_present_secretary(live))
         quorum = live.snapshot.quorum
         is_open = live.is_open
-        self.title.setText(_("Officers of the sitting") if is_open else _("Open the sitting"))
+        self.title.setText(_("Officers of the meeting") if is_open else _("Open the sitting"))
         if quorum.threshold is None:
-            self.strip.set_result("ok", _("No quorum is asked for"), format_quorum_margin(quorum))
+            self.strip.set_result("ok", _("No quorum is required"), format_quorum_margin(quorum))
         elif quorum.is_in_doubt:
             self.strip.set_result(
                 "warn",
@@ -188,18 +188,18 @@ class OpeningCard(CardPanel):
         self.strip.setVisible(not is_open)
         names = [live.name(arrival.party_id) for arrival in _build_premarked_check_ins(live)]
         message = ngettext(
-            "{count} person was noted present beforehand", "{count} persons were noted present beforehand", len(names)
+            "{count} person is already marked as present", "{count} people are already marked as present", len(names)
         )
         self.premarked_strip.set_result("info", *((message, format_truncated_names(names)) if names else ("", "")))
         meeting = live.detail.meeting
         self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
         self.hint.setText(
             _(
-                "Names are corrected until the next vote, or until who chairs has left."
-                " After that, whoever else is named takes over now, and the minutes say so."
+                "You can correct these names until the next vote or until the chair leaves. After that, a new name is"
+                " recorded in the minutes as a replacement."
             )
             if is_open
-            else _("People are checked in at the left. Votes are taken once the sitting is open.")
+            else _("Check people in on the left, then open the meeting to start voting.")
         )
         self.advance.setVisible(not is_open and live.can_import_votes)
         is_sure = quorum.is_reached and not quorum.is_in_doubt
@@ -246,7 +246,7 @@ class OpeningCard(CardPanel):
                     self.chair.results.hide()
         incomplete = next((name for field in fields for name in find_incomplete_names(field.text())), "")
         self.name_warning.setText(
-            _("“{name}”: write first name and family name, as the minutes give them.", name=incomplete)
+            _("“{name}” is incomplete. Enter the first and last name for the minutes.", name=incomplete)
         )
         self.name_warning.setVisible(bool(incomplete))
 
@@ -357,9 +357,7 @@ class MeetingClosedCard(CardPanel):
         super().__init__(margins=(24, 20, 24, 20), spacing=12, parent=parent)
         self.title = label("", "title", wrap=True)
         self.text = label("", "muted", wrap=True)
-        self.minutes = button(
-            _("Go to the minutes"), "primary", large=True, icon="file", on=self.minutes_requested.emit
-        )
+        self.minutes = button(_("Open the minutes"), "primary", large=True, icon="file", on=self.minutes_requested.emit)
         self.second = button(
             _("Prepare the second convocation"),
             "primary",
@@ -386,13 +384,13 @@ class MeetingClosedCard(CardPanel):
         self.title.setText(
             _("The quorum was not reached at {time}", time=closed_time)
             if has_failed
-            else _("The sitting was closed at {time}", time=closed_time)
+            else _("The meeting was closed at {time}", time=closed_time)
         )
         figures = live_meeting_text.format_quorum_progress(live.snapshot.quorum)
         self.text.setText(
-            _("{figures} A second meeting is called on the same agenda.", figures=figures)
+            _("{figures} Convene a second meeting with the same agenda.", figures=figures)
             if has_failed
-            else _("Arrivals, departures, votes and notes are kept: the minutes are written from them.")
+            else _("The minutes include the arrivals, departures, votes and your notes.")
         )
         self.minutes.setVisible(not has_failed)
         self.second.setVisible(has_failed)
@@ -434,7 +432,7 @@ class DiscussionCard(CardPanel):
         fills_offices = bool(results) or is_office_election_title(point.title)
         self._election_buttons.setVisible(fills_offices)
         self.candidates.setVisible(not results)
-        self.number_pill.set_state(_("Point {number}", number=point.number), "info")
+        self.number_pill.set_state(_("Item {number}", number=point.number), "info")
         self.kind.set_state(_("Election") if fills_offices else _("No vote"), "neutral")
         self.title.setText(point.title)
         item = point.item
@@ -442,15 +440,15 @@ class DiscussionCard(CardPanel):
         lines += results
         self.text.setText("\n".join(part for part in lines if part))
         self.text.setVisible(any(lines))
-        self._set_next_action(_("Go to {number}", number=following) if following else "")
+        self._set_next_action(_("Go to item {number}", number=following) if following else "")
 
     def show_end(self) -> None:
         """Show that the agenda is finished and offer to close the meeting."""
         self.number_pill.set_state("")
         self._election_buttons.hide()
-        self.kind.set_state(_("Agenda done"), "ok", "done")
-        self.title.setText(_("Every point has been dealt with"))
-        self.text.setText(_("Close the sitting (F9) when nobody asks to speak any more. Notes may still be taken."))
+        self.kind.set_state(_("Agenda completed"), "ok", "done")
+        self.title.setText(_("All items have been dealt with"))
+        self.text.setText(_("Add your last notes, then close the meeting (F9)."))
         self.text.show()
         self._set_next_action("")
 
@@ -460,4 +458,4 @@ class DiscussionCard(CardPanel):
 
     def _set_next_action(self, verb: str) -> None:
         self._is_last = not verb
-        self.next.setText(verb or _("Close the sitting"))
+        self.next.setText(verb or _("Close the meeting"))

@@ -53,7 +53,7 @@ class ProjectorWindow(QWidget):
         super().__init__(parent, Qt.WindowType.Window)
         self.setProperty("panel", "window")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
-        self.setWindowTitle(_("Screen of the room"))
+        self.setWindowTitle(_("Projector view"))
         self.resize(QSize(1280, 720).boundedTo(self.screen().availableSize() * 0.9))
         self.heading = label("", "sub")
         self.title = label("", "giant", wrap=True)

@@ -74,7 +74,7 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
     return (
         TableColumn(
             key="giver",
-            title=lambda: _("Gives the proxy"),
+            title=lambda: _("Given by"),
             kind="two_lines",
             width=220,
             min_width=160,
@@ -86,7 +86,7 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
         ),
         TableColumn(
             key="holder",
-            title=lambda: _("Votes with it"),
+            title=lambda: _("Proxy holder"),
             text=_format_holder,
             kind="two_lines",
             width=200,
@@ -116,7 +116,7 @@ def build_proxy_columns() -> tuple[TableColumn, ...]:
 
 
 _NARROW_WIDTH, _MIN_TABLE_HEIGHT = 820, 176
-_UNFINISHED = N_("This scan was not taken: finish the proxy that is begun, then scan again.")
+_UNFINISHED = N_("This scan was ignored. Finish entering the current proxy, then scan again.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -145,31 +145,31 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self._holder: int | None = None
         self._refused: RecordProxy | None = None
         self._detail: MeetingDetail | None = None
-        self.share = button(_("Share the blank ones"), icon="split", on=self._distribute)
+        self.share = button(_("Share out blank proxies"), icon="split", on=self._distribute)
         super().__init__(_("Proxies"), self.share, parent=parent)
-        self.giver = VoterPicker(_("Giver: name, number or form"), _("Answers"))
+        self.giver = VoterPicker(_("Given by (name, number or scanned form)"), _("Answers"))
         self.giver.accepts_proxy_forms = True
-        self.holder = VoterPicker(_("Holder (empty: blank)"), _("Answers"))
+        self.holder = VoterPicker(_("Given to (empty for a blank proxy)"), _("Answers"))
         self.dated = DateEdit(DateTense.PAST, today=self._today)
         with_accessible_name(self.dated, _("Dated"), width=140)
         self.received = with_accessible_name(DateEdit(DateTense.PAST, today=self._today), _("Received on"), width=140)
         self._received_box = wrap_layout(column(label(_("Received on"), "field"), self.received, None, spacing=4))
         self.record = button(_("Save"), "primary", icon="plus", on=self._record)
         self.status_strip = ResultStrip()
-        self.anyway = button(_("Record all the same"), on=self._record_anyway)
+        self.anyway = button(_("Record anyway"), on=self._record_anyway)
         self.status_strip.add_action(self.anyway)
         self.warnings_strip = ResultStrip("warn")
         self.chips = ChipBar()
         for key, text in (
             ("all", _("All")),
-            ("good", pgettext("proxies", "Counting")),
-            ("open", _("To be given")),
-            ("bad", _("Not counting")),
+            ("good", pgettext("proxies", "Valid")),
+            ("open", _("To assign")),
+            ("bad", _("Not valid")),
         ):
             self.chips.add_state(key, text)
         self.model = RowTableModel(build_proxy_columns(), search=lambda proxy: search_key(proxy.giver, proxy.holder))
         self.table = RowTableView(self.model, row_height=46, name=_("Proxies"))
-        self.target = VoterPicker(_("Give the chosen one to…"), _("Answers"))
+        self.target = VoterPicker(_("Assign this proxy to…"), _("Answers"))
         restrict(Permission.SECRETARIAT, self.giver, self.holder, self.target, self.dated)
         self._lay_out()
         self._connect()
@@ -182,7 +182,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
     def _lay_out(self) -> None:
         entry_card = CardPanel(margins=(16, 12, 16, 12), spacing=8)
         fields = row(spacing=12)
-        for text, control in ((_("Gives the proxy"), self.giver), (_("Votes with it"), self.holder)):
+        for text, control in ((_("Given by"), self.giver), (_("Proxy holder"), self.holder)):
             fields.addLayout(column(label(text, "field"), control, None, spacing=4), 1)
         fill_layout(
             fields,
@@ -196,7 +196,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         for picker in (self.giver, self.holder, self.target):
             picker.max_rows = 3
         self.withdraw = button(_("Withdraw"), icon="back", on=self._withdraw)
-        self.remove = button(_("Typed by mistake: remove"), "quiet", icon="trash", on=self._remove)
+        self.remove = button(_("Delete (entered by mistake)"), "quiet", icon="trash", on=self._remove)
         foot = row(
             (self.target, 1),
             (self.withdraw, Qt.AlignmentFlag.AlignTop),
@@ -274,10 +274,10 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.header.set_texts(_("Proxies"), self._format_subtitle(proxies, data.live_detail))
         self.share.setEnabled(bool(proxies.open_count) and has_attendees)
         self.share.setToolTip(
-            "" if has_attendees else _("Blank proxies are shared among those present, once people have checked in.")
+            "" if has_attendees else _("You can share out blank proxies once people have checked in.")
         )
         sentences = " ".join(translate_reason(warning) for warning in data.warnings)
-        self.warnings_strip.set_result("warn", _("Worth a look") if sentences else "", sentences)
+        self.warnings_strip.set_result("warn", _("To check") if sentences else "", sentences)
         self.record.setEnabled(data.live_detail.statutes.proxies_allowed)
         if not data.live_detail.statutes.proxies_allowed:
             self._show_status("neutral", _("The statutes allow no proxies at this meeting."))
@@ -288,10 +288,14 @@ class ProxiesView(MeetingSubview, ScanHandler):
         limit = (
             _("no limit of number")
             if proxies.limit is None
-            else ngettext("{count} at most in one hand", "{count} at most in one hand", proxies.limit)
+            else ngettext("{count} at most per person", "{count} at most per person", proxies.limit)
         )
         article = f" ({proxies.article})" if proxies.article else ""
-        parts = [self._detail.title, ngettext("{count} counts", "{count} count", proxies.counting), f"{limit}{article}"]
+        parts = [
+            self._detail.title,
+            ngettext("{count} valid proxy", "{count} valid proxies", proxies.counting),
+            f"{limit}{article}",
+        ]
         if proxies.due_at is not None:
             due = proxies.due_at.astimezone(ZoneInfo(live_detail.meeting.time_zone))
             parts.append(_("until {date} at {time}", date=format_date(due.date()), time=format_time(due.time())))
@@ -396,7 +400,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
             self._choose_holder(matches[0].party_id, False)
             return True
         self.status_strip.hide()
-        self.holder.show_message(_("Choose the holder in the list, or empty this field if the proxy is blank."))
+        self.holder.show_message(_("Choose the holder from the list, or clear this field if the proxy is blank."))
         self.holder.field.setFocus()
         self.holder.field.selectAll()
         return False

@@ -37,12 +37,12 @@ class RollCorrectionPanel(QWidget):
         self.explanation = label("", "small", wrap=True)
         self.start_button = button(_("Correct the roll…"), "link", icon="edit", compact=True, on=self.begin)
         self.reason = QLineEdit()
-        self.reason.setAccessibleName(_("Why the roll is corrected"))
+        self.reason.setAccessibleName(_("Reason for the correction"))
         self.votes = VoteCountField(_("Votes held"))
-        self.record = button(_("Give a vote"), "primary", on=self._submit)
+        self.record = button(_("Grant the vote"), "primary", on=self._submit)
         self._form = wrap_layout(
             column(
-                label(_("Why the roll is corrected"), "small"),
+                label(_("Reason for the correction"), "small"),
                 self.reason,
                 row(label(_("Votes held")), self.votes, None, self.record),
                 spacing=6,
@@ -74,7 +74,7 @@ class RollCorrectionPanel(QWidget):
     def begin(self) -> None:
         """Open the form for the reason and the number of votes."""
         if self._elector is not None:
-            self.explanation.setText(_("{name}: a payment is typed apart, under “Dues”.", name=self._elector.name))
+            self.explanation.setText(_("{name}: remember to record the payment under “Dues”.", name=self._elector.name))
         self.start_button.hide()
         self._form.show()
         self.reason.setText(_("Dues paid at the door"))
@@ -168,17 +168,17 @@ class MeetingCheckInPanel(Panel):
             name=_("How they attend"),
         )
         self.departure = button(_("Departure"), "link", compact=True, on=self.begin_departure)
-        self.arrival = VoterPicker(_("Card or name of the member"), _("Answers"), large=True)
-        self.arrival.field.setToolTip(_("Enter: in the room or as chosen; Ctrl+Enter: the other way."))
-        self.leaver = VoterPicker(_("Who leaves?"), _("People present"), large=True)
-        self.holder = VoterPicker(_("Proxy to… (Enter: none)"), _("People present"), large=True)
+        self.arrival = VoterPicker(_("Member’s card or name"), _("Answers"), large=True)
+        self.arrival.field.setToolTip(_("Enter uses the selected mode (room or video). Ctrl+Enter uses the other."))
+        self.leaver = VoterPicker(_("Name of the person leaving"), _("People present"), large=True)
+        self.holder = VoterPicker(_("Gives a proxy to… (optional)"), _("People present"), large=True)
         self.leaver_label = label("", "strong", wrap=True)
         self.correction = RollCorrectionPanel()
         self.status_strip = ResultStrip()
         self.undo = button(_("Undo"), "link", compact=True, on=lambda: self.undo_requested.emit(self._undo_entry_id))
         self.status_strip.add_action(self.undo)
         self.newcomers = button(
-            _("A new member?"),
+            _("Add a new member"),
             "link",
             compact=True,
             on=self.newcomers_requested.emit,
@@ -345,7 +345,7 @@ class MeetingCheckInPanel(Panel):
         )
         if not live.is_present(elector.party_id):
             if not elector.may_vote:
-                detail = format_no_vote(elector.reasons) or _("no vote")
+                detail = format_no_vote(elector.reasons) or _("no voting right")
             return PersonLine(
                 id=elector.party_id,
                 icon="user" if elector.may_vote else "alert",
@@ -402,8 +402,8 @@ class MeetingCheckInPanel(Panel):
             message = _("{name} leaves.", name=live.name(party_id))
             if givers := [live.name(giver_id) for giver_id in live.snapshot.givers_of(party_id)]:
                 message += " " + ngettext(
-                    "The proxy of {names} will no longer be counted in these hands.",
-                    "The proxies of {names} will no longer be counted in these hands.",
+                    "This person will no longer vote with the proxy of {names}.",
+                    "This person will no longer vote with the proxies of {names}.",
                     len(givers),
                     names=format_list(givers),
                 )
@@ -433,7 +433,7 @@ class PresenceColumn(QWidget):
         self.movements = PeopleList(_("Arrivals and departures"))
         self.movements.setMinimumHeight(24)  # Search results and the gauge have priority on a low window.
         self.empty_hint = label(
-            _("Nobody has come yet. Scan a card, or type three letters and Enter."), "small", wrap=True
+            _("Nobody has arrived yet. Scan a card, or type the start of a name and press Enter."), "small", wrap=True
         )
         self.empty_hint.setContentsMargins(16, 8, 16, 8)
         rest = Panel("surface", margins=(0,), spacing=0)

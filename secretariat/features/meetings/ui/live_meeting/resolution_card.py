@@ -49,13 +49,13 @@ def build_flow_row(*parts: QWidget) -> QWidget:
 
 def build_voting_method_tag(on: Callable[[], object]) -> QPushButton:
     """Build the tag button that shows and changes the voting method."""
-    widget = button("", "tag", icon="down", on=on, tip=_("Change the way of voting (M)"))
+    widget = button("", "tag", icon="down", on=on, tip=_("Change the voting method (M)"))
     widget.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
     return widget
 
 
 def build_print_ballot_link(on: Callable[[], object]) -> QPushButton:
-    return button(_("Ballot to print"), "link", icon="printer", compact=True, on=on)
+    return button(_("Print the ballots"), "link", icon="printer", compact=True, on=on)
 
 
 def build_candidates_link(on: Callable[[], object]) -> QPushButton:
@@ -65,7 +65,7 @@ def build_candidates_link(on: Callable[[], object]) -> QPushButton:
 def build_import_votes_link(on: Callable[[], object]) -> QPushButton:
     """Build the link that imports the result file of votes cast in advance."""
     widget = button(_("Import the result…"), "link", icon="upload", compact=True, on=on)
-    widget.setToolTip(_("The result file of votes cast in advance (I)"))
+    widget.setToolTip(_("Import online or postal votes (I)"))
     return widget
 
 
@@ -98,18 +98,18 @@ class ResolutionCard(CardPanel):
         self.rule = Pill()
         self.late = Pill()
         self.method = button("", "tag", on=self.method_pressed.emit)
-        self.method.setToolTip(_("Change the way of voting"))
+        self.method.setToolTip(_("Change the voting method"))
         self.voting_method_button = build_voting_method_tag(self.voting_method_pressed.emit)
         self.other_methods = button(
-            _("Other ways of voting…"), "link", compact=True, on=self.voting_method_pressed.emit
+            _("Other voting methods…"), "link", compact=True, on=self.voting_method_pressed.emit
         )
         self.ballot = build_print_ballot_link(self.print_requested.emit)
         self.split_button = button(
-            _("Vote one by one"), "link", icon="list", compact=True, on=self.split_slate_requested.emit
+            _("Vote on each candidate"), "link", icon="list", compact=True, on=self.split_slate_requested.emit
         )
         self.candidates_button = build_candidates_link(self.candidates_requested.emit)
         self.recuse = button(_("Does not take part…"), "link", compact=True, on=self.recuse_requested.emit)
-        self.recuse.setToolTip(_("Somebody in a conflict of interests steps aside for this vote (D)"))
+        self.recuse.setToolTip(_("Exclude someone with a conflict of interest from this vote (D)"))
         self.amend = button(_("Amend…"), "link", icon="edit", compact=True, on=self.amend_requested.emit)
         self.import_button = build_import_votes_link(self.import_requested.emit)
         self.expand_button = button(_("Full text"), "link", icon="file", compact=True, on=self._toggle_full_text)
@@ -134,7 +134,7 @@ class ResolutionCard(CardPanel):
         stage, numbering = resolution.stage, _("Resolution {number} of {count}")
         # The agenda column numbers points.
         if self.point not in (0, resolution.number) and stage.number == 1:
-            numbering = _("Point {point} · resolution {number}")
+            numbering = _("Item {point} · resolution {number}")
         elif slate is not None:
             numbering = _("Election {number} of {count}")
         elif stage.number > 1:
@@ -159,8 +159,8 @@ class ResolutionCard(CardPanel):
         self.split_button.setVisible(slate is not None and not is_done)
         has_ballots = resolution.method in (VoteProcedure.PAPER, VoteProcedure.SECRET) or bool(stage.tally_keys)
         self.ballot.setVisible(has_ballots and not is_done)
-        self.late.set_state(_("Not on the agenda sent") if resolution.is_late else "", "warn", "act")
-        self.late_reason.setText(_("Put to the vote all the same: {reason}", reason=resolution.explanation))
+        self.late.set_state(_("Not in the convocation") if resolution.is_late else "", "warn", "act")
+        self.late_reason.setText(_("Reason for the vote: {reason}", reason=resolution.explanation))
         self.late_reason.setVisible(resolution.is_late and not is_done and bool(resolution.explanation))
         self.method.setText(_(METHOD_LABELS[resolution.method]))
         self.method.setEnabled(not is_done)
@@ -175,7 +175,7 @@ class ResolutionCard(CardPanel):
         if stage.is_final:
             text = resolution.question.get_proposal_text(stage.letters)
         elif stage.voting_method is VotingMethod.MENTIONS and not text and not self.is_compact:
-            text = _("Everybody gives each proposal a mention. The one that the majority judges best wins.")
+            text = _("Each voter grades each proposal. The best-rated proposal wins.")
         if text != self._text:
             self._is_expanded = False
         self._text = text
@@ -222,7 +222,9 @@ class ResolutionCard(CardPanel):
         is_long = len(plain) > MAX_SUMMARY_LENGTH or "\n" in plain
         versions = self._versions if self.is_compact else []
         self.expand_button.setVisible(is_long or bool(versions))
-        self.expand_button.setText(_("Shorter") if self._is_expanded else _("Texts") if versions else _("Full text"))
+        self.expand_button.setText(
+            _("Show less") if self._is_expanded else _("Show the texts") if versions else _("Full text")
+        )
         self.text.setText("\n".join((plain, *versions)).strip() if self._is_expanded else shorten_to_first_line(plain))
         self.text.setVisible(bool(self.text.text()))
 
@@ -266,7 +268,7 @@ class VoteProposalsCard(CardPanel):
         self._has_final = question.has_final_vote
         self.title.setText(_("The {count} versions", count=len(question.letters)))
         self.final.setText(
-            _("Do without the final vote") if self._has_final else _("Vote also on the one retained, for or against")
+            _("Skip the final vote") if self._has_final else _("Add a for-or-against vote on the selected version")
         )
         self.final.setVisible(may_change and not stage.is_final)
         if stage == self._layout_key or question.way is not VotingMethod.VERSIONS:
@@ -310,7 +312,7 @@ class NoCandidatesStrip(ResultStrip):
         self.set_result(
             "warn",
             _("No candidate is entered for this election") if is_unprepared else "",
-            _("A vote for or against would give nobody a seat."),
+            _("Enter the candidates. A plain for-or-against vote elects nobody."),
         )
 
 
@@ -322,16 +324,16 @@ class DisputedBallotsStrip(ResultStrip):
     def __init__(self) -> None:
         super().__init__("warn")
         self._doubt: AdvanceVoteIssue | None = None
-        self.keep = button(_("Count them"), icon="check", on=lambda: self.settled.emit(self._doubt, True))
-        self.drop = button(_("Set them aside"), icon="x", on=lambda: self.settled.emit(self._doubt, False))
+        self.keep = button(_("Count these votes"), icon="check", on=lambda: self.settled.emit(self._doubt, True))
+        self.drop = button(_("Do not count them"), icon="x", on=lambda: self.settled.emit(self._doubt, False))
         self.add_action(wrap_layout(column(self.keep, self.drop, spacing=4)))
 
     def show_doubt(self, doubt: AdvanceVoteIssue | None) -> None:
         """Show a doubt about advance ballots, or hide the strip for None."""
-        self._doubt, detail = doubt, _("The chair decides, and the minutes say it.")
+        self._doubt, detail = doubt, _("The chair decides. The decision will appear in the minutes.")
         if doubt is not None and doubt.set_aside > doubt.votes:
             detail += " " + _(
-                "This choice cannot be told from the others: all {count} votes cast in advance would go.",
+                "This vote cannot be removed on its own. All {count} votes cast in advance would be discarded.",
                 count=doubt.set_aside,
             )
         self.set_result("warn", format_advance_vote_issue(doubt) if doubt is not None else "", detail)

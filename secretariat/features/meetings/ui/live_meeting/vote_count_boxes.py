@@ -271,12 +271,12 @@ class CountsPanel(QWidget):
                 else live_meeting_text.format_vote_share(votes, tally, is_short=bool(stage.tally_keys))
             )
             if choice is BallotChoice.ABSTENTION:
-                caption = _("not among those cast") if stage.tally_keys else _("not among the votes cast")
+                caption = _("not votes cast") if stage.tally_keys else _("not among the votes cast")
             # The statutes may count abstentions or absent members, and the share shown must be the one that decides.
             if result is not None and not stage.tally_keys and result.base_count > tally.expressed and caption:
                 caption = live_meeting_text.format_share_of_base(votes, result.base_count)
             if result is not None and result.ranking is not None and result.by_college and choice in stage.tally_keys:
-                caption = _("{percent} of the votes weighed", percent=format_version_share(result.ranking, choice))
+                caption = _("{percent} of the votes weighted", percent=format_version_share(result.ranking, choice))
             if entry.hides_partial_result:
                 votes, advance_count, caption = votes - advance_count, 0, ""
             elif advance_count:
@@ -435,7 +435,7 @@ class VoteBreakdownTable(CardPanel):
         clear_layout(self._grid)
         self._cells, self._votes = {}, {}
         has_colleges = any(college for college, _way in groups)
-        heads = [_("By college") if has_colleges else _("By way of being present")]
+        heads = [_("By college") if has_colleges else _("By attendance mode")]
         heads += [*map(format_choice, choices), _("Votes")]
         for index, text in enumerate(heads):
             heading = label(text, "group" if index == 0 else "small")

@@ -168,8 +168,8 @@ class VoteCountEntryModel:
             obstacle = translate_reason(detail.obstacle)
         elif difference < 0:
             obstacle = ngettext(
-                "{count} vote too many for {present} present: count again.",
-                "{count} votes too many for {present} present: count again.",
+                "{count} vote too many: those present have {present}. Count again.",
+                "{count} votes too many: those present have {present}. Count again.",
                 -difference,
                 present=present,
             )
@@ -182,7 +182,7 @@ class VoteCountEntryModel:
         elif decision is None and self.detail.obstacle is not None:
             obstacle = translate_reason(self.detail.obstacle)
         elif decision is not None and decision.awaits_casting and decision.ranking is None:
-            obstacle = _("As many votes for as against: say what the chair votes.")
+            obstacle = _("The vote is tied. Enter the chair’s vote.")
         return VoteResultPreview(
             tally=tally,
             present=present,
@@ -197,7 +197,7 @@ class VoteCountEntryModel:
 
 def _format_missing_votes(difference: int) -> str:
     return ngettext(
-        "{count} vote present is not counted: count it, or say why.",
-        "{count} votes present are not counted: count them, or say why.",
+        "{count} vote is still to be counted. Enter it, or explain the difference.",
+        "{count} votes are still to be counted. Enter them, or explain the difference.",
         difference,
     )

@@ -163,7 +163,7 @@ class SecretBallotRequestPanel(CardPanel):
         self.submit_button = button(_("Hold a secret ballot"), "primary", on=self.act)
         self.add(
             row(
-                label(_("Secret ballot asked for"), "sub"),
+                label(_("Secret ballot requested"), "sub"),
                 None,
                 button(_("Close"), "link", compact=True, on=self.leave),
             ),
@@ -203,7 +203,7 @@ def ask_reason_to_go_on(
 ) -> FactDialog:
     """Open the dialog that asks why the meeting goes on despite a ``caution``, and passes the reason to ``call``."""
     dialog = FactDialog(context, parent, verb, caution, height=280)
-    dialog.form.add("reason", _("Reason"), QLineEdit(), required=True, help=_("It is printed in the minutes."))
+    dialog.form.add("reason", _("Reason"), QLineEdit(), required=True, help=_("The reason will appear in the minutes."))
     dialog.submit_button.setText(verb)
     return dialog.open_with(
         f"sitting:reason:{meeting_id}", {"reason": ""}, dict, lambda values: call(values["reason"]), "reason"
@@ -214,13 +214,13 @@ def ask_amendment(
     context: UiContext, parent: QWidget, resolution: ResolutionRow, known_names: Collection[str]
 ) -> FactDialog:
     """Open the dialog that amends a resolution before its vote. The minutes keep both texts."""
-    dialog = FactDialog(context, parent, _("Text changed in the sitting"), resolution.title, height=380)
+    dialog = FactDialog(context, parent, _("Text changed in the meeting"), resolution.title, height=380)
     dialog.form.add(
         "text",
         _("Text put to the vote"),
         QPlainTextEdit(),
         required=True,
-        help=_("The minutes keep the text that was presented."),
+        help=_("The original text will also appear in the minutes."),
     )
     author = QLineEdit()
     author.setCompleter(make_completer(sorted(known_names, key=build_name_sort_key), author, _("Proposals")))
@@ -228,7 +228,7 @@ def ask_amendment(
 
     def validate_author(typed: str) -> tuple[str, str] | None:
         name = complete_names(typed, known_names)
-        return None if name in known_names or " " in name else ("error", _("Give the first name and the family name."))
+        return None if name in known_names or " " in name else ("error", _("Enter the first and last name."))
 
     dialog.form.add("amended_by", _("Proposed by"), author, check=validate_author)
 
@@ -243,7 +243,9 @@ def ask_birth_dates(
 ) -> FactDialog:
     """Open the dialog for the birth dates of tied candidates, with the option of drawing lots."""
     voting = context.opened.voting
-    dialog = FactDialog(context, parent, _("Who is the eldest?"), _("Your statutes elect the eldest."), height=340)
+    dialog = FactDialog(
+        context, parent, _("Who is the eldest?"), _("In a tie, your statutes elect the eldest."), height=340
+    )
     for candidate in tied:
         dialog.form.add(
             str(candidate.id), candidate.name, DateEdit(DateTense.ORIGIN, today=lambda: today), 6, required=True

@@ -93,19 +93,23 @@ def describe_vote_state(
     """
     if resolution.state not in (ResolutionState.PENDING, ResolutionState.OPEN):
         tone, text, detail = _describe_finished(resolution, slate)
-        verb = _("Go to {number}", number=following) if following else _("Finish")
+        verb = _("Go to item {number}", number=following) if following else _("Finish")
         return VoteStripContent(tone=tone, text=text, detail=detail, verb=verb)
     if not quorum.allows_voting:
         detail = live_meeting_text.format_quorum_progress(quorum)
         return VoteStripContent(
-            tone="bad", text=_("The quorum is lost"), detail=detail, verb=_("Proclaim"), may_act=False
+            tone="bad",
+            text=_("The quorum is no longer reached"),
+            detail=detail,
+            verb=_("Declare the result"),
+            may_act=False,
         )
     if is_paused:
         return VoteStripContent(
             tone="warn",
-            text=_("The sitting is suspended"),
-            detail=_("Resume it to go on."),
-            verb=_("Proclaim"),
+            text=_("The meeting is suspended"),
+            detail=_("Resume the meeting to continue."),
+            verb=_("Declare the result"),
             may_act=False,
         )
     if resolution.state is ResolutionState.PENDING:
@@ -113,8 +117,8 @@ def describe_vote_state(
         return VoteStripContent(
             tone="neutral", text=_("The vote is not open yet"), detail=detail, verb=_("Open the vote")
         )
-    after = _("go to {number}", number=following) if following else _("finish")
-    verb = _("Proclaim, {following}", following=after) if slate is None else _("Proclaim the election")
+    after = _("go to item {number}", number=following) if following else _("finish")
+    verb = _("Declare, {following}", following=after) if slate is None else _("Declare the election")
     return _describe_running(resolution.stage, preview, slate, verb, has_reason=has_reason)
 
 
@@ -126,11 +130,11 @@ def _describe_running(
         tone="warn", text=preview.obstacle, detail=_format_counts(stage, tally), verb=verb, may_act=False
     )
     if not tally.total:
-        return replace(waiting, tone="neutral", text=_("Vote running"), detail=_format_entry_hint(stage))
+        return replace(waiting, tone="neutral", text=_("Vote in progress"), detail=_format_entry_hint(stage))
     if preview.obstacle and not (preview.needs_explanation and has_reason):
         return replace(waiting, detail="") if stage.tally_keys else waiting
     if decision is None:
-        return replace(waiting, text=_("Not decided yet"), may_act=True)
+        return replace(waiting, text=_("No result yet"), may_act=True)
     tone, text, detail = _describe_result(stage, decision, tally, slate)
     ranking = decision.ranking
     if preview.awaits_tie:
@@ -146,10 +150,13 @@ def _describe_running(
 
 def _format_entry_hint(stage: VoteStage) -> str:
     if stage.voting_method is VotingMethod.MENTIONS:
-        return _("Type the votes of each mention, then Tab; R gives the rest.")
+        return _("Enter the votes for each grade, then Tab. R fills in the remaining votes.")
     if stage.voting_method is VotingMethod.VERSIONS:
-        return _("Type the counts: {keys}, then digits; R gives the rest.", keys=", ".join(f"{stage.letters}S"))
-    return _("Type the counts: P, C, A, then digits; R gives the rest.")
+        return _(
+            "Type a letter ({keys}), then the number of votes. R fills in the remaining votes.",
+            keys=", ".join(f"{stage.letters}S"),
+        )
+    return _("Enter the votes for, against and the abstentions. R fills in the remaining votes.")
 
 
 def _format_counts(stage: VoteStage, tally: VoteTally) -> str:
@@ -165,13 +172,17 @@ def _describe_result(
         text = ngettext("The candidate is elected", "The {count} candidates are elected", len(slate.active_candidates))
         return tone, text, f"{counts} {format_mandates_end(slate)}".strip()
     if slate is not None:
-        return tone, _("The list is not elected"), _("{counts} They are then voted one by one.", counts=counts)
+        return (
+            tone,
+            _("The list is not elected"),
+            _("{counts} Each candidate is now voted on separately.", counts=counts),
+        )
     if ranking is not None and ranking.retained and stage.voting_method is VotingMethod.MENTIONS:
         mention, others = (
             format_majority_grade(stage, ranking, ranking.retained),
             format_proposal_letters(ranking.order[1:]),
         )
-        counts = _("Mention “{mention}”, ahead of {others}.", mention=mention, others=others)
+        counts = _("Grade “{mention}”, ahead of {others}.", mention=mention, others=others)
     elif ranking is not None and ranking.retained and not ranking.level and not result.by_college:
         counts = _(
             "{votes} out of {base}; {needed} were needed.",
@@ -189,7 +200,7 @@ def _describe_finished(resolution: ResolutionRow, slate: ElectionRow | None) -> 
         is_withdrawn = resolution.state is ResolutionState.WITHDRAWN
         return "neutral", _("Withdrawn") if is_withdrawn else _("Not put to the vote"), resolution.explanation
     tone, text, detail = _describe_result(resolution.stage, figures, figures.tally, slate)
-    checked = _("{counts}. Quorum checked when proclaimed.", counts=detail.removesuffix("."))
+    checked = _("{counts}. The quorum was checked.", counts=detail.removesuffix("."))
     if figures.quorum.reason:
         checked = " ".join((detail, _("The vote is held without a quorum.")))
     return tone, text, f"{checked} {figures.explanation}".strip()
@@ -238,12 +249,12 @@ class VoteView(QWidget):
         for widget in (self.settle, self.anyway, self.proclaim, self.enter_key):
             self.strip.add_action(widget)
         self.anyway.hide()
-        self.explanation = make_placeholder_edit(_("Why the counts and the votes present differ"))
+        self.explanation = make_placeholder_edit(_("Reason for the difference from the votes present"))
         self.casting = SegmentedControl(
             [(choice.value, _(CHOICE_LABELS[choice])) for choice in (BallotChoice.FOR, BallotChoice.AGAINST)],
-            name=_("The chair votes"),
+            name=_("Chair’s vote"),
         )
-        self.casting_row = wrap_layout(row(label(_("The chair votes"), "medium"), self.casting, None))
+        self.casting_row = wrap_layout(row(label(_("Chair’s vote"), "medium"), self.casting, None))
         self.skip = button(_("Do not put it to the vote"), "link", compact=True, on=self._skip)
         self.table = VoteBreakdownTable()
         self.voters = VoterChecklistCard()
@@ -342,7 +353,7 @@ class VoteView(QWidget):
             fresh.merge_edits_from(previous)
         if not is_same:
             self.explanation.clear()
-            self.explanation.setPlaceholderText(_("Why the counts and the votes present differ"))
+            self.explanation.setPlaceholderText(_("Reason for the difference from the votes present"))
             self._chosen_casting, self._is_skipping = None, False
         self.entry, self._next, self._snapshot, self._is_paused = fresh, following, snapshot, is_paused
         self.slate = slate
@@ -527,7 +538,7 @@ class VoteView(QWidget):
             self.skip_requested.emit(self.entry.detail.resolution.id, reason)
         else:
             self._is_skipping = True
-            self.explanation.setPlaceholderText(_("Why it is not put to the vote"))
+            self.explanation.setPlaceholderText(_("Reason for not holding the vote"))
             self.explanation.show()
             self.explanation.setFocus()
 
@@ -600,8 +611,12 @@ class VoteView(QWidget):
         )
         is_counted = not preview.obstacle or (preview.needs_explanation and bool(self.explanation.text().strip()))
         self.settle.setVisible(is_tie and preview.awaits_tie and is_counted)
-        self.settle.setText(_("The chair decides…") if may_cast else _("Draw lots"))
-        ended = _("Voters have left since: the vote stands as it did before.") if entry.detail.has_ended else ""
+        self.settle.setText(_("Casting vote…") if may_cast else _("Draw lots"))
+        ended = (
+            _("Some voters left during the vote. The result is calculated as before they left.")
+            if entry.detail.has_ended
+            else ""
+        )
         self.strip.set_result(content.tone, content.text, f"{content.detail} {ended}".strip())
         self.proclaim.setText(content.verb)
         self.proclaim.setEnabled(content.may_act)

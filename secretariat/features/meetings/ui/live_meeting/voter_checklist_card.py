@@ -47,7 +47,7 @@ class VoterChecklistCard(CardPanel):
         self.codes = ScannedCodeVerifier()
         self.title = label("", "strong")
         self.count = label("", "small")
-        self.picker = VoterPicker(_("Who votes? Card or name"), _("Voters"))
+        self.picker = VoterPicker(_("Voter’s card or name"), _("Voters"))
         self.picker.describe = self._describe
         self.picker.max_rows = 3
         self.list = PeopleList(_("Voters"))
@@ -181,7 +181,7 @@ class VoterChecklistCard(CardPanel):
         if self.is_roll_call:
             self.list.setFocus()  # P, C or A follows
         elif self._rows[index].has_voted:  # A tick can be removed only in the list.
-            self.picker.show_message(_("{name} has voted already.", name=self._rows[index].name))
+            self.picker.show_message(_("{name} has already voted.", name=self._rows[index].name))
         else:
             self._toggle_voted(party_id)
 

@@ -73,7 +73,7 @@ class LiveVotingMethodActions:
                 if election.can_elect_as_slate and current is VotingMethod.FOR_AGAINST
                 else current
             )
-            disabled = dict.fromkeys(MIN_PROPOSALS, _("between texts: add a resolution (F7)"))
+            disabled = dict.fromkeys(MIN_PROPOSALS, _("only for a resolution (F7 adds one)"))
         elif point.resolution is not None:
             question = point.resolution.question
             current = question.way
@@ -81,7 +81,7 @@ class LiveVotingMethodActions:
                 VotingMethod.VERSIONS if question.proposals[1:] and current is VotingMethod.FOR_AGAINST else current
             )
             may_elect = point.item is not None and point.resolution.state is ResolutionState.PENDING
-            reason = _("for an item of the agenda, before its vote opens")
+            reason = _("only for an agenda item, before its vote opens")
             disabled = {} if may_elect else dict.fromkeys(_CANDIDATE_METHODS, reason)
         else:
             return
@@ -243,7 +243,7 @@ class LiveVotingMethodActions:
         return self._context.ask(
             self._page,
             _("Start this vote again?"),
-            _("The votes that were counted are dropped, those cast in advance too."),
+            _("The votes already counted will be cleared, including those cast in advance."),
             verb=_("Start again"),
             is_final=False,
         )

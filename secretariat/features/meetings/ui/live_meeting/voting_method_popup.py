@@ -23,11 +23,11 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.row_button import RowButton
 
 _ICONS_AND_HINTS = {
-    VotingMethod.FOR_AGAINST: ("vote", N_("a resolution, and abstention")),
-    VotingMethod.VERSIONS: ("split", N_("A, B or C, with a second round if need be")),
-    VotingMethod.EACH: ("usercheck", N_("each is approved for themselves")),
-    VotingMethod.WHOLE_LIST: ("people", N_("as many candidates as seats, or rival lists")),
-    VotingMethod.MENTIONS: ("star", N_("each proposal is judged, the best judged wins")),
+    VotingMethod.FOR_AGAINST: ("vote", N_("vote for, against or abstain")),
+    VotingMethod.VERSIONS: ("split", N_("choose A, B or C, with a second round if needed")),
+    VotingMethod.EACH: ("usercheck", N_("a separate vote on each candidate")),
+    VotingMethod.WHOLE_LIST: ("people", N_("one vote for all the candidates of a list")),
+    VotingMethod.MENTIONS: ("star", N_("each proposal is graded, and the best-rated wins")),
 }
 _WIDTH = 440
 _STEPS = {Qt.Key.Key_Down: 1, Qt.Key.Key_Up: -1, Qt.Key.Key_Tab: 1, Qt.Key.Key_Backtab: -1}
@@ -42,7 +42,7 @@ class VotingMethodPopup(QFrame):
     def __init__(self, parent: QWidget) -> None:
         super().__init__(parent)
         self.setProperty("choices", True)
-        self.setAccessibleName(_("Way of voting"))
+        self.setAccessibleName(_("Voting method"))
         self.rows: dict[VotingMethod, RowButton] = {}
         self._rows = column(spacing=0, margins=(5,))
         self.setLayout(self._rows)
@@ -66,7 +66,7 @@ class VotingMethodPopup(QFrame):
         for number, (method, (icon, hint)) in enumerate(_ICONS_AND_HINTS.items(), start=1):
             name, description = _(method.label), disabled.get(method) or _(hint)
             if is_election and method is VotingMethod.FOR_AGAINST:
-                name, description = _("By names"), _("each ballot bears as many names as there are seats")
+                name, description = _("By name"), _("each voter picks as many names as there are seats")
             method_button = self.rows[method] = RowButton()
             tick = [ThemedIcon("check", "accent_text", 16)] if method is current else []
             labels = column(

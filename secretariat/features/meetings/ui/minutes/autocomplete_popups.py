@@ -343,6 +343,6 @@ def _format_speaker_detail(speaker: Speaker, hour: datetime | None) -> str:
     mode_labels = {
         ParticipationMode.ROOM: _("in person"),
         ParticipationMode.REMOTE: _("by video"),
-        None: _("not there at this hour"),
+        None: _("not present at this time"),
     }
     return " · ".join(filter(None, (speaker.organisation, mode_labels[speaker.get_mode_at(hour)])))

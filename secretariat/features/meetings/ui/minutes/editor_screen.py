@@ -118,13 +118,15 @@ class MinutesView(Panel):
         for widget in (self.outline_button, self.side_button, self._key):
             self.top.tools.addWidget(widget)
         self.begin = button(_("Begin"), "primary", icon="edit", on=self.begin_writing)
-        empty = EmptyState("note", _("No sitting is recorded."), _("Write the minutes from the agenda."), (self.begin,))
+        empty = EmptyState(
+            "note", _("The minutes have not been started."), _("They will be drafted from the agenda."), (self.begin,)
+        )
         self.detached_strip = ResultStrip("info", "")
-        self.follow_button = button(_("Follow what is recorded"), compact=True, on=self.begin_writing)
+        self.follow_button = button(_("Update from the meeting"), compact=True, on=self.begin_writing)
         self.detached_strip.add_action(self.follow_button)
         self.conflict_strip = ResultStrip("warn", "")
         self.keep_mine = button(_("Keep mine"), compact=True, on=lambda: self._resolve_conflict(is_mine=True))
-        self.take_theirs = button(_("Take the other"), compact=True, on=lambda: self._resolve_conflict(is_mine=False))
+        self.take_theirs = button(_("Keep theirs"), compact=True, on=lambda: self._resolve_conflict(is_mine=False))
         for widget in (
             self.keep_mine,
             self.take_theirs,
@@ -253,7 +255,7 @@ class MinutesView(Panel):
             self.take_focus()
         is_detached = not (has_fact_links or is_locked or is_empty)
         self.detached_strip.set_result(
-            "info", _("This text does not follow the corrections of the sitting.") if is_detached else ""
+            "info", _("Corrections to the meeting are not applied to this text.") if is_detached else ""
         )
         self.missing.show_additions(
             () if is_empty else self.actions_.show_page(page, is_linked_to_facts=has_fact_links)
@@ -273,7 +275,7 @@ class MinutesView(Panel):
         if self.text.isReadOnly():
             self.outline.set_save_status(_("Text locked"), "lock")
         elif self.autosaver.has_failed:
-            self.outline.set_save_status(_("Kept on this computer only"), "alert")
+            self.outline.set_save_status(_("Saved on this computer only"), "alert")
         else:
             self.outline.set_save_status(
                 _("Saved at {hour}", hour=format_time(self._context.to_local_time(saved_at).time())) if saved_at else ""
@@ -331,7 +333,9 @@ class MinutesView(Panel):
         )
         quoted = text if len(text) <= _MAX_QUOTE_LENGTH else f"{text[:_MAX_QUOTE_LENGTH].rstrip()}…"
         self.conflict_strip.set_result(
-            "warn", _("A colleague changed the same paragraph."), _("Above yours stands: “{text}”", text=quoted)
+            "warn",
+            _("Someone else changed the same paragraph."),
+            _("Their version, placed above yours: “{text}”", text=quoted),
         )
 
     def _resolve_conflict(self, *, is_mine: bool | None = None) -> None:
@@ -372,7 +376,7 @@ class MinutesView(Panel):
         self.signed.setVisible(is_signed)
         self.top.set_narrow(not is_wide)
         count = len(self.guide.missing)
-        self.side_button.setText(_("What comes next") if is_signed else format_missing_count(count))
+        self.side_button.setText(_("Next steps") if is_signed else format_missing_count(count))
         set_icon(self.side_button, "alert" if count else "checkcircle")
         for widget, is_shown in ((self.outline_button, True), (self.side_button, True), (self._key, bool(count))):
             set_shown(widget, is_shown and is_begun and not is_wide)

@@ -54,9 +54,9 @@ _JUST_AFTER = timedelta(milliseconds=1)
 _STANDARD_SENTENCES = (
     N_("The floor is given to those present."),
     N_("No question is asked."),
-    N_("Nobody asking for the floor any more, the text is put to the vote."),
+    N_("There are no further questions. The text is put to the vote."),
     N_("This information is noted."),
-    N_("This item is put off to the next meeting."),
+    N_("This item is postponed to the next meeting."),
 )
 _FIELD_BY_MISSING_ITEM = {
     "who chaired": "chaired_by",
@@ -105,7 +105,7 @@ class MinutesFactActions(QObject):
                 ("E", _("Election"), "usercheck", typed_up.open_election_dialog, is_after),
                 ("B", _("Election of officers"), "people", typed_up.open_offices_dialog, may_elect),
                 ("D", _("Decision"), "check", typed_up.open_decision_dialog, is_after),
-                ("M", _("Text changed in the sitting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
+                ("M", _("Text changed in the meeting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
                 ("P", _("Arrival or departure"), "user", add_movement, is_after or (is_linked_to_facts and is_closed)),
                 ("S", _("Suspension"), "pause", add_pause, is_after or (is_linked_to_facts and is_closed)),
                 ("A", _("Annex"), "file", facts.open_annex_dialog, is_linked_to_facts),
@@ -207,7 +207,9 @@ class MinutesFactActions(QObject):
         self._choose(
             [
                 *suggestions,
-                MinutesSuggestion(_("Another text"), partial(votes.open_vote_count_dialog, location), icon="plus"),
+                MinutesSuggestion(
+                    _("Another standard text"), partial(votes.open_vote_count_dialog, location), icon="plus"
+                ),
             ]
         )
 
@@ -275,7 +277,7 @@ class MinutesFactActions(QObject):
             if fact.text and not fact.presented_text:
                 corrections.append(
                     (
-                        _("Text changed in the sitting"),
+                        _("Text changed in the meeting"),
                         partial(votes.open_resolution_text_dialog, fact=fact, is_changed=True),
                     )
                 )

@@ -45,7 +45,7 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 _MOVEMENT_OPTIONS = {
     "room": (MovementKind.ARRIVED, ParticipationMode.ROOM, N_("Arrives in the room")),
     "remote": (MovementKind.ARRIVED, ParticipationMode.REMOTE, N_("Arrives by video")),
-    "left": (MovementKind.LEFT, ParticipationMode.ROOM, N_("Leaves the sitting")),
+    "left": (MovementKind.LEFT, ParticipationMode.ROOM, N_("Leaves the meeting")),
 }
 
 
@@ -105,7 +105,7 @@ class MinutesLocation:
             return typed
         names = [speaker.name for speaker in self.page.speakers.all if name_key(typed) in speaker.search_words]
         if len(names) != 1:
-            raise ValidationError({key: UserError(N_("Give the first name and the family name."))})
+            raise ValidationError({key: UserError(N_("Enter the first and last name."))})
         return names[0]
 
 
@@ -117,9 +117,7 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
         f"{elector.name} ({elector.representative})" if elector.representative else elector.name: elector.party_id
         for elector in detail.electors
     }
-    dialog = location.build_dialog(
-        _("Arrival or departure"), _("The quorum of the votes that follow is counted again."), 340
-    )
+    dialog = location.build_dialog(_("Arrival or departure"), _("The quorum of later votes will be recalculated."), 340)
     name_field, movement_field = QLineEdit(), ComboField([(key, _(step[2])) for key, step in _MOVEMENT_OPTIONS.items()])
     name_field.setCompleter(make_completer(list(people), name_field, _("Proposals")))
     dialog.form.add("who", _("Who"), name_field, required=True)
@@ -139,9 +137,9 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
     def build_command(values: dict[str, Any]) -> CorrectMovement:
         if len(ids := find_party_ids(values["who"])) != 1:
             message = (
-                N_("Several people are called so: choose in the list.")
+                N_("Several people have this name. Choose from the list.")
                 if ids
-                else N_("Nobody on the roll is called so.")
+                else N_("Nobody on the roll has this name.")
             )
             raise ValidationError({"who": UserError(message)})
         kind, mode, _text = _MOVEMENT_OPTIONS[values["step"]]
@@ -162,7 +160,7 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
         )
         values["step"] = "left" if existing.kind is MovementKind.LEFT else existing.mode.value
         location.watch(dialog, lambda page: [row for row in page.live_meeting.movements if row.id == movement_id])
-        dialog.add_secondary_action(_("This did not happen"), partial(writing.remove_movement, existing.id))
+        dialog.add_secondary_action(_("Delete from the minutes"), partial(writing.remove_movement, existing.id))
     name_field.textChanged.connect(preselect_movement)
     return dialog.open_with(
         location.build_draft_name("movement", movement_id),
@@ -188,7 +186,7 @@ def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) ->
     dialog.form.add("to_at", _("Resumed at"), TimeEdit(), 6, required=True)
     if existing is not None:
         location.watch(dialog, lambda page: [row for row in page.live_meeting.pauses if row.id == pause_id])
-        dialog.add_secondary_action(_("This did not happen"), partial(writing.remove_pause, existing.id))
+        dialog.add_secondary_action(_("Delete from the minutes"), partial(writing.remove_pause, existing.id))
 
     def build_command(values: dict[str, Any]) -> CorrectPause:
         return CorrectPause(
@@ -225,7 +223,7 @@ def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactD
     """Open a dialog to correct the meeting's officers, room, and opening and closing times."""
     facts, detail = location.page.facts, location.page.live_meeting
     initial_values, is_closed = get_opening_values(facts, detail), detail.closed_at is not None
-    dialog = location.build_dialog(_("Officers, place and hours"), height=400)
+    dialog = location.build_dialog(_("Officers, place and times"), height=400)
     form = dialog.form
     form.add("chaired_by", _("Chair of the meeting"), location.build_person_field(), 6)
     form.add("secretary", _("Secretary of the meeting"), location.build_person_field(), 6)
@@ -266,12 +264,14 @@ def open_convocation_dialog(context: UiContext, parent: QWidget, meeting: Meetin
     """Open a dialog to record or correct when and how a meeting was convened outside this program."""
     dialog = FactDialog(context, parent, _("Convocation"), meeting.title, height=270)
     options = [(way, _(text)) for way, text in CONVOCATION_WAYS.items()]
-    dialog.form.add("sent_on", _("Convened on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
-    dialog.form.add("way", _("Way of sending"), ComboField([(None, _("To be chosen")), *options]), 6)
+    dialog.form.add(
+        "sent_on", _("Convocation sent on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True
+    )
+    dialog.form.add("way", _("Sending method"), ComboField([(None, _("To be chosen")), *options]), 6)
 
     def build_command(values: dict[str, Any]) -> RecordExternalConvocation:
         if values["way"] is None:
-            raise ValidationError({"way": UserError(N_("Choose how the meeting was convened."))})
+            raise ValidationError({"way": UserError(N_("Choose how the convocation was sent."))})
         channel = None if values["way"] == VERBAL_CONVOCATION else Channel(values["way"])
         return RecordExternalConvocation(meeting_id=meeting.id, sent_on=values["sent_on"], channel=channel)
 
@@ -292,7 +292,9 @@ def correct_convocation(location: MinutesLocation) -> FactDialog:
 def open_observer_dialog(location: MinutesLocation) -> FactDialog:
     """Open a dialog to add a person who attended without being on the roll."""
     dialog = location.build_dialog(
-        _("Observer"), _("Named with those who attend without a vote; counts for no quorum."), 340
+        _("Observer"),
+        _("An observer is named in the minutes, does not vote and does not count towards the quorum."),
+        340,
     )
     dialog.form.add("name", _("Name"), QLineEdit(), required=True)
     dialog.form.add("title", _("Function"), QLineEdit(), 6)
@@ -342,7 +344,9 @@ def open_annex_dialog(location: MinutesLocation) -> FactDialog | None:
             )
         )
 
-    dialog.footer.insertWidget(0, dialog.add_button(_("Another file…"), "quiet", icon="folder", on=choose_other_file))
+    dialog.footer.insertWidget(
+        0, dialog.add_button(_("Choose another file…"), "quiet", icon="folder", on=choose_other_file)
+    )
     return dialog.open_with(location.build_draft_name("annex"), {}, lambda values: values["document"], add)
 
 

@@ -31,8 +31,8 @@ def format_approving_meeting(meeting: MeetingDetail, later: ApprovingMeeting | N
     """Name the later meeting that approves the minutes, e.g. « l’AG 2028 » or « la prochaine réunion »."""
     if meeting.kind in ASSEMBLIES:
         if later is not None and later.held_on.year == meeting.held_on.year:
-            return _("the GM of {date}", date=format_short_day_month(later.held_on))
-        return _("the {year} GM", year=later.held_on.year) if later else _("the next GM")
+            return _("the general assembly of {date}", date=format_short_day_month(later.held_on))
+        return _("the {year} general assembly", year=later.held_on.year) if later else _("the next general assembly")
     return (
         _("the meeting of {date}", date=format_short_day_month(later.held_on, meeting.today))
         if later
@@ -49,7 +49,7 @@ def build_minutes_steps(meeting: MeetingDetail, approval: ApprovalRow) -> tuple[
         step_state: StepState = "done" if is_done else "current" if state is next_step else "later"
         return ProgressStep(key=state, name=name, detail=detail, state=step_state)
 
-    held = _("sitting of {date}", date=format_short_day_month(meeting.held_on))
+    held = _("meeting held on {date}", date=format_short_day_month(meeting.held_on))
     steps = [build_step(MinutesState.DRAFT, _("Draft"), held, is_locked)]
     if is_locked:
         signed = _("on {date}", date=format_short_day_month(approval.signed_on, today)) if approval.signed_on else ""
@@ -71,7 +71,7 @@ def build_minutes_steps(meeting: MeetingDetail, approval: ApprovalRow) -> tuple[
         number = _("no. {number}", number=approval.seals[0].number)
         steps.append(build_step(MinutesState.SEALED, pgettext("minutes", "Sealed"), number, True))
     else:
-        steps.append(build_step(MinutesState.SEALED, _("Seal"), _("in the register"), False))
+        steps.append(build_step(MinutesState.SEALED, _("Seal"), _("in the minute book"), False))
     return tuple(steps)
 
 

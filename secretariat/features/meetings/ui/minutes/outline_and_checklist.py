@@ -237,7 +237,7 @@ class MissingItemsPanel(Panel):
         self.first_button: QPushButton | None = None
         self._met_texts: list[str] = []
         self._missing_layout, self._met_layout = column(spacing=4), column(spacing=4)
-        go, back = label(_("go"), "small"), label(_("come back"), "small")
+        go, back = label(_("go to it"), "small"), label(_("go back"), "small")
         self._keys = wrap_layout(row(KeyCap("F4"), go, 6, KeyCap("Alt+←"), back, None, spacing=6))
         self._count = label("", "small")
         self.toggle_button = button(_("See"), "link", compact=True, on=self._toggle_met_checks)
@@ -273,7 +273,7 @@ class MissingItemsPanel(Panel):
                 self._missing_layout.addWidget(item_button := _MissingItemButton(index + 1, check))
                 item_button.clicked.connect(partial(self._on_item_clicked, index))
         self._keys.setVisible(bool(missing))
-        self._count.setText(ngettext("{count} point in order", "{count} points in order", len(met)))
+        self._count.setText(ngettext("{count} check passed", "{count} checks passed", len(met)))
         self._met_texts = [check.text for check in met]
         self._show_met()
 
@@ -312,7 +312,9 @@ class MissingItemsPanel(Panel):
             )
             card.add(row(self.first_button, None), row(restore, None))
             return card
-        fix_label = pgettext("missing", "Write") if needs_text else _("Another day") if is_date else _("Complete")
+        fix_label = (
+            pgettext("missing", "Write") if needs_text else _("Choose another date") if is_date else _("Complete")
+        )
         buttons = [
             button(
                 fix_label,
@@ -323,7 +325,7 @@ class MissingItemsPanel(Panel):
             )
         ]
         if check.suggestion:
-            accept_label = _("Confirm") if is_date else _("Take this text")
+            accept_label = _("Confirm") if is_date else _("Use this text")
             buttons.insert(
                 0,
                 button(
@@ -353,6 +355,4 @@ class MissingItemsPanel(Panel):
 
 def format_missing_count(count: int) -> str:
     """Format the number of items missing from the minutes, e.g. « Il manque 3 choses »."""
-    return (
-        ngettext("{count} thing is missing", "{count} things are missing", count) if count else _("Nothing is missing")
-    )
+    return ngettext("{count} item is missing", "{count} items are missing", count) if count else _("Nothing is missing")

@@ -91,7 +91,7 @@ class SignedMinutesPanel(Panel):
         if follow_up is None:
             return
         self._show_signatures(meeting, approval, follow_up)
-        self._tasks.add(divider_line(), label(_("And now"), "sub"))
+        self._tasks.add(divider_line(), label(_("Next steps"), "sub"))
         self._show_declaration(meeting, follow_up)
         self._show_articles(meeting, follow_up)
         self._show_sending(meeting, follow_up)
@@ -143,10 +143,10 @@ class SignedMinutesPanel(Panel):
                 when = format_day_month(day) if day.year == meeting.today.year else format_date(day)
                 detail, tone = _("to the prefecture, by {date}", date=when), "warn"
                 if is_late:
-                    detail = _("to the prefecture: it was due by {date}", date=when)
+                    detail = _("to the prefecture: the deadline of {date} has passed", date=when)
                     tone = "bad" if is_due else "neutral"
                 declare = partial(self._declare, meeting)
-                buttons.append(self._build_button("declared", _("It is done"), declare, kind="link"))
+                buttons.append(self._build_button("declared", _("Mark as done"), declare, kind="link"))
             self._add_task("bank", tone, title, detail, *buttons)
 
     def _show_sending(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
@@ -154,7 +154,7 @@ class SignedMinutesPanel(Panel):
             title = _("Send the minutes to the members") if meeting.kind in ASSEMBLIES else _("Send the minutes")
             detail = ngettext("{count} recipient", "{count} recipients", follow_up.reader_count)
             if follow_up.sent_count:
-                detail = _("written to {count} of {total}", count=follow_up.sent_count, total=follow_up.reader_count)
+                detail = _("sent to {count} of {total}", count=follow_up.sent_count, total=follow_up.reader_count)
             send = self._build_link("send", _("Send"), SendMinutesRoute(meeting.id), "send", "secondary")
             self._add_task(
                 "send", "ok" if follow_up.sent_count >= follow_up.reader_count else "info", title, detail, send
@@ -177,38 +177,38 @@ class SignedMinutesPanel(Panel):
     def _show_mandates_and_decisions(self, meeting: MeetingDetail, follow_up: PostMeetingTasks) -> None:
         if follow_up.mandate_count:
             title = ngettext("{count} mandate has begun", "{count} mandates have begun", follow_up.mandate_count)
-            see = self._build_link("mandates", _("See who sits"), CommitteesRoute())
-            self._add_task("people", "plum", title, _("the functions of each are said there"), see)
+            see = self._build_link("mandates", _("See the members elected"), CommitteesRoute())
+            self._add_task("people", "plum", title, _("enter their offices on the board’s page"), see)
         if count := follow_up.open_decision_count:
             title = ngettext("{count} decision to follow up", "{count} decisions to follow up", count)
             see = self._build_link("decisions", _("See the decisions"), MeetingRoute(meeting.id, MeetingStep.DECISIONS))
-            self._add_task("list", "neutral", title, _("offered to the next agenda until it is done"), see)
+            self._add_task("list", "neutral", title, _("follow-up will be suggested for the next agenda"), see)
 
     def _show_approval(self, meeting: MeetingDetail, approval: ApprovalRow) -> None:
         later, name = approval.approving, format_approving_meeting(meeting, approval.approving)
         if approval.seals:
-            title = _("No. {number} of the register", number=approval.seals[0].number)
+            title = _("No. {number} in the minute book", number=approval.seals[0].number)
             day = self._context.to_local_time(approval.seals[0].sealed_at).date()
-            see = self._build_link("register", _("See the register"), MinuteBookRoute())
+            see = self._build_link("register", _("See the minute book"), MinuteBookRoute())
             self._add_task("lock", "ok", title, _("sealed on {date}", date=format_date(day)), see)
         elif approval.approved_on is not None:
             detail = _("on {date}", date=format_date(approval.approved_on))
             title = _("Approved by {meeting}", meeting=name) if later else pgettext("minutes", "Approved")
-            self._add_task("checkcircle", "ok", title, _("{when}: they are ready to be sealed", when=detail))
+            self._add_task("checkcircle", "ok", title, _("{when}. You can now seal them.", when=detail))
         elif approval.asks_approval:
             if later is not None and later.state in ENDED_MEETING_STATES:
-                detail = _("no vote of {meeting} has approved them", meeting=name)
+                detail = _("the minutes were not approved by a vote of {meeting}", meeting=name)
             elif later is not None and later.position == 1:
                 detail = _("first on the agenda of {meeting}", meeting=name)
             elif later is not None and later.position is not None:
                 detail = _("item {number} on the agenda of {meeting}", number=later.position, meeting=name)
             elif later is not None:
-                detail = _("offered to the agenda of {meeting}", meeting=name)
+                detail = _("will be suggested for the agenda of {meeting}", meeting=name)
             else:
-                detail = _("will stand first on the agenda of {meeting}", meeting=name)
+                detail = _("will be first on the agenda of {meeting}", meeting=name)
             note = self._build_button(
                 "approve",
-                _("Record as approved…"),
+                _("Mark as approved…"),
                 partial(self.workflow.advance_to, MinutesState.APPROVED),
                 kind="link",
             )

@@ -134,7 +134,7 @@ class ApproveDialog(_StepDialog):
             parent,
             _("Minutes approved"),
             detail,
-            _("Record as approved"),
+            _("Mark as approved"),
             lambda app, values: app.minute_book.approve(detail.id, values["in_meeting_id"], values["on"]),
             on_done,
         )
@@ -186,7 +186,7 @@ class SignDialog(_StepDialog):
             parent,
             _("Have the minutes signed"),
             detail,
-            _("Sign all the same") if missing else _("Sign"),
+            _("Sign anyway") if missing else _("Sign"),
             lambda app, values: app.minute_book.sign(
                 detail.id, values["on"], place=values["place"], is_held=values.get("is_held", False)
             ),
@@ -201,8 +201,8 @@ class SignDialog(_StepDialog):
         self.place = QLineEdit(place)
         self.form.add("place", _("Signed in"), self.place, 6)
         locked = _(
-            "The text is locked and archived as a PDF, to print and sign by hand. From then on a mistake is corrected "
-            "by an erratum."
+            "The text will be locked and archived as a PDF, to print and sign by hand. To correct a mistake "
+            "afterwards, add an erratum."
         )
         self.form.add_widget(label(_("Signed by: {names}", names=" · ".join(filter(None, names))), wrap=True))
         self.form.add_widget(label(locked, "small", wrap=True))
@@ -215,7 +215,7 @@ class SignDialog(_StepDialog):
         if self._is_blocked:
             return
         if "is_held" in self.form.fields and not self.held.isChecked():
-            self.form.set_error("is_held", _("Only the minutes of a meeting that took place are signed."))
+            self.form.set_error("is_held", _("Minutes can only be signed if the meeting took place."))
             self.form.focus("is_held")
         else:
             super().submit()
@@ -231,12 +231,12 @@ class SignDialog(_StepDialog):
         content = Panel("surface", margins=(0,), spacing=0)
         content.add(listed, None)
         if required := sum(check.is_required for check in missing):
-            message = ngettext("{count} thing is missing", "{count} things are missing", required)
+            message = ngettext("{count} item is missing", "{count} items are missing", required)
         else:
             message = ngettext(
                 "{count} optional detail can be added", "{count} optional details can be added", len(missing)
             )
-        reason = _("Minutes are not signed without what is marked in red.") if self._is_blocked else ""
+        reason = _("Complete the items marked in red before signing.") if self._is_blocked else ""
         self.body.insertWidget(0, ResultStrip("bad" if self._is_blocked else "warn", message, reason))
         self.body.insertWidget(1, ScrollColumn(content), 100)
         kind = "primary" if self._is_blocked else "secondary"
@@ -269,11 +269,11 @@ class ErratumDialog(_StepDialog):
         )
         self.text = QPlainTextEdit()
         self.text.setPlaceholderText(_("In the third resolution, read “12 votes for” instead of “21 votes for”."))
-        self.form.add("text", _("What is corrected"), self.text, required=True)
+        self.form.add("text", _("Text of the erratum"), self.text, required=True)
         explanation = (
-            _("It takes the next number of the register, and no longer changes either.")
+            _("The erratum will be added to the minute book and cannot be changed afterwards.")
             if is_sealed
-            else _("It is a page of its own, to sign too. It goes with the minutes, and is sealed with them.")
+            else _("The erratum is a separate page, also to be signed. It will be sealed with the minutes.")
         )
         self.body.insertWidget(0, label(explanation, "small", wrap=True))
         self.text.setFocus()
@@ -394,9 +394,8 @@ class MinutesWorkflow(QObject):
         Minutes signed with an earlier version of the program may belong to a meeting never marked as held.
         """
         message = _(
-            "They take the next number of the register, with a fingerprint that ties them to the minutes before. The "
-            "next convocations and extracts will bear it. A mistake is still corrected by an erratum. This cannot be "
-            "undone."
+            "The minutes will be numbered and stay in the minute book permanently. You cannot undo this, but you can "
+            "add an erratum."
         )
         if detail.state in HELD_MEETING_STATES:
             question, verb = _("Seal the minutes of “{title}”?", title=detail.title), _("Seal")
@@ -405,5 +404,5 @@ class MinutesWorkflow(QObject):
         return self._context.ask(self._view, question, message, verb=verb)
 
     def _on_sealed(self, seal: SealRow) -> None:
-        text = _("Minutes sealed as no. {number} of the register", number=seal.number)
+        text = _("Minutes sealed as no. {number} in the minute book", number=seal.number)
         self._context.notify(text, action=_("Open"), on_action=self.show_pdf)

@@ -142,7 +142,7 @@ class _ElectionForm:
         self._show_lines()
         if election is None and location.page.facts.kind is not MeetingKind.COMMISSION:
             self._dialog.announce = lambda: location.context.notify(
-                _("The election is recorded. Were offices filled too?"),
+                _("The election is recorded. Were officers elected too?"),
                 undo=True,
                 action=_("Election of officers…"),
                 on_action=lambda: open_office_election_dialog(location.parent, location.meeting_id),
@@ -246,7 +246,7 @@ def open_topic_dialog(location: MinutesLocation, item_id: int | None = None) -> 
 
 def open_decision_dialog(location: MinutesLocation) -> FactDialog:
     """Open a dialog to record a decision to follow up, with who carries it out and by when."""
-    dialog = location.build_dialog(_("Decision"), _("It will also be listed under “Decisions”."), 410)
+    dialog = location.build_dialog(_("Decision"), _("The decision will also be listed under “Decisions”."), 410)
     dialog.form.add("text", _("Decision"), QPlainTextEdit(), required=True)
     dialog.form.add("responsible", _("In charge"), location.build_person_field(), 7)
     dialog.form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: held_on), 5)
@@ -261,7 +261,7 @@ def open_decision_dialog(location: MinutesLocation) -> FactDialog:
 
 _MOVEMENTS = (
     (N_("Arrives"), N_("{name} arrives during the meeting.")),
-    (N_("Leaves the sitting"), N_("{name} leaves the meeting.")),
+    (N_("Leaves the meeting"), N_("{name} leaves the meeting.")),
     (N_("Takes the chair"), N_("{name} takes the chair.")),
     (N_("Takes over the minutes"), N_("{name} takes over the minutes.")),
     (N_("Takes no part in the vote"), N_("{name} takes no part in the vote.")),
@@ -293,7 +293,7 @@ def open_movement_sentence_dialog(location: MinutesLocation, insert: Callable[[s
 
 def open_pause_sentence_dialog(location: MinutesLocation, insert: Callable[[str], None]) -> FactDialog:
     """Ask for the hours of a suspension in a meeting that was not run live, and ``insert`` the sentence."""
-    dialog = location.build_dialog(_("Suspension"), _("The hours are optional."), 270)
+    dialog = location.build_dialog(_("Suspension"), _("The times are optional."), 270)
     dialog.form.add("from_at", _("Suspended at"), TimeEdit(), 6)
     dialog.form.add("to_at", _("Resumed at"), TimeEdit(), 6)
 
@@ -302,7 +302,7 @@ def open_pause_sentence_dialog(location: MinutesLocation, insert: Callable[[str]
         if start is None and end is None:
             return _("The meeting is suspended, then resumes.")
         if start is None or end is None:
-            raise ValidationError({"to_at" if start else "from_at": UserError(N_("Give both hours, or neither."))})
+            raise ValidationError({"to_at" if start else "from_at": UserError(N_("Give both times, or neither."))})
         return _("The meeting is suspended from {start} to {end}.", start=format_time(start), end=format_time(end))
 
     return _open_sentence_dialog(dialog, location.build_draft_name("pause"), build_sentence, insert)

@@ -80,7 +80,7 @@ def open_resolution_text_dialog(
     If ``is_changed`` or already amended, also ask for the text first presented and the amendment's author.
     """
     has_both = is_changed or bool(fact.presented_text)
-    title = _("Text changed in the sitting") if has_both else _("Text of the resolution")
+    title = _("Text changed in the meeting") if has_both else _("Text of the resolution")
     dialog = location.build_dialog(title, format_resolution_label(fact), 530 if has_both else 330)
     if has_both:
         dialog.form.add("presented_text", _("Text presented"), QPlainTextEdit())
@@ -109,7 +109,7 @@ _OUTCOMES = (ResolutionState.ADOPTED, ResolutionState.REJECTED, ResolutionState.
 def add_procedure_field(dialog: FactDialog, span: int) -> None:
     """Add the optional way of voting to a dialog, under the key ``method``."""
     options = [(None, _("Not specified")), *((method.value, _(method.label)) for method in VoteProcedure)]
-    dialog.form.add("method", _("Way of voting"), ComboField(options), span)
+    dialog.form.add("method", _("Voting method"), ComboField(options), span)
 
 
 def read_stated_result(typed: Mapping[str, Any], empty_boxes: Sequence[BallotChoice] = ()) -> StatedResult:
@@ -139,7 +139,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
     if not is_live:
         form.add("is_unanimous", _("Without figures"), QCheckBox(_("Unanimously")), 4)
         outcomes = [
-            (None, _("From the votes")),
+            (None, _("Calculated from the votes")),
             *((state.value, capitalise_first(_(state.label))) for state in _OUTCOMES),
         ]
         form.add("outcome", _("Result"), ComboField(outcomes), 8)
@@ -151,7 +151,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
         values["at"] = location.to_local_time(near)
     if meeting.statutes.casting_vote:
         options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in tuple(BallotChoice)[:2])]
-        form.add("casting", _("In a tie, the chair voted"), ComboField(options), 8)
+        form.add("casting", _("Chair’s vote in a tie"), ComboField(options), 8)
         values["casting"] = _CASTING_BY_VERDICT.get(fact.verdict) if fact is not None and fact.verdict else None
     if not is_live:
         form.add("title", _("Title"), QLineEdit(), required=True)
@@ -258,9 +258,9 @@ def _create_vote_dialog(
 ) -> FactDialog:
     subtitle = format_resolution_label(fact) if fact is not None else _suggest_resolution(location).get("title", "")
     if fact is not None and fact.advance_count:
-        subtitle = _("{resolution} · without the votes cast in advance, which stay", resolution=subtitle)
+        subtitle = _("{resolution} · excluding votes cast in advance, which are kept", resolution=subtitle)
     height = min((290 if is_live else 510) + 70 * college_count, _MAX_HEIGHT)
-    return location.build_dialog(_("Count of the vote") if is_live else _("Vote"), subtitle, height)
+    return location.build_dialog(_("Vote count") if is_live else _("Vote"), subtitle, height)
 
 
 def _suggest_resolution(location: MinutesLocation) -> dict[str, str]:
@@ -318,7 +318,7 @@ def iter_resolution_corrections(fact: ResolutionFact) -> Iterator[Correction]:
 
     Yield nothing for counts imported from a file after the meeting.
     """
-    count = _("Count of the vote")
+    count = _("Vote count")
     if fact.tally is not None and fact.instant is None and not fact.is_typed_up:
         return
     for stage, _figures in fact.rounds[: fact.stage.number - 1]:
@@ -340,7 +340,7 @@ def iter_resolution_corrections(fact: ResolutionFact) -> Iterator[Correction]:
 def iter_election_corrections(fact: ElectionFact) -> Iterator[Correction]:
     """Yield the available corrections of an election's rounds and of the end date of its mandates."""
     for round_fact in fact.rounds:
-        title = _("Count of round {number}", number=round_fact.number) if fact.rounds[1:] else _("Count of the vote")
+        title = _("Count of round {number}", number=round_fact.number) if fact.rounds[1:] else _("Vote count")
         yield title, partial(open_round_dialog, election=fact, fact=round_fact)
     if fact.elected:
         yield (
@@ -366,11 +366,11 @@ def open_round_dialog(location: MinutesLocation, election: ElectionFact, fact: R
     for candidate in sorted(fact.candidates, key=lambda candidate: -candidate.votes):
         name = candidate.person if fact.is_approved else candidate.who.text
         form.add(
-            f"yes_{candidate.id}", _("Yes to {name}", name=name) if fact.is_approved else name, _build_count_field(), 6
+            f"yes_{candidate.id}", _("Yes for {name}", name=name) if fact.is_approved else name, _build_count_field(), 6
         )
         values[f"yes_{candidate.id}"] = candidate.votes
         if fact.is_approved:
-            form.add(f"no_{candidate.id}", _("No to {name}", name=name), _build_count_field(), 6)
+            form.add(f"no_{candidate.id}", _("No for {name}", name=name), _build_count_field(), 6)
             values[f"no_{candidate.id}"] = candidate.against
 
     def build_command(typed: dict[str, Any]) -> RecordRound:
@@ -400,12 +400,12 @@ def open_proposal_counts_dialog(location: MinutesLocation, fact: ResolutionFact,
     else:
         tallies = {result.college: result.tally for result in figures.by_college} or {"": figures.tally}
     if figures is not None and is_last and fact.advance_count:
-        subtitle = _("{resolution} · without the votes cast in advance, which stay", resolution=subtitle)
+        subtitle = _("{resolution} · excluding votes cast in advance, which are kept", resolution=subtitle)
         tallies = dict.fromkeys(tallies, VoteTally()) if figures.by_college else {"": fact.in_room or VoteTally()}
     rows = len(tallies) * (
         2 * len(stage.letters) + 1 if stage.voting_method is VotingMethod.MENTIONS else len(stage.letters) // 3 + 2
     )
-    dialog = location.build_dialog(_("Count of the vote"), subtitle, min(200 + 70 * (rows + is_stated), _MAX_HEIGHT))
+    dialog = location.build_dialog(_("Vote count"), subtitle, min(200 + 70 * (rows + is_stated), _MAX_HEIGHT))
     location.watch(dialog, partial(_read_result, fact.id))
     boxes, values = tuple(_iter_count_fields(stage)), {}
     for rank, (college, tally) in enumerate(tallies.items()):

@@ -52,7 +52,7 @@ def build_decision_columns() -> tuple[TableColumn, ...]:
         ),
         TableColumn(
             key="horizon",
-            title=lambda: pgettext("decision", "Horizon"),
+            title=lambda: pgettext("decision", "Time frame"),
             # The short term is the default, which nobody may have entered.
             text=lambda row: "" if row.horizon is DecisionHorizon.SHORT else _(HORIZON_LABELS[row.horizon]),
             width=116,

@@ -37,15 +37,15 @@ def format_quorum_margin(quorum: QuorumCount) -> str:
     margin = quorum.margin
     if quorum.counts_votes:
         text = (
-            ngettext("Margin of {count} vote.", "Margin of {count} votes.", margin)
+            ngettext("{count} vote above the minimum.", "{count} votes above the minimum.", margin)
             if margin >= 0
             else ngettext("{count} vote is missing.", "{count} votes are missing.", -margin)
         )
     else:
         text = (
-            ngettext("Margin of {count} person.", "Margin of {count} persons.", margin)
+            ngettext("{count} person above the minimum.", "{count} people above the minimum.", margin)
             if margin >= 0
-            else ngettext("{count} person is missing.", "{count} persons are missing.", -margin)
+            else ngettext("{count} person is missing.", "{count} people are missing.", -margin)
         )
     return _("{margin} Recomputed at each arrival, departure and vote.", margin=text)
 
@@ -60,7 +60,7 @@ def format_tally(tally: VoteTally) -> str:
     if tally.blank_count:
         parts.append(ngettext("{count} blank", "{count} blank", tally.blank_count))
     if tally.null_count:
-        parts.append(ngettext("{count} null", "{count} null", tally.null_count))
+        parts.append(ngettext("{count} spoilt", "{count} spoilt", tally.null_count))
     return ", ".join(parts)
 
 

@@ -385,7 +385,7 @@ class VoterPicker(QWidget):
             current = self.results.current_id()
             is_among = current is not None and any(elector.party_id == current for elector in matches)
             if not is_among and self.finder.is_ambiguous(text, matches):
-                self.show_message(_("Several answer to “{name}”: choose with ↓, then Enter.", name=text))
+                self.show_message(_("Several people match “{name}”. Choose with ↓, then press Enter.", name=text))
                 return
             wanted = current if is_among and not is_scanned_code(text) else matches[0].party_id
             self._pick(wanted or matches[0].party_id, with_control=with_control)
@@ -394,7 +394,7 @@ class VoterPicker(QWidget):
             if code is not None and code.status is CodeStatus.EXPIRED and (bearer := self.finder.find_by_code(code)):
                 # The roll decides who votes, so Enter can still pick the name.
                 self.field.setText(bearer.name)
-                message = _("{refusal} It is that of {name}.", refusal=message, name=bearer.name)
+                message = _("{refusal} It belongs to {name}.", refusal=message, name=bearer.name)
             self.field.selectAll()  # The next scan or name overwrites the text.
             self.not_found.emit(message)
 
@@ -410,7 +410,7 @@ class VoterPicker(QWidget):
         giver, code = self.find_rejected_form_giver(text), self.finder.codes.read(text)
         if giver is not None:
             return _(
-                "This is the proxy form of {name}: record it under “Proxies”. Scan a card or type a name here.",
+                "This is the proxy form of {name}, not a membership card. Record it under “Proxies”.",
                 name=giver,
             )
         if code is not None:
@@ -419,8 +419,8 @@ class VoterPicker(QWidget):
             elector = self.finder.find_by_code(code)
             text = elector.name if elector is not None else _("No. {number}", number=code.member_numbers[-1])
         if self.keep is not None:
-            return _("Nobody present answers to “{text}”.", text=text)
-        return _("Nobody on the roll answers to “{text}”.", text=text)
+            return _("Nobody present matches “{text}”.", text=text)
+        return _("Nobody on the roll matches “{text}”.", text=text)
 
     def _pick(self, party_id: int, *, with_control: bool) -> None:
         self.picked.emit(party_id, with_control)

@@ -324,18 +324,18 @@ def find_conflicting_mandates(session: Session, meeting: Meeting, election: Elec
     }
 
 
-_ALREADY_SEATED = N_("already sits since {date}: first end that mandate under “Bodies”")
-_HAS_FUTURE_MANDATE = N_("already has a mandate from {date}: first correct its dates or remove it under “Bodies”")
+_ALREADY_SEATED = N_("has held a mandate since {date} (end it first)")
+_HAS_FUTURE_MANDATE = N_("already has a mandate from {date} (correct its dates or remove it first)")
 _LATE = N_("candidacy received after {date}")
 _NOT_A_MEMBER = N_("not a member")
-_TOO_RECENT = N_("member since {since}, may stand from {day} on: {months} months are needed{article}")
-_SENIORITY_UNKNOWN = N_("nobody knows since when a member: {months} months are needed to stand{article}")
+_TOO_RECENT = N_("member since {since}, eligible from {day} ({months} months of membership required){article}")
+_SENIORITY_UNKNOWN = N_("joining date unknown ({months} months of membership required){article}")
 _STILL_SEATED = N_("already in office: end that mandate first")
 _TOO_YOUNG = N_("not yet {age} years old")
 _UNPAID = N_("dues not paid")
-_TOO_MANY_MANDATES = N_("{held} mandates in succession, {limit} at most")
-_SEATS_PER_ORGANISATION = N_("seats of the same organisation: {limit} at most")
-_SEATS_PER_GROUP = N_("seats of the same group of companies: {limit} at most")
+_TOO_MANY_MANDATES = N_("{held} consecutive mandates (maximum: {limit})")
+_SEATS_PER_ORGANISATION = N_("maximum seats per organisation reached ({limit})")
+_SEATS_PER_GROUP = N_("maximum seats per group of companies reached ({limit})")
 
 
 # Warnings that neither a payment nor another candidate's withdrawal can resolve before the vote.

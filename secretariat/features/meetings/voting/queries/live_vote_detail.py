@@ -107,8 +107,10 @@ def load_vote_detail(
 def build_tie_reason(decision: VoteDecision) -> Reason:
     """Build the message asking to settle a tie before the result is proclaimed."""
     if decision.ranking is None:
-        return N_("As many votes for as against: say what the chair votes."), {}
-    return N_("Proposals are equal ({letters}): settle the tie first."), {"letters": ", ".join(decision.ranking.level)}
+        return N_("The vote is tied. Enter the chair’s vote."), {}
+    return N_("Some proposals are tied ({letters}). Break the tie first."), {
+        "letters": ", ".join(decision.ranking.level)
+    }
 
 
 def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_colleges: bool) -> Reason | None:
@@ -133,8 +135,10 @@ def find_excess_votes(voters: Electorate, counted: tuple[GroupTally, ...], has_c
     return None
 
 
-_TOO_MANY = N_("{counted} votes counted for {present} present: count again.")
-_TOO_MANY_IN_COLLEGE = N_("College “{college}”: {counted} votes counted for {present} present: count again.")
+_TOO_MANY = N_("You counted {counted} votes, but those present have {present}. Count again.")
+_TOO_MANY_IN_COLLEGE = N_(
+    "In the college “{college}”, you counted {counted} votes, but those present have {present}. Count again."
+)
 
 
 def find_uncounted_votes(present: int, counted: int) -> Reason | None:
@@ -143,8 +147,8 @@ def find_uncounted_votes(present: int, counted: int) -> Reason | None:
         return None
     missing = present - counted
     if missing == 1:
-        return N_("One vote present is not counted: count it, or say why."), {}
-    return N_("{missing} votes present are not counted: count them, or say why."), {"missing": missing}
+        return N_("One vote is still to be counted. Enter it, or explain the difference."), {}
+    return N_("{missing} votes are still to be counted. Enter them, or explain the difference."), {"missing": missing}
 
 
 def find_ballot_box_excess(in_box: int, marked: int) -> Reason | None:
@@ -155,7 +159,10 @@ def find_ballot_box_excess(in_box: int, marked: int) -> Reason | None:
     if not marked or in_box <= marked:
         return None
     return (
-        N_("{counted} votes in the box for {marked} on the list of those who voted: count again, or say why."),
+        N_(
+            "There are {counted} votes in the ballot box and {marked} on the voters’ list. Count again, or "
+            "explain the difference."
+        ),
         {"counted": in_box, "marked": marked},
     )
 

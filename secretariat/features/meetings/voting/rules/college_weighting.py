@@ -90,10 +90,10 @@ def decide_by_college(
 
 def _check_weights(tallies: Mapping[str, VoteTally], weights: Mapping[str, Fraction]) -> None:
     if sum(weights.values(), Fraction(0)) != 1 or min(weights.values()) < 0:
-        raise CollegeWeightsError(N_("The weights of the colleges do not make 100 %: correct them in the settings."))
+        raise CollegeWeightsError(N_("The college weights do not add up to 100%. Correct them in the settings."))
     for college, tally in tallies.items():
         if tally.total and college not in weights:
             raise CollegeWeightsError(
-                N_("The college “{college}” has votes and no weight: give it one in the settings."),
+                N_("The college “{college}” has votes but no weight. Enter one in the settings."),
                 college=college or "—",
             )

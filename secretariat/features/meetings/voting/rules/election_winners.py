@@ -113,29 +113,29 @@ def get_max_names_per_ballot(kind: ElectionKind, seats: int) -> int:
 def check_round_count(count: RoundCount, kind: ElectionKind, seats: int, votes_present: int | None = None) -> None:
     """Raise ``InconsistentCountsError`` if a round's counts are impossible or exceed ``votes_present``."""
     if min(count.ballot_count, count.blank_count, count.null_count, *count.votes.values(), *count.against.values()) < 0:
-        raise InconsistentCountsError(N_("Votes are counted from zero up: correct the negative number."))
+        raise InconsistentCountsError(N_("A number of votes cannot be negative."))
     if votes_present is not None and count.ballot_count > votes_present:
         raise InconsistentCountsError(
-            N_("{ballots} votes in the box for {present} votes present: count again."),
+            N_("There are {ballots} votes in the ballot box, but those present have {present}. Count again."),
             ballots=count.ballot_count,
             present=votes_present,
         )
     if count.expressed < 0:
-        raise InconsistentCountsError(N_("There are more blank and null votes than votes in the box: count again."))
-    if any(count.against.values()) and kind is not ElectionKind.APPROVAL:
         raise InconsistentCountsError(
-            N_("Nobody is voted against in this election: count the votes of each candidate.")
+            N_("There are more blank and spoilt votes than votes in the ballot box. Count again.")
         )
+    if any(count.against.values()) and kind is not ElectionKind.APPROVAL:
+        raise InconsistentCountsError(N_("This election has no votes against. Enter only each candidate’s votes."))
     answers = (count.votes.get(id_, 0) + count.against.get(id_, 0) for id_ in (*count.votes, *count.against))
     if max(answers, default=0) > count.expressed:
         raise InconsistentCountsError(
-            N_("A candidate has more votes than the {expressed} cast: count again."), expressed=count.expressed
+            N_("A candidate has more votes than the {expressed} cast. Count again."), expressed=count.expressed
         )
     if kind is not ElectionKind.APPROVAL and sum(count.votes.values()) > count.expressed * get_max_names_per_ballot(
         kind, seats
     ):
         raise InconsistentCountsError(
-            N_("The candidates have {total} votes in all, {most} at most could be cast: count again."),
+            N_("The candidates have {total} votes in all, but the maximum is {most}. Count again."),
             total=sum(count.votes.values()),
             most=count.expressed * get_max_names_per_ballot(kind, seats),
         )

@@ -26,8 +26,8 @@ class VotingMethod(TextChoices):
     FOR_AGAINST = "for_against", N_("For or against")
     VERSIONS = "versions", N_("Between several versions")
     EACH = "each", N_("Yes or no for each candidate")
-    WHOLE_LIST = "whole_list", N_("The whole list at once")
-    MENTIONS = "mentions", N_("By mentions")
+    WHOLE_LIST = "whole_list", N_("Whole list")
+    MENTIONS = "mentions", N_("Majority judgment")
 
 
 class ResolutionState(TextChoices):
@@ -50,10 +50,10 @@ class BallotChoice(TextChoices):
 class VoteChannel(TextChoices):
     """List the participation channels by which votes are counted."""
 
-    ALL = "all", N_("All together")
+    ALL = "all", N_("All votes")
     ROOM = "room", N_("In the room")
     REMOTE = "remote", N_("At a distance")
-    PROXY = "proxy", N_("Through a proxy")
+    PROXY = "proxy", N_("By proxy")
     ELECTRONIC = "electronic", N_("By electronic vote")
     POSTAL = "postal", N_("By post")
 

@@ -157,8 +157,8 @@ class Verdict(TextChoices):
     NOT_REACHED = "not_reached", N_("{votes} votes for, {needed} needed")
     OPPOSED = "opposed", N_("too many votes against: rejected")
     TIE = "tie", N_("as many votes for as against: rejected")  # AG-25
-    CASTING_FOR = "casting_for", N_("as many votes for as against: the chair’s vote decides, for")
-    CASTING_AGAINST = "casting_against", N_("as many votes for as against: the chair’s vote decides, against")
+    CASTING_FOR = "casting_for", N_("tie: adopted by the chair’s casting vote")
+    CASTING_AGAINST = "casting_against", N_("tie: rejected by the chair’s casting vote")
     NOBODY = "nobody", N_("nobody voted for or against: rejected")
 
 

@@ -30,7 +30,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import (
 )
 
 TOO_MANY_IN_FILE = N_(
-    "Votes that came in a file: {counted}, of which {present} may still count. Take the file in again with “Replace”."
+    "The imported file has {counted} votes, but only {present} are still valid. Import it again to replace it."
 )
 
 

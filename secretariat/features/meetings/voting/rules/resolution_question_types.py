@@ -70,17 +70,17 @@ class VoteQuestion:
         if self.way is VotingMethod.MENTIONS:
             mentions = mentions or get_default_grades()
             if not len(mentions) == len(set(map(normalize, mentions))) == len(DEFAULT_GRADES):
-                raise ValidationError(
-                    {"mentions": UserError(N_("Give five different mentions, from the best to the worst."))}
-                )
+                raise ValidationError({"mentions": UserError(N_("Enter five different grades, from best to worst."))})
         if self.way in MIN_PROPOSALS:
             if not MIN_PROPOSALS[self.way] <= len(proposals) <= len(PROPOSAL_LETTERS):
-                message = N_("Write {fewest} to {most} texts, one on each line.")
+                message = N_("Enter {fewest} to {most} texts, one per line.")
                 raise ValidationError(
                     {"proposals": UserError(message, fewest=MIN_PROPOSALS[self.way], most=len(PROPOSAL_LETTERS))}
                 )
             if len(set(proposals)) < len(proposals):
-                raise ValidationError({"proposals": UserError(N_("The same text stands there twice: keep one."))})
+                raise ValidationError(
+                    {"proposals": UserError(N_("The same text appears twice. Remove the duplicate."))}
+                )
         has_final_vote = self.has_final_vote and self.way is VotingMethod.VERSIONS
         return replace(self, proposals=proposals, mentions=mentions, has_final_vote=has_final_vote)
 
@@ -135,6 +135,6 @@ class VoteStage:
     def check_tally(self, tally: VoteTally) -> None:
         """Raise ``NotOnBallotError`` if a tally holds votes for options that this round does not offer."""
         if self.tally_keys and (tally.for_count or tally.against_count):
-            raise NotOnBallotError(N_("This vote is between proposals: count the votes of each, not for and against."))
+            raise NotOnBallotError(N_("This vote is between proposals. Enter the votes for each proposal."))
         for box in sorted(set(tally.boxes) - set(self.tally_keys)):
-            raise NotOnBallotError(N_("“{box}” is not on the ballot of this vote: correct the count."), box=box)
+            raise NotOnBallotError(N_("“{box}” is not on the ballot of this vote. Correct the count."), box=box)

@@ -40,7 +40,9 @@ class AdvanceVoteRulingActions(VotingServiceBase):
         with self._store.write(message) as unit:
             self._lock_meeting(unit, meeting_id)
             if issue not in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id):
-                raise VoteStateError(N_("These votes were decided on, or have changed meanwhile."))
+                raise VoteStateError(
+                    N_("A decision was already taken on these votes, or they have changed in the meantime.")
+                )
             boxes = advance_vote_queries.load_pending_ballot_boxes(unit.session, meeting_id)[issue.poll]
             id_ = boxes[0].resolution_id
             subject = unit.get(Election, boxes[0].election_id or 0) if id_ is None else unit.get(Resolution, id_)
@@ -66,7 +68,7 @@ class AdvanceVoteRulingActions(VotingServiceBase):
 def check_no_pending_ruling(unit: WriteUnit, meeting_id: int, poll: str) -> None:
     """Raise ``ChairRulingRequiredError`` if a poll's advance votes await the chair's ruling."""
     if any(issue.poll == poll for issue in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id)):
-        raise ChairRulingRequiredError(N_("The chair first decides whether the votes cast in advance count."))
+        raise ChairRulingRequiredError(N_("The chair must first decide whether the votes cast in advance count."))
 
 
 def _sum_votes(boxes: list[OnlineBox]) -> int:

@@ -95,17 +95,15 @@ class VotingServiceBase(MeetingsServiceBase):
         """Load the attendance at an instant. Raises ``UserError`` unless in session and with a quorum."""
         live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
         if live_meeting is None or live_meeting.opened_at is None or live_meeting.closed_at is not None:
-            raise MeetingNotInSessionError(
-                N_("The sitting of “{title}” is not open: open it first."), title=meeting.title
-            )
+            raise MeetingNotInSessionError(N_("The meeting “{title}” is not open. Open it first."), title=meeting.title)
         if at > unit.now or at < live_meeting.opened_at:
-            raise InvalidVoteTimeError(N_("This minute is not in the sitting so far: correct it."))
+            raise InvalidVoteTimeError(N_("Enter a time between the opening of the meeting and now."))
         paused = select(LiveMeetingPause.id).where(
             LiveMeetingPause.meeting_id == meeting.id, LiveMeetingPause.from_at <= at, LiveMeetingPause.to_at.is_(None)
         )
         if unit.session.scalar(paused.limit(1)) is not None:
             raise MeetingNotInSessionError(
-                N_("The sitting of “{title}” is suspended: resume it first."), title=meeting.title
+                N_("The meeting “{title}” is suspended. Resume it first."), title=meeting.title
             )
         moment = self._load_attendance(unit, meeting, part, at, item_id)
         check_quorum_reached(moment)
@@ -125,7 +123,7 @@ class VotingServiceBase(MeetingsServiceBase):
         unit.session.refresh(round_)
         if round_.state is not RoundState.OPEN:
             raise VoteStateError(
-                N_("Round {number} of “{title}” is closed: undo its closing to count again."),
+                N_("Round {number} of “{title}” is closed. To count again, undo its closing first (Ctrl+Z)."),
                 number=round_.number,
                 title=election.title,
             )
@@ -157,22 +155,20 @@ def record_vote_quorum(unit: WriteUnit, meeting: Meeting, quorum: QuorumCount) -
 def build_not_a_voter_error(unit: WriteUnit, party_id: int) -> NotAVoterError:
     """Build the error for a party that is absent, represented or recused and so cannot vote."""
     return NotAVoterError(
-        N_("{name} has no vote to cast here now: absent, represented by another, or taking no part."),
+        N_("{name} cannot vote: this person is absent, has given a proxy or is excluded from this vote."),
         name=unit.get(Party, party_id).name,
     )
 
 
 def build_already_voted_error(unit: WriteUnit, party_id: int) -> AlreadyVotedError:
-    return AlreadyVotedError(
-        N_("{name} has voted already: each voter votes once."), name=unit.get(Party, party_id).name
-    )
+    return AlreadyVotedError(N_("{name} has already voted and cannot vote again."), name=unit.get(Party, party_id).name)
 
 
 _WRONG_STATE_MESSAGES = {
-    ResolutionState.PENDING: N_("The vote on resolution {number} is not open: open it first."),
-    ResolutionState.OPEN: N_("The vote on resolution {number} is open: proclaim its result first."),
-    ResolutionState.ADOPTED: N_("Resolution {number} is adopted already: undo the proclamation to vote again."),
-    ResolutionState.REJECTED: N_("Resolution {number} is rejected already: undo the proclamation to vote again."),
+    ResolutionState.PENDING: N_("The vote on resolution {number} is not open. Open it first."),
+    ResolutionState.OPEN: N_("The vote on resolution {number} is open. Declare its result first."),
+    ResolutionState.ADOPTED: N_("Resolution {number} is already adopted. To vote again, undo this result (Ctrl+Z)."),
+    ResolutionState.REJECTED: N_("Resolution {number} is already rejected. To vote again, undo this result (Ctrl+Z)."),
     ResolutionState.WITHDRAWN: N_("Resolution {number} was withdrawn."),
     ResolutionState.NOT_PUT: N_("Resolution {number} was not put to the vote."),
 }

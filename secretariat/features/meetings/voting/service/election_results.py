@@ -86,7 +86,7 @@ def _check_seat_allowed(
     """Check that a winner is a person, has no overlapping mandate and respects the organisation's limit."""
     if candidate.person_id is None:
         raise CandidatePersonRequiredError(
-            N_("{name} is elected and a seat is held by a person: give the candidacy a person, or withdraw it."),
+            N_("{name} is elected, but a seat must be held by a person. Name that person, or withdraw the candidacy."),
             name=candidate.name,
         )
     if reason := election_queries.find_conflicting_mandates(unit.session, meeting, election).get(candidate.person_id):
@@ -104,7 +104,7 @@ def _check_seat_allowed(
     organisation_ids = election_queries.load_seated_organisation_ids(unit.session, election.body_id, meeting.held_on)
     if organisation_ids.count(candidate.organisation_id) >= limit:
         raise SeatNotAllowedError(
-            N_("{organisation} has all the seats it may have ({limit}): withdraw the candidacy of {person}."),
+            N_("{organisation} already has the maximum number of seats ({limit}). Withdraw the candidacy of {person}."),
             organisation=candidate.organisation or candidate.name,
             limit=limit,
             person=candidate.name,
@@ -124,7 +124,7 @@ def sync_slate_resolution(unit: WriteUnit, meeting: Meeting, election: Election)
     if election.kind is ElectionKind.LIST:
         for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
             if not candidate.list_name:
-                raise InvalidSlateError(N_("{name} stands on no list: say on which."), name=candidate.name)
+                raise InvalidSlateError(N_("{name} is not on any list. Enter their list."), name=candidate.name)
     if election.kind is not ElectionKind.TOGETHER:
         if resolution is not None:
             delete_slate_resolution(unit, resolution)
@@ -160,14 +160,17 @@ def check_slate(unit: WriteUnit, resolution: Resolution) -> None:
     for candidate in candidates:
         if candidate.person_id is None:
             raise InvalidSlateError(
-                N_("{name} is no person of the file, and could hold no seat: choose the candidate in the list."),
+                N_("{name} has no record and cannot hold a seat. Choose the candidate from the list."),
                 name=candidate.name,
             )
     if not count:
-        raise InvalidSlateError(N_("Nobody stands in “{title}”: record the candidates first."), title=election.title)
+        raise InvalidSlateError(N_("“{title}” has no candidates. Enter them first."), title=election.title)
     if count > election.seats:
         raise InvalidSlateError(
-            N_("There are more candidates ({count}) than seats ({seats}): correct the seats, or vote one by one."),
+            N_(
+                "There are more candidates ({count}) than seats ({seats}). Correct the number of seats, or vote "
+                "on each candidate."
+            ),
             count=count,
             seats=election.seats,
         )

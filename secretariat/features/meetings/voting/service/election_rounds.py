@@ -76,17 +76,15 @@ class RoundActions(VotingServiceBase):
             others = queries.load_resolutions(unit.session, meeting.id)
             is_busy = election_queries.find_open_round(unit.session, meeting.id) is not None
             if is_busy or any(resolution.state is ResolutionState.OPEN for resolution in others):
-                raise AnotherVoteOpenError(N_("Another vote is open: close it first."))
+                raise AnotherVoteOpenError(N_("Another vote is open. Close it first."))
             if election.kind is ElectionKind.TOGETHER:
                 raise VoteStateError(
-                    N_("“{title}” is one vote on the whole list: open that vote."), title=election.title
+                    N_("“{title}” is a single vote on the whole list. Open that vote."), title=election.title
                 )
             if not election_queries.needs_another_round(election, candidates, rounds):
-                raise VoteStateError(N_("“{title}” needs no further round: close the election."), title=election.title)
+                raise VoteStateError(N_("“{title}” needs no further round. End the election."), title=election.title)
             if not election_queries.list_contenders(candidates):
-                raise NoCandidatesError(
-                    N_("Nobody stands in “{title}”: record the candidates first."), title=election.title
-                )
+                raise NoCandidatesError(N_("“{title}” has no candidates. Enter them first."), title=election.title)
             check_no_pending_ruling(unit, meeting.id, build_poll_key(election_id, is_election=True))
             round_ = unit.add(ElectionRound(election_id=election_id, number=len(rounds) + 1, opened_at=when))
             add_advance_ballots(unit, round_)
@@ -139,7 +137,7 @@ class RoundActions(VotingServiceBase):
                 unit.session, meeting, round_, round_.ballot_count, unit.now, self._today(unit)
             )
             if when < round_.opened_at:
-                raise InvalidVoteTimeError(N_("This minute is before the vote was opened: correct it."))
+                raise InvalidVoteTimeError(N_("The vote was not open yet at that time. Correct the time."))
             moment = self._load_quorate_attendance(unit, meeting, AssemblyPart.ORDINARY, when)
             figures = self._close_round(unit, meeting, election, round_, moment, when, leaves_tie=leaves_tie)
             if proclaims and not figures.vacant:
@@ -164,9 +162,7 @@ class RoundActions(VotingServiceBase):
         tied_ids = outcome.tie.contender_ids if outcome.tie is not None else ()
         if outcome.tie is not None and not (leaves_tie and outcome.tie.may_wait):
             names = [unit.get(Candidate, id_).name for id_ in tied_ids]
-            raise LotRequiredError(
-                N_("{names} have as many votes for the last seats: draw lots among them."), names=", ".join(names)
-            )
+            raise LotRequiredError(N_("{names} are tied for the last seats. Draw lots."), names=", ".join(names))
         figures = copy_fields(
             RoundFigures,
             outcome,
@@ -189,15 +185,15 @@ class RoundActions(VotingServiceBase):
         """Record the drawn order of tied candidates, drawing it at random if not given, and return it."""
         with self._store.write("") as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
-            unit.label(N_("Lot drawn in “{title}”"), title=election.title)
+            unit.label(N_("Lots drawn in “{title}”"), title=election.title)
             tie = self._compute_round_outcome(unit, meeting, election, round_).tie
             if tie is None:
-                raise VoteStateError(N_("No lot is to be drawn: the votes and the days tell the candidates apart."))
+                raise VoteStateError(N_("There is no need to draw lots, as the candidates are not tied."))
             drawn = list(order) or list(tie.contender_ids)
             if not order:
                 SystemRandom().shuffle(drawn)
             if sorted(drawn) != sorted(tie.contender_ids):
-                raise VoteStateError(N_("Draw lots among those who have as many votes, each of them once."))
+                raise VoteStateError(N_("The draw must include each tied candidate once."))
             for rank, candidate_id in enumerate(drawn, start=1):
                 unit.get(Candidate, candidate_id).drawn_rank = rank
             unit.touch(round_)
@@ -207,12 +203,12 @@ class RoundActions(VotingServiceBase):
         """Record the birth dates, by candidate id, needed to break a tie in an open round."""
         with self._store.write("") as unit:
             meeting, election, round_ = self._lock_open_round(unit, round_id)
-            unit.label(N_("Dates of birth noted in “{title}”"), title=election.title)
+            unit.label(N_("Dates of birth recorded for “{title}”"), title=election.title)
             tie = self._compute_round_outcome(unit, meeting, election, round_).tie
             if tie is None or not set(birth_dates) <= set(tie.contender_ids):
-                raise VoteStateError(N_("No lot is to be drawn: the votes and the days tell the candidates apart."))
+                raise VoteStateError(N_("There is no need to draw lots, as the candidates are not tied."))
             if any(day >= meeting.held_on for day in birth_dates.values()):
-                raise InvalidVoteTimeError(N_("A date of birth is not before the meeting: check its year."))
+                raise InvalidVoteTimeError(N_("A date of birth is after the meeting. Check the year."))
             for candidate_id, day in birth_dates.items():
                 unit.get(Candidate, candidate_id).born_on = day
             unit.touch(round_)
@@ -228,12 +224,12 @@ class RoundActions(VotingServiceBase):
             unit.label(N_("Election “{title}” closed"), title=election.title)
             rounds = election_queries.load_round_rows(unit.session, election_id)
             if not rounds or rounds[-1].state is RoundState.OPEN:
-                raise VoteStateError(N_("“{title}” is not decided yet: hold its rounds first."), title=election.title)
+                raise VoteStateError(N_("“{title}” has no result yet. Finish the vote first."), title=election.title)
             candidates = election_queries.load_candidates(unit.session, election_id)
             is_over = leaves_vacant or meeting.state is MeetingState.CLOSED
             if not is_over and election_queries.needs_another_round(election, candidates, rounds):
                 raise VoteStateError(
-                    N_("Seats of “{title}” are left for a further round: hold it, or end the election all the same."),
+                    N_("“{title}” still has seats to fill. Open another round, or end the election anyway."),
                     title=election.title,
                 )
             return end_election(unit, meeting, election)
@@ -293,7 +289,7 @@ def check_only_candidates_counted(count: RoundCount, candidate_ids: set[int]) ->
     """Raise ``InconsistentCountsError`` if votes are counted for an id outside ``candidate_ids``."""
     if not {*count.votes, *count.against} <= candidate_ids:
         raise InconsistentCountsError(
-            N_("Votes are counted for somebody who does not stand in this round: correct them.")
+            N_("Votes were entered for someone who is not a candidate in this round. Correct them.")
         )
 
 

@@ -135,7 +135,9 @@ class ElectionSetupActions(VotingServiceBase):
             ):
                 raise VotesAlreadyCountedError(ALREADY_COUNTED_MESSAGE)
             if election.kind is ElectionKind.LIST and not command.list_name.strip():
-                raise CandidateListRequiredError(N_("Candidates stand on lists here: give the name of the list."))
+                raise CandidateListRequiredError(
+                    N_("This election is between lists. Enter the name of the candidate’s list.")
+                )
             member_id = command.organisation_id or command.person_id
             joined = election_queries.load_join_dates(unit.session, () if member_id is None else (member_id,))
             candidate = unit.save(
@@ -169,9 +171,9 @@ class ElectionSetupActions(VotingServiceBase):
                 raise VoteStateError(N_("The election “{title}” is closed."), title=election.title)
             round_ = election_queries.find_open_round(unit.session, meeting.id)
             if round_ is not None and round_.election_id == election.id:
-                raise VoteStateError(N_("A round is open: close it first."))
+                raise VoteStateError(N_("A round is open. Close it first."))
             if candidate.withdrawn_at is not None:
-                raise VoteStateError(N_("{name} has withdrawn already."), name=candidate.name)
+                raise VoteStateError(N_("{name} has already withdrawn."), name=candidate.name)
             candidate.withdrawn_at = unit.now
 
     def _check_eligibility(self, unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate) -> None:
@@ -184,7 +186,7 @@ class ElectionSetupActions(VotingServiceBase):
         reasons = election_queries.filter_disqualifying_warnings(warnings.get(candidate.id, ()))
         if reasons:
             raise IneligibleCandidateError(
-                N_("{name} may not stand: {reasons}."), name=candidate.name, reasons=format_reasons(reasons)
+                N_("{name} is not eligible: {reasons}."), name=candidate.name, reasons=format_reasons(reasons)
             )
 
     def _lock_unstarted_election(
@@ -197,7 +199,7 @@ class ElectionSetupActions(VotingServiceBase):
         is_voted = vote is not None and (vote.state is ResolutionState.OPEN or has_cast_votes(unit, vote.id))
         if is_voted or election.is_closed or election_queries.load_rounds(unit.session, election_id):
             raise VoteStateError(
-                N_("A round of “{title}” was opened: the election and its candidates no longer change."),
+                N_("Voting in “{title}” has started. The election and its candidates can no longer be changed."),
                 title=election.title,
             )
         return meeting, election
@@ -225,4 +227,4 @@ def _check_not_duplicate(unit: WriteUnit, command: SaveCandidate, name: str) -> 
         else:
             is_same = other.organisation_id == command.organisation_id and is_same_name(name, other.name)
         if is_same:
-            raise DuplicateCandidateError(N_("{name} stands already in this election."), name=name)
+            raise DuplicateCandidateError(N_("{name} is already a candidate in this election."), name=name)

@@ -75,7 +75,7 @@ def check_count_includes_online_votes(unit: WriteUnit, round_: ElectionRound, co
         pairs += [(entered.get(contender.id, 0), imported.get(contender.id, 0)) for contender in contenders]
     if any(typed < cast for typed, cast in pairs):
         raise InconsistentCountsError(
-            N_("These counts are below the votes cast online: add those of the room to them.")
+            N_("These counts are below the votes cast online. Enter the total of online and room votes.")
         )
 
 

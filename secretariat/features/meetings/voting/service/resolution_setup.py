@@ -141,7 +141,7 @@ class ResolutionSetupActions(VotingServiceBase):
             meeting, resolution = self._lock_resolution(unit, resolution_id, *_EDITABLE_STATES)
             unit.label(N_("Resolution “{title}” changed"), title=resolution.title)
             if not text.strip():
-                raise VoteStateError(N_("Write the text that was put to the vote."))
+                raise VoteStateError(N_("Enter the text that was put to the vote."))
             if meeting.state is MeetingState.OPEN:
                 _remember_original_text(resolution, text)
             resolution.text = text.strip()
@@ -154,7 +154,7 @@ class ResolutionSetupActions(VotingServiceBase):
         with self._store.write("") as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
-            unit.label(N_("Way of voting on resolution {number} changed"), number=resolution.number)
+            unit.label(N_("Voting method of resolution {number} changed"), number=resolution.number)
             change_vote_procedure(unit, meeting, resolution, method)
 
     def mark_not_put_to_vote(self, resolution_id: int, reason: str, version: int | None = None) -> None:
@@ -165,7 +165,7 @@ class ResolutionSetupActions(VotingServiceBase):
             unit.label(N_("Resolution {number} not put to the vote"), number=resolution.number)
             if not reason.strip():
                 raise VoteSkipReasonRequiredError(
-                    N_("Say why the resolution is not put to the vote: the minutes give the reason.")
+                    N_("Enter why the resolution is not put to the vote. The reason will appear in the minutes.")
                 )
             resolution.state = ResolutionState.NOT_PUT
             _switch_slate_to_approval(unit, resolution)
@@ -267,7 +267,7 @@ def _delete(unit: WriteUnit, resolution: Resolution) -> None:
 
 
 _VOTING_STARTED_MESSAGE = N_(
-    "A vote was opened: the resolutions keep their numbers. Choose “Do not put it to the vote” instead."
+    "Voting has started, so resolutions cannot be renumbered. Choose “Do not put it to the vote” instead."
 )
 
 
@@ -335,15 +335,15 @@ def check_vote_procedure(unit: WriteUnit, meeting: Meeting, resolution: Resoluti
     statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
     allowed = statutes.electronic_vote_allowed and not statutes.advance_for_elections_only
     if method is VoteProcedure.ELECTRONIC and resolution.method is not method and not allowed:
-        raise VotingNotAllowedError(N_("The statutes do not provide for electronic voting: choose another way."))
+        raise VotingNotAllowedError(N_("The statutes do not allow electronic voting. Choose another procedure."))
     if method is VoteProcedure.ROLL_CALL and queries.get_current_stage(resolution).tally_keys:
         raise VoteStateError(
-            N_("A roll call is answered for or against: count the hands or the ballots of each proposal.")
+            N_("A roll call only allows votes for or against. Choose a show of hands or paper ballots.")
         )
     if method is not VoteProcedure.SECRET or resolution.id is None:
         return
     if queries.load_named_votes(unit.session, resolution.id):
-        raise VoteStateError(N_("Votes by name are recorded: take them back before the vote becomes secret."))
+        raise VoteStateError(N_("Named votes are already recorded. Undo them before switching to a secret ballot."))
     if resolution.method is not method and has_imported_ballots(unit.session, OnlineBox.resolution_id, resolution.id):
         raise VoteStateError(IMPORTED_OPENLY_MESSAGE)
 
@@ -393,7 +393,7 @@ class SecretBallotRequestActions(VotingServiceBase):
         with self._store.write("") as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
-            unit.label(N_("Secret ballot on resolution {number} asked for"), number=resolution.number)
+            unit.label(N_("Secret ballot requested for resolution {number}"), number=resolution.number)
             rules = queries.load_statutes_for_part(unit.session, meeting, resolution.part, resolution.agenda_item_id)
             attendees = self._load_attendance(unit, meeting, resolution.part, unit.now).present
             needed, article = (
@@ -402,18 +402,24 @@ class SecretBallotRequestActions(VotingServiceBase):
             )
             if needed is None:
                 raise VotingNotAllowedError(
-                    N_("The statutes let nobody impose a secret ballot: choose it as the way of voting, if all agree.")
+                    N_(
+                        "The statutes do not let voters impose a secret ballot. If everyone agrees, choose it as "
+                        "the voting procedure."
+                    )
                 )
             if requester_count < max(needed, 1):
                 raise TooFewRequestersError(
-                    N_("The statutes want {needed} voters at least to impose a secret ballot, and {count} ask for it."),
+                    N_(
+                        "The statutes require at least {needed} voters to impose a secret ballot. Number of "
+                        "requests: {count}."
+                    ),
                     needed=max(needed, 1),
                     count=requester_count,
                 )
             present = len(self._load_resolution_voters(unit, meeting, resolution, unit.now).channels)
             if requester_count > present:
                 raise TooManyRequestersError(
-                    N_("{count} voters cannot ask for it: {present} take part in this vote."),
+                    N_("You entered {count} requests, but only {present} take part in this vote."),
                     count=requester_count,
                     present=present,
                 )

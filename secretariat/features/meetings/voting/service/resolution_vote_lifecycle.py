@@ -106,7 +106,7 @@ class ResolutionVotingActions(VotingServiceBase):
             for other in queries.load_resolutions(unit.session, meeting.id):
                 if other.state is ResolutionState.OPEN:
                     raise AnotherVoteOpenError(
-                        N_("The vote on resolution {number} is open: proclaim its result first."), number=other.number
+                        N_("The vote on resolution {number} is open. Declare its result first."), number=other.number
                     )
             check_resolution_votable(unit, meeting, resolution)
             check_no_pending_ruling(unit, meeting.id, build_poll_key(resolution.id, is_election=False))
@@ -121,7 +121,7 @@ class ResolutionVotingActions(VotingServiceBase):
             if party_id not in self._load_attendance(unit, meeting, resolution.part, unit.now).electors:
                 raise build_not_a_voter_error(unit, party_id)
             if queries.find_recusal(unit.session, resolution_id, party_id) is not None:
-                raise AlreadyRecusedError(N_("{name} takes no part in this vote already."), name=party.name)
+                raise AlreadyRecusedError(N_("{name} is already excluded from this vote."), name=party.name)
             marked = queries.load_ballot_marks(unit.session, resolution_id=resolution_id)
             if party_id in queries.load_named_votes(unit.session, resolution_id) or party_id in marked:
                 raise build_already_voted_error(unit, party_id)
@@ -163,7 +163,7 @@ class ResolutionVotingActions(VotingServiceBase):
             when = at or compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
             since = _get_round_start(resolution)
             if since is not None and when < since:
-                raise InvalidVoteTimeError(N_("This minute is before the vote was opened: correct it."))
+                raise InvalidVoteTimeError(N_("The vote was not open yet at that time. Correct the time."))
             moment = self._load_quorate_attendance(unit, meeting, resolution.part, when, resolution.agenda_item_id)
             return self._proclaim(unit, meeting, resolution, moment, when, casting, explanation)
 
@@ -184,12 +184,14 @@ class ResolutionVotingActions(VotingServiceBase):
         self._check_counts(unit, meeting, resolution, voters, counted, explanation)
         rule = queries.load_rule_at(unit.session, resolution, voters, when)
         if casting is not None and not resolution.has_casting_vote:
-            raise NoCastingVoteError(N_("The statutes give the chair no casting vote: a tie is a rejection."))
+            raise NoCastingVoteError(
+                N_("The statutes give the chair no casting vote. In a tie, the resolution is rejected.")
+            )
         if casting is not None and not rule.has_casting_vote:
             raise NoCastingVoteError(
                 N_(
-                    "Whoever chairs takes no part in this vote and has no casting vote: say who chairs now, or the"
-                    " tie is a rejection."
+                    "The chair takes no part in this vote and cannot break the tie. Name a replacement, or the "
+                    "resolution will be rejected."
                 )
             )
         chair_choice = queries.find_chair_choice(unit.session, meeting.id, resolution_id, when) or casting
@@ -263,8 +265,8 @@ def label_with_vote_result(unit: WriteUnit, resolution: Resolution, figures: Vot
         unit.label(message, title=resolution.title)
     elif figures.ranking is not None and figures.ranking.retained:
         is_judged = queries.get_current_stage(resolution).voting_method is VotingMethod.MENTIONS
-        message = N_("Resolution {number}: proposal {letter} retained")
-        message = message if is_judged else N_("Resolution {number}: version {letter} retained")
+        message = N_("Resolution {number}: proposal {letter} selected")
+        message = message if is_judged else N_("Resolution {number}: version {letter} selected")
         unit.label(message, number=resolution.number, letter=figures.ranking.retained)
     else:
         message = N_("Resolution {number} adopted") if figures.is_adopted else N_("Resolution {number} rejected")
@@ -277,8 +279,8 @@ def check_resolution_votable(unit: WriteUnit, meeting: Meeting, resolution: Reso
     if is_late and meeting.kind in ASSEMBLIES and not resolution.explanation:
         raise NotOnAgendaError(
             N_(
-                "Resolution {number} was not on the agenda that was sent, and only what was on it is voted, "
-                "save the dismissal of officers. Write in the resolution why it is put to the vote."
+                "Resolution {number} was not in the convocation and normally cannot be voted on (except to dismiss an"
+                " officer). To vote anyway, enter the reason in the resolution."
             ),
             number=resolution.number,
         )

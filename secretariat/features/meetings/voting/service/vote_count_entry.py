@@ -43,16 +43,16 @@ class CountActions(VotingServiceBase):
             meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN, version=command.version)
             unit.label(N_("Votes on resolution {number} counted"), number=resolution.number)
             if resolution.method is VoteProcedure.ROLL_CALL:
-                raise VoteStateError(N_("This vote is by roll call: record each choice, or change the way of voting."))
+                raise VoteStateError(
+                    N_("This vote is by roll call. Enter each voter’s choice, or change the voting procedure.")
+                )
             if any(count.counted_as in ADVANCE_CHANNELS for count in command.counts):
-                raise VoteStateError(N_("Votes cast in advance come from their result file: import it."))
+                raise VoteStateError(N_("Votes cast in advance cannot be entered here. Import their result file."))
             if meeting_queries.load_meeting_statutes(unit.session, meeting).votes_by_college:
                 weights = queries.load_meeting_college_weights(unit.session, meeting)
                 for count in command.counts:
                     if count.tally.total and count.college not in weights:
-                        raise VoteStateError(
-                            N_("Votes are counted by college here: say of which college each count is.")
-                        )
+                        raise VoteStateError(N_("This vote is counted by college. Enter the votes of each college."))
             counts, stage = command.counts, queries.get_current_stage(resolution)
             for count in counts:
                 stage.check_tally(count.tally)
@@ -73,7 +73,7 @@ class CountActions(VotingServiceBase):
             unit.label(N_("Roll call on resolution {number}"), number=resolution.number)
             if resolution.method is not VoteProcedure.ROLL_CALL:
                 raise SecretVoteError(
-                    N_("Choices are written beside names in a roll call only: change the way of voting.")
+                    N_("Each voter’s choice is only recorded in a roll call. Change the voting procedure.")
                 )
             voters = self._load_resolution_voters(unit, meeting, resolution, unit.now)
             choices: dict[int, BallotChoice] = {}
@@ -140,11 +140,11 @@ class CountActions(VotingServiceBase):
         """Lock the command's open resolution or round, label the journal entry and return the voters."""
         if command.resolution_id is not None:
             meeting, resolution = self._lock_resolution(unit, command.resolution_id, *_OPEN)
-            unit.label(N_("Voters marked on resolution {number}"), number=resolution.number)
+            unit.label(N_("Voters checked off for resolution {number}"), number=resolution.number)
             return self._load_resolution_voters(unit, meeting, resolution, unit.now)
         assert command.round_id is not None
         meeting, election, round_ = self._lock_open_round(unit, command.round_id)
-        unit.label(N_("Voters marked in round {number} of “{title}”"), number=round_.number, title=election.title)
+        unit.label(N_("Voters checked off for round {number} of “{title}”"), number=round_.number, title=election.title)
         return self._load_round_voters(unit, meeting, round_, unit.now)
 
 

@@ -15,8 +15,8 @@ from secretariat.features.meetings.voting.rules.result_snapshots import VoteFigu
 from secretariat.features.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.features.meetings.voting.service.imported_election_ballots import delete_poll_boxes
 
-ALREADY_COUNTED_MESSAGE = N_("Votes are counted already: the vote would have to start again.")
-IMPORTED_OPENLY_MESSAGE = N_("A file of votes was taken in while this vote was not secret: it can no longer become so.")
+ALREADY_COUNTED_MESSAGE = N_("Votes are already counted. To make this change, the vote must start again.")
+IMPORTED_OPENLY_MESSAGE = N_("This vote cannot become secret because a vote file was already imported.")
 
 
 class VotesAlreadyCountedError(UserError):
@@ -55,7 +55,7 @@ def set_resolution_question(
     """
     question, before = question.validate(), VoteQuestion.from_json(resolution.question)
     if resolution.election_id is not None and question.way is not VotingMethod.FOR_AGAINST:
-        raise VoteStateError(N_("This vote elects a whole list: change the way of voting of its election."))
+        raise VoteStateError(N_("This vote is part of an election. Change the voting method in that election."))
     is_in_final = queries.get_current_stage(resolution).is_final and not question.has_final_vote
     if resolution.id is not None and (is_in_final or not question.is_same_ballot(before)):
         if (resolution.earlier or has_cast_votes(unit, resolution.id)) and not starts_again:

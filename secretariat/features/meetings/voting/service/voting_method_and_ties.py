@@ -46,7 +46,7 @@ class VotingMethodActions(VotingServiceBase):
         with self._store.write("") as unit:
             states = (ResolutionState.PENDING, ResolutionState.OPEN)
             _meeting, resolution = self._lock_resolution(unit, resolution_id, *states, version=version)
-            unit.label(N_("Way of voting on resolution {number} changed"), number=resolution.number)
+            unit.label(N_("Voting method of resolution {number} changed"), number=resolution.number)
             set_resolution_question(unit, resolution, question, starts_again=starts_again)
 
     def set_election_kind(self, election_id: int, kind: ElectionKind, *, starts_again: bool = False) -> None:
@@ -58,10 +58,10 @@ class VotingMethodActions(VotingServiceBase):
             election = unit.get(Election, election_id)
             meeting = self._lock_meeting(unit, election.meeting_id)
             unit.session.refresh(election)
-            unit.label(N_("Way of voting in “{title}” changed"), title=election.title)
+            unit.label(N_("Voting method of “{title}” changed"), title=election.title)
             rounds = election_queries.load_rounds(unit.session, election_id)
             if election.is_closed or any(round_.state is RoundState.CLOSED for round_ in rounds):
-                raise VoteStateError(N_("A round of “{title}” is closed: undo it first."), title=election.title)
+                raise VoteStateError(N_("A round of “{title}” is already closed. Undo it first."), title=election.title)
             if kind is not election.kind:
                 _discard_election_votes(unit, election, starts_again=starts_again)
                 election.kind = kind
@@ -74,19 +74,19 @@ class VotingMethodActions(VotingServiceBase):
         """
         with self._store.write("") as unit:
             meeting, resolution = self._lock_resolution(unit, resolution_id, ResolutionState.OPEN)
-            unit.label(N_("Tie on resolution {number} settled"), number=resolution.number)
+            unit.label(N_("Tie on resolution {number} broken"), number=resolution.number)
             at = compute_vote_end_time(unit.session, meeting, resolution, unit.now, self._today(unit))
             detail = load_vote_detail(unit.session, meeting, resolution, at=at, today=self._today(unit))
             decision = detail.decision
             if decision is None or decision.ranking is None or not decision.awaits_casting:
-                raise TieSettlementError(N_("No tie is to be settled in this vote."))
+                raise TieSettlementError(N_("There is no tie to break in this vote."))
             if not letter and detail.resolution.rule.has_casting_vote:
                 raise TieSettlementError(
-                    N_("The statutes let the chair decide a tie: say which proposal the chair prefers.")
+                    N_("Under the statutes, the chair breaks a tie. Enter the proposal that the chair chooses.")
                 )
             if letter and letter not in tuple(decision.ranking.level):
                 raise TieSettlementError(
-                    N_("Choose among the proposals that are equal: {letters}."),
+                    N_("Choose among the tied proposals: {letters}."),
                     letters=", ".join(decision.ranking.level),
                 )
             resolution.settled = letter or SystemRandom().choice(decision.ranking.level)
