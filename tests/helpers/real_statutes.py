@@ -53,7 +53,7 @@ votes | RI 8.3 | une voix
 quorum | RI 8.5 | le dixième au moins ; membres ; présents, représentés ou ont voté à l’avance
 quorum.dissolution_quorum | 17 | la moitié plus un
 second | RI 8.5 | dans les 15 jours ; quel que soit le nombre de présents
-second.extraordinary_second | 16 | 15 jours après au moins ; quel que soit le nombre de présents
+second.extraordinary_second | 16 | au moins 15 jours plus tard ; quel que soit le nombre de présents
 holder | 8 | un autre membre
 holder.carried | RI 8.3 | vaut aussi
 cap | 8 | 5 pouvoirs
@@ -182,7 +182,8 @@ voters | 10 | les membres à jour de leur cotisation
 voters.legal_persons | 5 | vote par son représentant
 majority | 10 | la majorité du quart ; votants, si les voix contre restent sous ce seuil
 secret.secret_elections | 12 | au scrutin secret
-change.dissolution | 18 | la majorité du quart ; votants, si les voix contre restent sous ce seuil ; en assemblée extraordinaire
+change.dissolution | 18 | la majorité du quart ; votants, si les voix contre restent sous ce seuil ; \
+en assemblée extraordinaire
 board | 12 | Le conseil compte ; 3 membres au moins ; 13 au plus ; pour 2 ans ; tous ensemble
 board.standing | 12 | 6 mois
 """,

@@ -179,9 +179,9 @@ def test_the_convocation_quotes_the_rules_where_they_apply(app: Application, tmp
     (file,) = issue(app, sample.meeting_id, tmp_path / "a.pdf")
     pdf_text = text_of(file)
     assert "(art. 12 des statuts)" in pdf_text
-    assert "seconde assemblée vingt jours francs après au moins, même ordre du jour, sans quorum (art. 13)" in pdf_text
+    assert "au moins vingt jours francs plus tard sur le même ordre du jour, sans quorum (art. 13)" in pdf_text
     assert "deux tiers au moins des suffrages exprimés (art. 14 des statuts)" in pdf_text.lower()
-    assert "au plus par membre (art. 11)" in pdf_text
+    assert "au plus (art. 11)" in pdf_text
 
 
 def test_a_mixed_assembly_announces_its_two_parts_and_both_majorities(app: Application, tmp_path: Path) -> None:
@@ -200,7 +200,7 @@ def test_a_mixed_assembly_announces_its_two_parts_and_both_majorities(app: Appli
     (file,) = issue(app, meeting, tmp_path / "a.pdf")
     pdf_text = text_of(file)
     assert pdf_text.index("Partie ordinaire") < pdf_text.index("1. Comptes") < pdf_text.index("Partie extraordinaire")
-    assert "partie extraordinaire, deux tiers au moins des suffrages exprimés" in pdf_text
+    assert "partie extraordinaire, il faut deux tiers au moins des suffrages exprimés" in pdf_text
 
 
 def test_the_letters_of_a_draft_keep_one_page_with_all_the_rules(app: Application) -> None:

@@ -63,7 +63,7 @@ def test_who_is_not_written_to_stands_aside_with_the_reason(app: Application, tm
         "Société Perdue": "L’adresse n’a pas de ville\u00a0: ajoutez-la.",
     }
     issue(app, sample.meeting_id, tmp_path / "a.pdf")
-    assert "encore à partir" in aside(app.meetings.convocation_letters(sample.meeting_id))["Abeille Data"]
+    assert "pas encore envoyée" in aside(app.meetings.convocation_letters(sample.meeting_id))["Abeille Data"]
     mark_convocations_sent(app, sample.meeting_id)
     letters = app.meetings.convocation_letters(sample.meeting_id)
     assert aside(letters)["Abeille Data"] == "convoqué le 01/06/2027"

@@ -114,7 +114,7 @@ def test_a_convocation_that_left_in_time_is_done_and_says_nothing() -> None:
 def test_a_convocation_that_left_late_is_done_and_says_so() -> None:
     sending = plan(convened_on=date(2027, 6, 3), today=date(2027, 6, 10))[PlanningStep.SENDING]
     assert sending.status is DeadlineStatus.DONE
-    assert format_late_warning(sending).startswith("Envoyée trop tard")
+    assert format_late_warning(sending).startswith("La convocation a été envoyée trop tard")
 
 
 def test_documents_are_done_when_none_is_expected_any_more() -> None:

@@ -238,7 +238,7 @@ def test_the_convocation_says_what_was_recorded(app: Application, no_rules: Meet
         " 20 et 200 (art. 19",
         "soit 2 sur 4",
         "quorum réduit à un dixième, entre 10 et 100",
-        "Trois quarts au moins des suffrages exprimés",
+        "Il faut trois quarts au moins des suffrages exprimés",
         "Le consentement est recherché.",
     ):
         assert sentence in printed

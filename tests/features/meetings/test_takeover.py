@@ -95,7 +95,7 @@ def test_the_months_of_the_statutes_bar_a_recent_member(app: Application) -> Non
     set_rule(app, "voting_seniority_months", 6)
     version = app.members.member(party).version
     app.members.edit_member(EditMember(party_id=party, version=version, joined_on=date(2027, 2, 1)))
-    assert "moins des 6 mois" in lines(app, sample.meeting_id)["Abeille Data"]
+    assert "moins de 6 mois" in lines(app, sample.meeting_id)["Abeille Data"]
 
 
 def test_a_frozen_roll_keeps_the_weights_of_its_colleges(app: Application) -> None:

@@ -23,7 +23,7 @@ _STATUS_LABELS = {
 
 
 def format_deadline_name(deadline: MeetingDeadline) -> str:
-    """Return the translated name of a deadline, e.g. « Dernier jour d’envoi »."""
+    """Return the translated name of a deadline, e.g. « Date limite d’envoi »."""
     return _(deadline.step.label)
 
 
@@ -41,7 +41,7 @@ def format_deadline_status(deadline: MeetingDeadline) -> str:
 def format_late_warning(deadline: MeetingDeadline) -> str:
     """Explain how a deadline breaks the statutes; empty if it does not.
 
-    Example: « Trop tard : le préavis serait de 13 jours, l’article 9 en demande 15. »
+    Example: « Il est trop tard pour convoquer. Le délai serait de 13 jours, alors que l’article 9 en demande 15. »
     """
     if not deadline.breaks_rule:
         return ""
@@ -103,7 +103,7 @@ def explain_deadline(deadline: MeetingDeadline, held_on: date) -> tuple[str, ...
 def format_second_meeting_dates(second: SecondMeetingWindow) -> str:
     """State when the second meeting may be held after a failed quorum.
 
-    Example: « 15 jours francs après le 17 juin 2027 : à partir du samedi 3 juillet 2027 (art. 12). »
+    Example: « 15 jours francs après le 17 juin 2027, soit à partir du samedi 3 juillet 2027 (art. 12). »
     """
     article_suffix = f" ({second.article})" if second.article else ""
     if second.latest_on is not None:

@@ -150,7 +150,7 @@ def format_deadline(on: date | None, at: time | None) -> str:
 
 
 def format_sending_title(limit: ConvocationDeadline) -> str:
-    """Format the convocation deadline as a headline, e.g. « Envoyer aujourd’hui au plus tard »."""
+    """Format the convocation deadline as a headline, e.g. « À envoyer aujourd’hui au plus tard »."""
     if limit.is_advised:
         day = format_long_date(limit.last_on)
         return _("Send as soon as possible") if limit.is_late else _("Recommended: send by {date}", date=day)
@@ -185,7 +185,7 @@ def append_safety_day(days: str, is_cautious: bool) -> str:
 def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
     """State the last date for sending convocations, with a warning if it has passed.
 
-    Example: « Quinze jours francs avant le 17 juin : dernier envoi le mardi 1er juin. »
+    Example: « Le délai est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin. »
     """
     required_notice = format_notice_period(limit)
     if limit.is_advised:
@@ -194,7 +194,7 @@ def format_sending_deadline(limit: ConvocationDeadline, held_on: date) -> str:
         )
     text = _(
         "The notice period is {days} before {meeting_day}. The sending deadline is {last_day}.",
-        days=capitalise_first(append_safety_day(required_notice, limit.is_cautious)),
+        days=append_safety_day(required_notice, limit.is_cautious),
         meeting_day=_format_without_year(held_on),
         last_day=_format_without_year(limit.last_on, with_weekday=True),
     )
@@ -224,7 +224,7 @@ def explain_sending_deadline(limit: ConvocationDeadline, held_on: date) -> tuple
     if limit.is_advised:
         steps.append(format_sending_deadline(limit, held_on))
     if limit.months:
-        months = capitalise_first(format_notice_period(limit))
+        months = format_notice_period(limit)
         steps.append(_("The notice period is {months}, that is {count} days.", months=months, count=limit.notice_days))
     if limit.is_cautious:
         days = format_day_count(limit.notice_days)
@@ -284,7 +284,7 @@ def format_quorum_bounds(floor: int | None, cap: int | None) -> str:
 def format_quorum_summary(figures: QuorumFigures) -> str:
     """Summarise the number of votes and the quorum that results from it.
 
-    Example: « 178 voix : 184 adhérents moins 6 sans droit de vote. Un quart au moins, soit 45 (art. 12). »
+    Example: « 178 voix pour 184 adhérents, dont 6 sans droit de vote. Un quart au moins, soit 45 (art. 12). »
     """
     members = ngettext("{count} member", "{count} members", figures.member_count)
     votes = format_vote_count(figures.vote_count)

@@ -112,7 +112,7 @@ def _build_columns(has_organisations: bool) -> tuple[TableColumn, ...]:
 
 
 class ElectoralRollView(MeetingSubview):
-    """Show the electoral roll with its filters. « Arrêter la liste » freezes the roll."""
+    """Show the electoral roll with its filters. « Valider la liste » freezes the roll."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         self._context, self._app = context, context.opened

@@ -268,14 +268,9 @@ class AgendaItemEditor(RecordEditor):
         )
         self._standard_text_row = wrap_layout(row(self.standard_text_button, None))
         form.add("title", _("Title"), title, required=True)
-        form.add("subject", _("Item type"), self._subject, help=_("Deadlines and rules follow it."))
+        form.add("subject", _("Item type"), self._subject)
         form.add("presenter", _("Presented by"), QLineEdit())
-        form.add(
-            "ballot",
-            _("Decision"),
-            self._ballot,
-            help=_("The majority is that of the statutes, unless its resolution says another."),
-        )
+        form.add("ballot", _("Decision"), self._ballot)
         form.add_widget(self._standard_text_row)
         form.add("details", _("Text of the resolution or details"), self._text)
         super().__init__(

@@ -193,7 +193,7 @@ class ExtractDialog(ModalDialog):
         self.name.editingFinished.connect(lambda: self._fill_signatory_title(self.name.text()))
         form = FormWidget()
         form.add("name", _("Certified by"), self.name, 6, required=True)
-        form.add("quality", _("Position held"), self.quality, 6, help=_("As printed under the name"))
+        form.add("quality", _("Position held"), self.quality, 6)
         self.form = form
         fill_layout(
             self.body,

@@ -103,7 +103,7 @@ def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Applic
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
     assert (
-        "Le délai est de Quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
+        "Le délai est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
         in rules_text
     )
     assert "À envoyer aujourd’hui au plus tard" in rules_text
@@ -431,7 +431,7 @@ def test_a_member_who_came_after_the_convocations_is_convened_alone(
     settle()
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "Convoquée dans les délais" in rules_text
-    assert "Envoyée aujourd’hui" not in rules_text
+    assert "Si vous envoyez la convocation aujourd’hui" not in rules_text
 
 
 def test_after_a_convening_by_hand_only_who_joined_since_is_to_be_convened(

@@ -185,7 +185,7 @@ def test_what_is_voted_and_not_ready_is_said_and_a_click_on_its_line_leads_there
     settle()
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "Sièges et candidats à saisir" in rules_text
-    assert "sans son texte" in rules_text or "sans leur texte" in rules_text
+    assert "résolution à rédiger" in rules_text or "résolutions à rédiger" in rules_text
     assert "Ordre du jour complet" not in rules_text
     items = page.view.agenda.items
     line = items.visualRect(items.model().index(items.count() - 1, 0))

@@ -307,4 +307,4 @@ def test_on_a_small_window_nothing_is_squeezed_and_names_come_first(proxies_view
 
 def test_one_pouvoir_in_a_hand_is_no_cause_for_a_warning(proxies_view: ProxiesView, settle: Settle) -> None:
     type_proxy(proxies_view, settle, "abe", "tra")
-    assert "entre les mains" not in proxies_view.warnings_strip.detail.text()
+    assert "Pouvoirs confiés à" not in proxies_view.warnings_strip.detail.text()

@@ -30,7 +30,7 @@ voters | 6 | tous les membres
 voters.legal_persons | 6 | vote par son représentant
 quorum | 15 | le quart au moins ; membres ; présents ou représentés
 second | 15 | sans délai fixé ; quel que soit le nombre de présents
-second.extraordinary_second | 19 | 15 jours après au moins ; avec le tiers des membres
+second.extraordinary_second | 19 | au moins 15 jours plus tard ; avec le tiers des membres
 holder | 16 | un autre membre
 holder.carried | 16 | vaut aussi
 cap | 16 | 2 pouvoirs
@@ -40,9 +40,10 @@ change | 20 | la majorité des deux tiers ; suffrages exprimés ; en assemblée 
 FIRST_CALL = (
     "Sur première convocation",
     "À l’article 3, le siège est fixé à Castres.",
-    "Deux tiers des membres inscrits, présents ou représentés (art. 18 des statuts), soit 17 sur 25. À défaut, seconde"
-    " assemblée quinze jours après au moins, même ordre du jour, quorum réduit à un tiers (art. 19).",
-    "Deux tiers au moins des suffrages exprimés (art. 20 des statuts).",
+    "Il faut réunir deux tiers des membres inscrits, présents ou représentés (art. 18 des statuts), soit 17 sur 25."
+    " Sinon, une seconde assemblée aura lieu au moins quinze jours plus tard sur le même ordre du jour, avec un quorum"
+    " réduit à un tiers (art. 19).",
+    "Il faut deux tiers au moins des suffrages exprimés (art. 20 des statuts).",
 )
 SECOND_CALL = (
     "Sur seconde convocation, faute de quorum le 25 mars 2027",

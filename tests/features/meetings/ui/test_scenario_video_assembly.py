@@ -46,9 +46,10 @@ board | 13 | Le conseil compte ; 3 membres au moins ; 9 au plus ; pour 2 ans
 """
 CONVOCATION = (
     "qui se tiendra le samedi 20 mars 2027 à 10 h, à distance par visioconférence (lien ci-après).",
-    "Quorum. La moitié des membres inscrits, présents ou représentés (art. 10 des statuts), soit 9 sur 17.",
-    "Majorité. Plus de voix pour que de voix contre (art. 12 des statuts).",
-    "Un pouvoir au plus par membre (art. 11).",
+    "Quorum. Il faut réunir la moitié des membres inscrits, présents ou représentés (art. 10 des statuts),"
+    " soit 9 sur 17.",
+    "Majorité. Il faut plus de voix pour que de voix contre (art. 12 des statuts).",
+    "Une personne peut détenir un pouvoir au plus (art. 11).",
     "https://visio.example.org/ag",
 )
 MINUTES = (

@@ -125,7 +125,7 @@ def test_useless_questions_are_skipped_until_an_answer_needs_them(new: MainWindo
     order = answer_interview(new, text)
     assert not {"cap", "blank"} & set(order)
     assert order[-1] == "second", order
-    assert "Question inutile" in open_statutes(new).list.lines["cap"].summary.text()
+    assert "Cette question ne vous concerne pas" in open_statutes(new).list.lines["cap"].summary.text()
 
 
 def test_their_own_pdf_fills_the_blanks_and_records_nothing(new: MainWindow, home: Path) -> None:
@@ -150,7 +150,7 @@ def test_their_own_pdf_fills_the_blanks_and_records_nothing(new: MainWindow, hom
     file.write_bytes(statutes_pdf(is_scan=True))
     dialog.file.click()
     settle(new)
-    assert "Ce PDF est une image" in texts(dialog.strip)
+    assert "c’est un document scanné" in texts(dialog.strip)
 
 
 def test_what_was_not_read_in_the_pdf_never_passes_for_its_words(new: MainWindow) -> None:
@@ -159,11 +159,11 @@ def test_what_was_not_read_in_the_pdf_never_passes_for_its_words(new: MainWindow
     dialog = open_statutes(new)
     dialog.select_question("tie")
     assert dialog.card is not None
-    assert "Rien trouvé dans votre PDF" in dialog.card.note.text()
+    assert "n’a pas été trouvée dans votre PDF" in dialog.card.note.text()
     dialog.select_question("change")
     card = dialog.card
     assert card.missing_blanks_label.isVisibleTo(card)
-    assert "Une case n’a pas été lue" in card.missing_blanks_label.text()
+    assert "Une information n’a pas été trouvée" in card.missing_blanks_label.text()
     assert "extraordinaire" not in card.sentences["change"].blanks["where"].currentText()  # type: ignore[union-attr]
     card.sentences["change"].blanks["where"].set_blank_value((False,))  # type: ignore[union-attr]
     assert card.missing_blanks_label.isHidden()
@@ -209,7 +209,7 @@ def test_one_rule_is_changed_from_the_assembly_that_voted_it(opened: MainWindow)
     assert re.search(r"\d+ adhérents → \d+ adhérents.*inchangée", texts(dialog.effects))
     dialog.change.day.setText("01/01/1999")
     dialog.change.save.click()
-    assert "choisissez une date plus tardive" in texts(dialog.list)
+    assert "Choisissez une date plus tardive" in texts(dialog.list)
     dialog.change.day.set_value(held_on)
     dialog.save_and_continue()
     settle(opened)

@@ -66,6 +66,8 @@ def describe_tile(part: TemplateFieldNode | TemplateRawNode, values: Mapping[str
     if field.is_personal:
         return field.sign or _(field.label), "accent"
     value = str(values.get(part.name, "")) or _(field.label)
+    if "|lower" in part.raw:
+        return value.lower(), "neutral"
     return value[:1].upper() + value[1:] if "|capitalize" in part.raw else value, "neutral"
 
 
