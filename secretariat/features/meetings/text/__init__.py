@@ -342,7 +342,7 @@ def format_majorities(statutes: Statutes, dissolving: Statutes | None) -> str:
         return format_majority(statutes)
     article = dissolving.articles.get("majority")
     return _(
-        "{own} to dissolve{article}; otherwise {usual}",
+        "{own} to dissolve{article}, and {usual} for other decisions",
         own=format_majority(dissolving),
         usual=format_majority(statutes),
         article=f"{NO_BREAK}({article})" if article else "",
