@@ -155,7 +155,7 @@ def extract_page_texts(content: bytes, file_name: str) -> list[str]:
         return list(run_in_sandbox("secretariat.pdf.merge_and_sanitize:extract_texts_in_sandbox", content))
     except WorkerDiedError:
         raise UnreadablePdfError(
-            N_("“{name}” is no readable PDF: save it again as a PDF, without a password."), name=file_name
+            N_("“{name}” is not a readable PDF. Save it again as a PDF, without a password."), name=file_name
         ) from None
 
 

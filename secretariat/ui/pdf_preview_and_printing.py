@@ -103,7 +103,7 @@ def preview_print(
         context,
         write,
         lane="files",
-        title=progress_title or _("Writing the list"),
+        title=progress_title or _("Creating the list"),
         owner=owner,
         on_done=lambda content: show_pdf(context, window, title, file_name, content),
     )

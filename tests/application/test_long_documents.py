@@ -1,4 +1,4 @@
-"""Long papers of a real meeting: four hundred members on an attendance sheet, a resolution of three pages."""
+"""Long documents of a real meeting: four hundred members on an attendance sheet, a resolution of three pages."""
 
 from __future__ import annotations
 

@@ -86,7 +86,7 @@ CONVENED = "Les convocations déjà envoyées n’indiquent pas ce changement. P
 LEFT = (
     "1 inscription à un événement à venir est conservée.",
     "1 pouvoir n’est plus valable pour une prochaine réunion. Vérifiez la page « Pouvoirs ».",
-    "Un mandat continue (Conseil d’administration) : mettez-y fin s’il cesse aussi.",
+    "Un mandat est toujours en cours (Conseil d’administration). Terminez-le si nécessaire.",
 )
 ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
     "an event is cancelled": (lambda scenario: scenario.app.events.cancel_event(scenario.dinner), (NOTIFY_ATTENDEES,)),

@@ -1,4 +1,4 @@
-"""An association of New Caledonia, through every screen and every paper of its treasurer: whole francs, no euro."""
+"""An association of New Caledonia, through every screen and every document of its treasurer: whole francs, no euro."""
 
 from __future__ import annotations
 

@@ -46,7 +46,7 @@ def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signa
 ) -> None:
     page = page_at(opened, ChartersRoute(), ENLARGED)
     until(opened, lambda: page.detail is not None and page.card.legend.isVisible(), qtbot)
-    assert "Version périmée" in page.card.legend.accessibleName()
+    assert "Ancienne version" in page.card.legend.accessibleName()
     page.edit_record()
     go = page.split.form().submit_button
     until(opened, lambda: go.visibleRegion().boundingRect() == go.rect(), qtbot)
@@ -73,7 +73,7 @@ def test_a_narrow_rail_still_tells_of_the_current_step() -> None:
         rail.resize(220, rail.sizeHint().height())
         return rail.grab(QRect(0, 28, 220, 16)).toImage()
 
-    assert below("hier", "") == below("", "") != below("", "en partance")
+    assert below("hier", "") == below("", "") != below("", "en cours d’envoi")
 
 
 @pytest.mark.usefixtures("window")

@@ -159,7 +159,7 @@ OPENERS = {
     secretariat.ui.pdf_preview_and_printing: "a PDF that was just written",
     secretariat.features.search.ui.open_document: "a new copy of a document",
     secretariat.ui.design_tokens_and_stylesheet: "the colours and the style of the program",
-    secretariat.features.grants.ui.dossier_dialog: "a new copy of a paper of a subsidy",
+    secretariat.features.grants.ui.dossier_dialog: "a new copy of a document of a subsidy",
     secretariat.ui.theme: "drawings of the program",
 }
 READING = {"read_bytes", "read_text", "write_bytes", "write_text"}

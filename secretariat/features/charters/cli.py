@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 def add_commands(commands: Any) -> None:
     """Register ``pledges`` and its subcommands."""
     list_parser = add_command(
-        commands, "pledges", list_charters, _("charters and manifestos, and who signed them"), has_json=True
+        commands, "pledges", list_charters, _("list charters, manifestos and their signatories"), has_json=True
     )
     subcommands = list_parser.add_subparsers(dest="action")
 
@@ -37,38 +37,40 @@ def add_commands(commands: Any) -> None:
         subparser.add_argument("text", metavar=_("TITLE"), help=_("words of its title, or its number in the list"))
         return subparser
 
-    add_parser = add_command(subcommands, "add", add_charter, _("add a text"), has_json=True)
+    add_parser = add_command(subcommands, "add", add_charter, _("add a charter"), has_json=True)
     add_parser.add_argument("title", metavar=_("TITLE"))
     add_parser.add_argument("--kind", choices=[*map(str, CharterKind)], default=CharterKind.CHARTER)
     add_parser.add_argument("--open", action="store_true", help=_("open to all"))
-    version_parser = add_charter_command("version", revise_charter, _("record its next version, which all sign again"))
-    version_parser.add_argument("--correction", action="store_true", help=_("only correct it: the signatures hold"))
+    version_parser = add_charter_command(
+        "version", revise_charter, _("save a new version, which everyone must sign again")
+    )
+    version_parser.add_argument("--correction", action="store_true", help=_("correct the text and keep the signatures"))
     for parser in (add_parser, version_parser):
         parser.add_argument("file", type=Path, metavar="FILE.txt")
         parser.add_argument("--adopted-by", default="", metavar="NAME")
-    show_parser = add_charter_command("show", show_charter, _("who signed which version"))
-    show_parser.add_argument("--to-ask", action="store_true", help=_("only those who are to be asked"))
+    show_parser = add_charter_command("show", show_charter, _("list the signatories and the version they signed"))
+    show_parser.add_argument("--to-ask", action="store_true", help=_("only members who have not signed"))
     sign_parser = add_charter_command(
-        "sign", record_signatures, _("record signatures: of members by their numbers, or of somebody else")
+        "sign", record_signatures, _("record the signatures of members (by number) or of a non-member")
     )
     sign_parser.add_argument("members", nargs="*", metavar="NUMBER")
     for option in ("--name", "--email", "--signer", "--capacity"):
         sign_parser.add_argument(option, default="", metavar="TEXT")
     sign_parser.add_argument("--means", choices=[*map(str, SigningMethod)], default=SigningMethod.PAPER)
     sign_parser.add_argument("--publish", action="store_true", help=_("The name may be published"))
-    sign_parser.add_argument("--person", action="store_true", help=_("A person, in his own name"))
+    sign_parser.add_argument("--person", action="store_true", help=_("An individual, in their own name"))
     sign_parser.add_argument("--consent", action="store_true", help=_("The person gave express consent"))
     withdraw_parser = add_charter_command(
-        "withdraw", withdraw_signature, _("note that a member, or somebody of that name, took a signature back")
+        "withdraw", withdraw_signature, _("record that a signatory withdrew their signature")
     )
     withdraw_parser.add_argument("who", metavar="NUMBER")
     for parser in (add_parser, version_parser, show_parser, sign_parser, withdraw_parser):
         parser.add_argument("--on", default="", metavar=_("DATE"))
-    ask_parser = add_charter_command("ask", request_signatures, _("give the request to sign to the outbox"))
+    ask_parser = add_charter_command("ask", request_signatures, _("send the signature request"))
     ask_parser.add_argument("target", metavar="TARGET.pdf", nargs="?", default="", help=_("print the letters to post"))
     ask_parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
     for name, help_text in (
-        ("wall", _("List to put up")),
+        ("wall", _("List to display")),
         ("sheet", _("Text to sign")),
         ("certificate", _("Certificate of signature")),
     ):
@@ -77,7 +79,7 @@ def add_commands(commands: Any) -> None:
         if name != "wall":
             print_parser.add_argument("members", nargs="*", metavar="NUMBER")
     add_charter_command(
-        "export", export_signatories, _("the signatories for the web site: .html, .json or a table")
+        "export", export_signatories, _("export the signatories for a website (.html, .json or spreadsheet)")
     ).add_argument("target", metavar="TARGET")
 
 
@@ -91,7 +93,7 @@ def _find_charter(context: CommandContext, title_or_id: str) -> CharterRow:
     matches = matches or [charter for charter in charters if normalize(title_or_id) in normalize(charter.title)]
     if len(matches) != 1:
         raise NotFoundError(
-            N_("“{text}” names no text, or several: “pledges” lists them with their numbers."), text=title_or_id
+            N_("“{text}” matches no charter, or several. Run “pledges” to see their numbers."), text=title_or_id
         )
     return matches[0]
 
@@ -158,7 +160,7 @@ def list_charters(context: CommandContext, arguments: Any) -> None:
             )
             for detail in details
         ]
-        echo_table((_("No."), _("Title"), _("Version"), _("Signatories of it"), _("To be asked")), rows)
+        echo_table((_("No."), _("Title"), _("Version"), _("Charter signatories"), _("Yet to sign")), rows)
 
 
 def show_charter(context: CommandContext, arguments: Any) -> None:
@@ -174,7 +176,7 @@ def show_charter(context: CommandContext, arguments: Any) -> None:
         return
     echo(" · ".join((detail.charter.title, format_edition(detail.charter.edition), format_signature_rate(detail))))
     echo_table(
-        (_("No."), _("Name"), _("State"), _("Version"), _("Signed on"), _("Who signed, and as what")),
+        (_("No."), _("Name"), _("State"), _("Version"), _("Signed on"), _("Signer and position")),
         [
             (
                 line.number,
@@ -195,7 +197,7 @@ def _read_text(file: Path) -> str:
     try:
         return read_attachment_file(file).decode("utf-8-sig").replace("\r\n", "\n")
     except UnicodeDecodeError as error:
-        raise UserError(N_("“{name}” is no plain text: save it as text in UTF-8."), name=file.name) from error
+        raise UserError(N_("“{name}” is not plain text. Save it as UTF-8 text."), name=file.name) from error
 
 
 def _echo_result(context: CommandContext, arguments: Any, pledge_id: int) -> None:
@@ -294,7 +296,7 @@ def withdraw_signature(context: CommandContext, arguments: Any) -> None:
     line_id = ids[0] if len(ids) == 1 else find_member_id(app, arguments.who)
     signature = next((line.signature for line in lines if line.id == line_id), None)
     if signature is None or signature.withdrawn_on is not None:
-        raise NotFoundError(N_("“{name}” has no signature to take back."), name=arguments.who)
+        raise NotFoundError(N_("“{name}” has no signature to withdraw."), name=arguments.who)
     _get_charters(app).withdraw(WithdrawSignature(id=signature.id, withdrawn_on=_parse_on_date(context, arguments)))
     _echo_result(context, arguments, charter.id)
 
@@ -316,7 +318,7 @@ def request_signatures(context: CommandContext, arguments: Any) -> None:
     )
     if recipients and not arguments.dry_run:
         if not arguments.target and any(addressee.channel is not Channel.EMAIL for addressee in recipients):
-            raise UserError(N_("Name the PDF to write, or ask with --dry-run who would get a letter."))
+            raise UserError(N_("Enter the name of the PDF, or use --dry-run to list the recipients."))
         target = check_document_path(arguments.target, ending=".pdf") if arguments.target else None
         message = send_letters(
             app,

@@ -35,11 +35,11 @@ class SaveCharter:
         check.collapse_all_spaces("text")
         check.parse_choice("kind", CharterKind)
         check.require("title", N_("Type the title of the text."))
-        check.require("text", N_("Type or paste the text that is signed."))
-        check.require("dated_on", N_("Type the day on which the text was adopted."))
+        check.require("text", N_("Type or paste the text to be signed."))
+        check.require("dated_on", N_("Enter the date the text was adopted."))
         for field, max_length in (("title", _LONGEST_TITLE), ("text", LONGEST_TEXT)):
             if len(getattr(self, field)) > max_length:
-                check.add_error(field, N_("This is longer than {most} letters: shorten it."), most=max_length)
+                check.add_error(field, N_("This text is longer than {most} characters. Shorten it."), most=max_length)
         check.check_years()
         check.finish()
 
@@ -74,10 +74,11 @@ class SaveSignature:
             check.require("name", N_("Type the name of the organisation or the person who signs."))
         if self.is_signer_public and not self.is_public:
             check.add_error(
-                "is_signer_public", N_("A signer is only published beside the organisation: allow both, or none.")
+                "is_signer_public",
+                N_("To publish the signer’s name, also allow the organisation’s name to be published."),
             )
         check.parse("email", check_email)
-        check.require("signed_on", N_("Type the day of the signature."))
+        check.require("signed_on", N_("Enter the signature date."))
         check.parse_choice("means", SigningMethod)
         check.check_years()
         check.finish()
@@ -96,7 +97,7 @@ class RecordSignatures:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.require("signed_on", N_("Type the day of the signature."))
+        check.require("signed_on", N_("Enter the signature date."))
         check.parse_choice("means", SigningMethod)
         check.check_years()
         check.finish()
@@ -112,7 +113,7 @@ class WithdrawSignature:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.require("withdrawn_on", N_("Type the day on which the signature was taken back."))
+        check.require("withdrawn_on", N_("Enter the date the signature was withdrawn."))
         check.check_years()
         check.finish()
 

@@ -190,18 +190,20 @@ def build_signing_form(charter: CharterRow, line: SignatoryLine | None) -> Chart
     undertaking = (
         _("{name} supports this manifesto, version {number} of {date}.")
         if is_manifesto
-        else _("{name} undertakes to keep this charter, version {number} of {date}.")
+        else _("{name} agrees to abide by this charter, version {number} of {date}.")
     )
-    choices = [] if is_person else [_("I agree that the name of my organisation is published.")]
-    choices.append(_("I agree that my own name and capacity are published."))
+    choices = [] if is_person else [_("I agree to the publication of my organisation’s name.")]
+    choices.append(_("I agree to the publication of my name and position."))
     if is_manifesto and (is_person or line is None):
-        choices.append(_("I sign in my own name, and expressly agree that the association keeps this support on file."))
+        choices.append(
+            _("I sign in my own name and expressly consent to the association keeping a record of my support.")
+        )
     blanks = [] if line else [_("Organisation or person"), _("E-mail")]
     if not is_person:
         blanks.append(
-            _("Name and capacity, if another person signs")
+            _("Name and position, if another person signs")
             if line and line.representative
-            else _("Name and capacity of who signs")
+            else _("Name and position of the signer")
         )
     return CharterSigningForm(
         title=charter.title,

@@ -46,7 +46,7 @@ from secretariat.pdf.letterhead import Letterhead
 
 _SKIP_REASONS = {
     SignatureStatus.SIGNED: N_("has signed this version"),
-    SignatureStatus.WITHDRAWN: N_("took the signature back"),
+    SignatureStatus.WITHDRAWN: N_("withdrew their signature"),
 }
 
 
@@ -130,7 +130,7 @@ class CharterDocumentsService(LetterServiceBase):
         letters = self.build_certificates(pledge_id, only)
         if not letters.addressees:
             raise UserError(
-                N_("A certificate is made for who signed the version in force: record the signature first.")
+                N_("Certificates are only for signatories of the current version. Record the signature first.")
             )
         letters.write_pages(target, letters.addressees, ())
         return len(letters.addressees)

@@ -48,7 +48,7 @@ REPORT_CONTRIBUTION = ReportContribution(
         "signatories": Indicator(
             ReportCard.NETWORK,
             N_("Signatories of the charters"),
-            N_("Those who had signed, on the last day, the version in force of one text at least."),
+            N_("Signatories of the current version of at least one charter, at the end of the period."),
         ),
     },
     sources=(count_signatories,),

@@ -28,9 +28,9 @@ class SigningMethod(TextChoices):
     """Method by which a signature was given."""
 
     PAPER = "paper", N_("Signed on paper")
-    FORM = "form", N_("By an online form")
+    FORM = "form", N_("Online form")
     MEETING = "meeting", N_("During a meeting")
-    UNKNOWN = "unknown", N_("Method not known")
+    UNKNOWN = "unknown", N_("Method not specified")
 
 
 class SignatureStatus(TextChoices):
@@ -39,7 +39,7 @@ class SignatureStatus(TextChoices):
     OUTDATED = "outdated", N_("Outdated version")
     UNSIGNED = "unsigned", N_("Not signed yet")
     SIGNED = "signed", N_("Signature given")
-    WITHDRAWN = "withdrawn", N_("Signature taken back")
+    WITHDRAWN = "withdrawn", N_("Signature withdrawn")
 
 
 STATUSES_TO_ASK = frozenset({SignatureStatus.UNSIGNED, SignatureStatus.OUTDATED})

@@ -37,7 +37,7 @@ from secretariat.features.mail.models import Mailing
 from secretariat.features.tasks.mutations import load_writable_party
 from secretariat.hookspecs.member_directory import MemberDateField
 
-_FUTURE_DATE_MESSAGE = N_("This day is still to come: record what has happened.")
+_FUTURE_DATE_MESSAGE = N_("This date is in the future. Enter today or an earlier date.")
 
 
 def _build_field_error(field: str, message: str, **values: object) -> ValidationError:
@@ -85,14 +85,14 @@ class ChartersService(BaseService):
             if earlier_editions and command.dated_on < earlier_editions[-1].dated_on:
                 raise _build_field_error(
                     "dated_on",
-                    N_("Version {number} is of {date}: the next one cannot be older."),
+                    N_("Version {number} is dated {date}. Enter a later date for the new version."),
                     number=earlier_editions[-1].number,
                     date=format_date(earlier_editions[-1].dated_on),
                 )
             if earlier_editions and not is_correction and command.text.split() == earlier_editions[-1].text.split():
                 raise _build_field_error(
                     "text",
-                    N_("This is the text of version {number}: change it, or tick that nobody signs again."),
+                    N_("The text is the same as version {number}. Edit it, or tick “Keep the existing signatures”."),
                     number=earlier_editions[-1].number,
                 )
             charter = unit.save(
@@ -108,7 +108,7 @@ class ChartersService(BaseService):
                 if first_signed_on is not None and first_signed_on < command.dated_on:
                     raise _build_field_error(
                         "dated_on",
-                        N_("This version was signed on {date} already: it cannot be more recent."),
+                        N_("This version was already signed on {date}. It cannot have been adopted later."),
                         date=format_date(first_signed_on),
                     )
             edition.number = len(earlier_editions) + 1
@@ -118,7 +118,7 @@ class ChartersService(BaseService):
             if editions:
                 unit.touch(charter)
             message = (
-                N_("“{title}” corrected: the signatures hold")
+                N_("“{title}” corrected, signatures kept")
                 if is_correction
                 else N_("“{title}”: version {number} recorded")
             )
@@ -137,7 +137,7 @@ class ChartersService(BaseService):
                 Mailing.about_table == CharterEdition.__tablename__, Mailing.about_id == charter.edition.id
             )
             in_use_error = UserError(
-                N_("Version {number} was signed or sent: it stays. Correct it, or make a new version."),
+                N_("Version {number} was signed or sent and cannot be deleted. Correct it or create a new version."),
                 number=charter.edition.number,
             )
             if unit.session.scalar(sent.limit(1)):
@@ -175,7 +175,7 @@ class ChartersService(BaseService):
             if existing is None and not charter.is_open and not (line and line.is_member):
                 raise _build_field_error(
                     "name",
-                    N_("“{name}” is no member, and only members sign this text: open it to all first."),
+                    N_("“{name}” is not a member. Use “Correct the text” to allow non-members to sign."),
                     name=name,
                 )
             _check_no_overlap(
@@ -210,14 +210,14 @@ class ChartersService(BaseService):
                 set(command.line_ids),
             )
             if selected_ids - {line.id for line in detail.lines if line.is_counted}:
-                raise UserError(N_("One of them is no member, or no longer: take him out of the selection."))
+                raise UserError(N_("One of the selected lines is not a current member. Untick it."))
             lines = [
                 line
                 for line in detail.lines
                 if line.id in selected_ids and line.commitment is not SignatureStatus.SIGNED
             ]
             if not lines:
-                raise UserError(N_("All of them have signed this version already."))
+                raise UserError(N_("All the selected members have already signed this version."))
             _check_signature_date(detail, detail.charter.edition, command.signed_on)
             _check_opinion_consent(
                 detail.charter, [line.name for line in lines if line.is_person], command.has_consented
@@ -227,7 +227,7 @@ class ChartersService(BaseService):
                 if (last := line.signature) and last.withdrawn_on and last.withdrawn_on > command.signed_on:
                     raise _build_field_error(
                         "signed_on",
-                        N_("{name} took a signature back on {date}: a new one cannot be older."),
+                        N_("{name} withdrew their signature on {date}. The new signature cannot be earlier."),
                         name=line.name,
                         date=format_date(last.withdrawn_on),
                     )
@@ -259,14 +259,14 @@ class ChartersService(BaseService):
 
         Raises ``ValidationError`` for an impossible date, ``NotFoundError`` or ``StaleRecordError``.
         """
-        with self._store.write(N_("Signature taken back")) as unit:
+        with self._store.write(N_("Signature withdrawn")) as unit:
             signature = unit.load(CharterSignature, command.id, command.version)
             if command.withdrawn_on > self._today(unit):
                 raise _build_field_error("withdrawn_on", _FUTURE_DATE_MESSAGE)
             if command.withdrawn_on < signature.signed_on:
                 raise _build_field_error(
                     "withdrawn_on",
-                    N_("It was signed on {date}: it cannot have been taken back before."),
+                    N_("The signature is dated {date}. It cannot have been withdrawn earlier."),
                     date=format_date(signature.signed_on),
                 )
             signature.withdrawn_on = command.withdrawn_on
@@ -287,7 +287,7 @@ class ChartersService(BaseService):
     def _attach_file(self, kind: type[CharterSignature | CharterEdition], row_id: int, path: Path) -> None:
         content, media_type = read_attachment_file(path), guess_type(path.name)[0] or "application/octet-stream"
         with self._store.write("") as unit:
-            unit.label(N_("“{file}” kept"), file=path.name)
+            unit.label(N_("“{file}” attached"), file=path.name)
             _load_record(unit, kind, row_id).digest = store_attachment(
                 unit.session, content, file_name=path.name, media_type=media_type
             )
@@ -305,7 +305,7 @@ class ChartersService(BaseService):
 
         Raises ``ValidationError`` for a future date, or ``NotFoundError``.
         """
-        with self._store.write(N_("Approach recorded")) as unit:
+        with self._store.write(N_("Lobbying contact recorded")) as unit:
             unit.get(Charter, command.pledge_id)
             if command.made_on > self._today(unit):
                 raise _build_field_error("made_on", _FUTURE_DATE_MESSAGE)
@@ -313,7 +313,7 @@ class ChartersService(BaseService):
 
     def remove_approach(self, approach_id: int) -> None:
         """Delete a lobbying approach recorded by mistake. Raises ``NotFoundError``."""
-        with self._store.write(N_("Approach deleted")) as unit:
+        with self._store.write(N_("Lobbying contact deleted")) as unit:
             unit.delete(unit.get(LobbyingApproach, approach_id))
 
 
@@ -342,14 +342,16 @@ def _check_kind_change(unit: WriteUnit, command: SaveCharter) -> None:
     if command.id is not None and unit.get(Charter, command.id).kind is not command.kind:
         signed = select(CharterSignature.id).join(CharterEdition).where(CharterEdition.pledge_id == command.id)
         if unit.session.scalar(signed.limit(1)):
-            raise _build_field_error("kind", N_("A text that was signed keeps its kind: make a new text instead."))
+            raise _build_field_error(
+                "kind", N_("The type of a signed text cannot be changed. Create a new charter instead.")
+            )
 
 
 def _check_no_overlap(name: str, signatures: list[SignatureRow], command: SaveSignature) -> None:
     """Check that no two signatures of one edition are valid on the same date."""
     until = next((signature.withdrawn_on for signature in signatures if signature.id == command.id), None)
     if until is not None and until < command.signed_on:
-        message = N_("It was taken back on {date}: it cannot have been given later.")
+        message = N_("This signature was withdrawn on {date}. Enter an earlier signature date.")
         raise _build_field_error("signed_on", message, date=format_date(until))
     for signature in signatures:
         if (
@@ -359,7 +361,7 @@ def _check_no_overlap(name: str, signatures: list[SignatureRow], command: SaveSi
         ):
             raise _build_field_error(
                 "name",
-                N_("{name} signed version {number} on {date} already."),
+                N_("{name} already signed version {number} on {date}."),
                 name=name,
                 number=signature.number,
                 date=format_date(signature.signed_on),
@@ -372,7 +374,7 @@ def _check_signature_date(detail: CharterDetail, edition: EditionRow, signed_on:
     if signed_on < edition.dated_on:
         raise _build_field_error(
             "signed_on",
-            N_("Version {number} is of {date}: it cannot have been signed before."),
+            N_("Version {number} is dated {date}. It cannot have been signed earlier."),
             number=edition.number,
             date=format_date(edition.dated_on),
         )
@@ -383,7 +385,9 @@ def _check_publication_consent(
 ) -> None:
     for party_id, day in queries.load_publication_withdrawals(unit.session).items() if command.is_public else ():
         if party_id in names and command.signed_on <= day:
-            message = N_("{name} took back the leave to publish its name on {date}: give it again in its record first.")
+            message = N_(
+                "{name} withdrew consent to publication on {date}. Record their new consent in their record first."
+            )
             raise _build_field_error("is_public", message, name=names[party_id], date=format_date(day))
 
 
@@ -391,7 +395,9 @@ def _check_opinion_consent(charter: CharterRow, persons: list[str], has_consente
     if persons and charter.kind is CharterKind.MANIFESTO and not has_consented:
         raise _build_field_error(
             "has_consented",
-            N_("Signing a manifesto tells an opinion of {name}: ask for express consent, or let an organisation sign."),
+            N_(
+                "Signing a manifesto reveals an opinion. Ask {name} for explicit consent, or have an organisation sign."
+            ),
             name=persons[0],
         )
 

@@ -64,7 +64,7 @@ def export_signatories(target: Path, detail: CharterDetail) -> int:
         from secretariat.formats.table_writer import write_table
 
         rows = [(line.name, line.signatures[0].signed_on, format_public_signer(line)) for line in detail.published]
-        write_table(target, (_("Name"), _("Day of the signature"), _("Who signed, and as what")), rows)
+        write_table(target, (_("Name"), _("Signature date"), _("Signer and position")), rows)
     elif suffix in (".html", ".json"):
         text = (
             _render_html(detail)

@@ -27,9 +27,9 @@ def iter_lobbying_todos(lobbying: LobbyingSummary | None, today: date) -> Iterat
             tone="warn",
             urgency=Urgency.WEEK,
             detail=format_lobbying_status(lobbying)[0],
-            title=_("See to the registration with the HATVP")
+            title=_("Check the registration with the HATVP lobbying register")
             if lobbying.is_over_limit
-            else _("The threshold of the HATVP is near"),
+            else _("The HATVP lobbying threshold is near"),
             when=_("until {date}", date=locale_formatting.format_short_day_month(lobbying.declare_by, today))
             if lobbying.is_over_limit
             else "",

@@ -13,26 +13,26 @@ from secretariat.features.mail.text.template_engine import MergeField, MergeFiel
 
 _CHARTER_FIELDS = {
     "pledge": MergeField(label=N_("Title of the text")),
-    "pledge_version": MergeField(label=N_("Number of the version")),
+    "pledge_version": MergeField(label=N_("Version number")),
     "pledge_date": MergeField(label=N_("Date of the version")),
     "is_manifesto": MergeField(if_so=N_("the text is a manifesto"), if_not=N_("the text is a charter")),
     "signed_on": MergeField(
-        label=N_("Day of the signature"),
+        label=N_("Signature date"),
         is_personal=True,
         if_so=N_("a version was signed"),
         if_not=N_("no version was signed"),
     ),
-    "signed_version": MergeField(label=N_("Version that was signed"), is_personal=True),
+    "signed_version": MergeField(label=N_("Signed version"), is_personal=True),
     "signed_by": MergeField(
-        label=N_("Who signed, and as what"),
+        label=N_("Signer and position"),
         is_personal=True,
-        if_so=N_("it is known who signed"),
-        if_not=N_("it is not known who signed"),
+        if_so=N_("the signer’s name is known"),
+        if_not=N_("the signer’s name is unknown"),
     ),
 }
 _FIELDS = add_common_fields(_CHARTER_FIELDS, MergeFieldOrigin.PLEDGE)
 REQUEST = TemplateType(
-    name=SIGNATURE_REQUEST_KIND, label=N_("Request to sign"), fields=_FIELDS, required_fields=(("pledge",),)
+    name=SIGNATURE_REQUEST_KIND, label=N_("Signature request"), fields=_FIELDS, required_fields=(("pledge",),)
 )
 CERTIFICATE = TemplateType(
     name="pledge_certificate",
@@ -103,14 +103,15 @@ def format_public_signer(line: SignatoryLine) -> str:
 def format_lobbying_status(lobbying: LobbyingSummary) -> tuple[str, str]:
     """Return two sentences: the approach count of the most active person, and the HATVP rule."""
     text = ngettext(
-        "{name}: {count} approach to officials in 12 months",
-        "{name}: {count} approaches to officials in 12 months",
+        "{name}: {count} lobbying contact in 12 months",
+        "{name}: {count} lobbying contacts in 12 months",
         lobbying.count,
         name=lobbying.person,
     )
     rule = _(
-        "Above {limit} by one person, the association registers with the HATVP and declares each year, next by {date}.",
+        "Above {limit} contacts by one person, the association must register with the HATVP and report yearly (next "
+        "deadline: {date}).",
         limit=lobbying.limit,
         date=format_date(lobbying.declare_by),
     )
-    return text if lobbying.count else _("No approach to officials in 12 months"), rule
+    return text if lobbying.count else _("No lobbying contact in 12 months"), rule

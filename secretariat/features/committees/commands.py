@@ -29,16 +29,16 @@ class SaveCommittee:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if not self.name.strip():
-            check.add_error("name", N_("Give the body a name."))
+            check.add_error("name", N_("Enter a name for the committee."))
         if self.seats is not None and self.seats < 1:
-            check.add_error("seats", N_("A body has at least one seat; leave the field empty when there is no limit."))
+            check.add_error("seats", N_("Enter at least one seat, or leave the field empty for no limit."))
         if self.min_seats is not None and not 0 < self.min_seats <= (self.seats or self.min_seats):
-            check.add_error("min_seats", N_("The fewest persons are at least one, and no more than the seats."))
+            check.add_error("min_seats", N_("The minimum must be between 1 and the number of seats."))
         if self.term_months is not None and not 0 < self.term_months <= 240:
             check.add_error("term_months", N_("Type a number of months between 1 and 240, or leave the field empty."))
         if self.lots is not None and not 2 <= self.lots <= 12:
             check.add_error(
-                "lots", N_("Seats are renewed in 2 to 12 lots; leave the field empty when all end at once.")
+                "lots", N_("Enter a number from 2 to 12, or leave the field empty if all mandates end together.")
             )
         check.finish()
 
@@ -70,14 +70,14 @@ class SaveMandate:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if self.person_id is None:
-            check.add_error("person_id", N_("Choose the person who sits."))
+            check.add_error("person_id", N_("Choose the person who holds this mandate."))
         if self.starts_on is None:
-            check.add_error("starts_on", N_("Give the day on which the mandate starts."))
+            check.add_error("starts_on", N_("Enter the start date of the mandate."))
         else:
             for name in ("planned_end_on", "ended_on"):
                 end = getattr(self, name)
                 if end is not None and end < self.starts_on:
-                    check.add_error(name, N_("The mandate would end before it starts: check the two dates."))
+                    check.add_error(name, N_("The mandate ends before it starts. Check both dates."))
         check.finish()
 
 
@@ -118,5 +118,5 @@ class RecordDeclaration:
     def __post_init__(self) -> None:
         if self.declared_on is not None and self.declared_on < self.changed_on:
             raise ValidationError(
-                {"declared_on": UserError(N_("A change is declared after it took place: check the date."))}
+                {"declared_on": UserError(N_("The declaration is dated before the change. Check the date."))}
             )

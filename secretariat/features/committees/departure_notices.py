@@ -33,8 +33,8 @@ def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:
     )
     if committee_names := unit.session.scalars(query).all():
         yield ngettext(
-            "A mandate goes on ({bodies}): end it if it stops too.",
-            "{count} mandates go on ({bodies}): end them if they stop too.",
+            "A mandate is still running ({bodies}). End it if necessary.",
+            "{count} mandates are still running ({bodies}). End them if necessary.",
             len(committee_names),
             bodies=", ".join(dict.fromkeys(committee_names)),
         )

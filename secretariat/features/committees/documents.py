@@ -90,7 +90,7 @@ def build_officers_list(
         text
         for text in (
             _("RNA {number}", number=association.rna) if association.rna else "",
-            _("Seat: {address}", address=format_registered_address(association))
+            _("Registered office: {address}", address=format_registered_address(association))
             if format_registered_address(association)
             else "",
         )
@@ -98,23 +98,25 @@ def build_officers_list(
     )
     present = (
         OfficersSection(
-            title=_("New in charge"),
+            title=_("Incoming officers"),
             rows=[_build_cells(officer) for officer in change.incoming],
-            empty=_("Nobody came."),
+            empty=_("Nobody took office."),
         ),
         OfficersSection(
-            title=_("With another function"),
+            title=_("Changed position"),
             rows=[_build_cells(officer) for officer in change.changed],
             empty=_("Nobody."),
         ),
         OfficersSection(
-            title=_("Without change"), rows=[_build_cells(officer) for officer in change.unchanged], empty=_("Nobody.")
+            title=_("Unchanged officers"),
+            rows=[_build_cells(officer) for officer in change.unchanged],
+            empty=_("Nobody."),
         ),
     )
     gone = OfficersSection(
-        title=_("No longer in charge"),
+        title=_("Outgoing officers"),
         rows=[_build_cells(officer) for officer in change.outgoing],
-        empty=_("Nobody left."),
+        empty=_("Nobody left office."),
     )
     return OfficersList(
         letterhead=build_letterhead(association, logo),
@@ -133,7 +135,7 @@ def build_officers_list(
         ),
         columns=(
             PdfColumn(title=_("Family name and first names"), width=2.4),
-            PdfColumn(title=_("Function in the association"), width=2.1),
+            PdfColumn(title=_("Position in the association"), width=2.1),
             PdfColumn(title=_("Profession"), width=1.8),
             PdfColumn(title=_("Nationality"), width=1.2),
             PdfColumn(title=_("Born on"), width=1.0),

@@ -52,7 +52,7 @@ def _load_first_step(app: Application, _settings: Settings) -> FirstStep:
     return FirstStep(
         key="board",
         icon="meeting",
-        title=_("Name the members of the bureau"),
+        title=_("Enter the association’s officers"),
         verb=_("Enter the bureau"),
         route=CommitteesRoute(asks_officers=not is_done),
         is_done=is_done,

@@ -56,7 +56,7 @@ def get_or_create_bureau(unit: WriteUnit, kind: CommitteeKind = CommitteeKind.BU
     name = _(kind.label)
     bureau = unit.session.scalar(select(Committee).where(Committee.kind == kind).order_by(Committee.id))
     if bureau is None and queries.find_committee_by_name(unit.session, name) is not None:
-        raise CommitteeNameTakenError(N_("There is already a body named “{name}”: choose another name."), name=name)
+        raise CommitteeNameTakenError(N_("A committee named “{name}” already exists. Choose another name."), name=name)
     return bureau or unit.add(Committee(kind=kind, name=name))
 
 

@@ -42,7 +42,7 @@ class MandateFunction(TextChoices):
 class MandateOrigin(TextChoices):
     ELECTED = "elected", N_("Elected by the assembly")
     CO_OPTED = "co_opted", N_("Co-opted")
-    BY_RIGHT = "by_right", N_("By right")
+    BY_RIGHT = "by_right", N_("Ex officio")
 
 
 class SignaturePower(TextChoices):
@@ -57,7 +57,7 @@ GOVERNING_KINDS = frozenset({CommitteeKind.BOARD, CommitteeKind.BUREAU})
 # Committees that members join, freely or by admission (2.4), rather than being elected.
 JOINABLE_KINDS = frozenset({CommitteeKind.COMMISSION, CommitteeKind.CLUB, CommitteeKind.COMMITTEE})
 PRESIDENCY = frozenset({MandateFunction.PRESIDENT, MandateFunction.CO_PRESIDENT})
-JOINING_LABELS = {False: N_("Open to every member"), True: N_("By admission")}
+JOINING_LABELS = {False: N_("Open to every member"), True: N_("Subject to approval")}
 FUNCTION_LABELS = get_choice_labels(MandateFunction)
 ORIGIN_LABELS = get_choice_labels(MandateOrigin)
 SIGNATURE_LABELS = get_choice_labels(SignaturePower)

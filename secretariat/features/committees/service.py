@@ -95,7 +95,7 @@ def load_predecessor(unit: WriteUnit, command: SaveMandate) -> Mandate | None:
         return None
     predecessor = unit.get(Mandate, command.replaces_id)
     if predecessor.body_id != command.body_id or predecessor.id == command.mandate_id:
-        raise InvalidPredecessorError(N_("Choose somebody who held a seat in the same body."))
+        raise InvalidPredecessorError(N_("Choose a former member of the same committee."))
     return predecessor
 
 
@@ -113,7 +113,7 @@ def check_mandate_allowed(
     statutes = load_committee_statutes(unit.session, body.kind, command.starts_on)
     if body.kind is CommitteeKind.BOARD and command.origin is MandateOrigin.CO_OPTED and not statutes.co_option_allowed:
         raise CoOptionForbiddenError(
-            N_("The statutes do not let the board co-opt: leave the seat empty until the assembly.")
+            N_("The statutes do not allow co-option. Leave the seat vacant until the assembly.")
         )
     if command.organisation_id is None:
         return
@@ -123,7 +123,7 @@ def check_mandate_allowed(
     held = sum(mandate.organisation_id == command.organisation_id for mandate in others)
     if limit is not None and held >= limit:
         raise SeatLimitExceededError(
-            N_("{name} holds {count} of the {limit} seats that the statutes allow it: end that mandate first."),
+            N_("{name} already holds {count} of the {limit} seats allowed by the statutes. End a mandate first."),
             name=organisation,
             count=held,
             limit=limit,
@@ -138,7 +138,7 @@ def check_mandate_allowed(
     )
     if held >= limit:
         raise SeatLimitExceededError(
-            N_("The group {name} holds {count} of the {limit} seats that the statutes allow it."),
+            N_("The group {name} already holds {count} of the {limit} seats allowed by the statutes."),
             name=group[1],
             count=held,
             limit=limit,
@@ -175,7 +175,7 @@ def _check_no_overlap(unit: WriteUnit, body: Committee, command: SaveMandate, en
         )
     if other is not None:
         raise OverlappingMandateError(
-            N_("{person} already sits in “{body}” since {date}: end that mandate first."),
+            N_("{person} has been in “{body}” since {date}. End that mandate first."),
             person=person,
             body=body.name,
             date=format_short_date(other.starts_on),
@@ -217,11 +217,11 @@ class CommitteesService(BaseService):
     def save_committee(self, command: SaveCommittee) -> int:
         """Add or update a committee and return its id. Raises ``CommitteeNameTakenError``."""
         name = collapse_spaces(command.name)
-        with self._store.write(N_("Body “{name}” recorded"), name=name) as unit:
+        with self._store.write(N_("Committee “{name}” saved"), name=name) as unit:
             existing = queries.find_committee_by_name(unit.session, name)
             if existing is not None and existing.id != command.body_id:
                 raise CommitteeNameTakenError(
-                    N_("There is already a body named “{name}”: choose another name."), name=name
+                    N_("A committee named “{name}” already exists. Choose another name."), name=name
                 )
             return unit.save(Committee, command.body_id, command).id
 
@@ -229,10 +229,10 @@ class CommitteesService(BaseService):
         """Delete an unused committee. Raises ``CommitteeInUseError`` if records refer to it."""
         with self._store.write("") as unit:
             body = unit.load(Committee, body_id, version)
-            unit.label(N_("Body “{name}” removed"), name=body.name)
+            unit.label(N_("Committee “{name}” deleted"), name=body.name)
             if queries.has_mandates(unit.session, body_id):
                 raise CommitteeInUseError(
-                    N_("“{name}” has mandates: it is kept for the record. End its mandates instead."), name=body.name
+                    N_("“{name}” has mandates and cannot be deleted. End its mandates instead."), name=body.name
                 )
             name = body.name
             try:
@@ -240,8 +240,8 @@ class CommitteesService(BaseService):
             except UndoDependencyError as error:
                 raise CommitteeInUseError(
                     N_(
-                        "“{name}” is used by a meeting, an event, an election, a decision or volunteer hours: "
-                        "it is kept for the record."
+                        "“{name}” cannot be deleted: it is used by a meeting, an event, an election, a decision or "
+                        "volunteer hours."
                     ),
                     name=name,
                 ) from error
@@ -297,7 +297,7 @@ class CommitteesService(BaseService):
                 N_("Mandate of {person} ended on {date}"), person=person.name, date=format_short_date(command.ended_on)
             )
             if command.ended_on < mandate.starts_on:
-                raise MandateDateOrderError(N_("The mandate would end before it starts: check the two dates."))
+                raise MandateDateOrderError(N_("The mandate ends before it starts. Check both dates."))
             mandate.ended_on = command.ended_on
             mandate.end_reason = collapse_spaces(command.reason)
 
@@ -310,7 +310,9 @@ class CommitteesService(BaseService):
             if mandate.origin is not MandateOrigin.CO_OPTED:
                 raise NotCoOptedError(N_("{person} was not co-opted: there is nothing to ratify."), person=person.name)
             if on < mandate.starts_on:
-                raise MandateDateOrderError(N_("The mandate would be ratified before it starts: check the two dates."))
+                raise MandateDateOrderError(
+                    N_("The ratification is dated before the start of the mandate. Check both dates.")
+                )
             mandate.ratified_on = on
 
     def remove_mandate(self, mandate_id: int, version: int | None = None) -> None:
@@ -321,10 +323,10 @@ class CommitteesService(BaseService):
             unit.label(N_("Mandate of {person} removed"), person=person.name)
             if queries.is_mandate_replaced(unit.session, mandate_id):
                 raise CommitteeInUseError(
-                    N_("Somebody took the seat of {person} over: the mandate is kept for the record."),
+                    N_("This mandate cannot be deleted, because somebody took over the seat of {person}."),
                     person=person.name,
                 )
-            used = N_("{person} was elected in a sitting: the mandate is kept for the record. End it instead.")
+            used = N_("{person} was elected at a meeting, so the mandate cannot be deleted. End it instead.")
             unit.delete(mandate, while_used=CommitteeInUseError(used, person=person.name))
 
     def committee_details(self, on: date | None = None, assembly_on: date | None = None) -> tuple[CommitteeDetail, ...]:

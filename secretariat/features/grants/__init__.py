@@ -9,6 +9,6 @@ FEATURE = Feature(
     depends_on=("association", "committees", "finance", "meetings", "members", "reports", "tasks"),
     permission=Permission.MONEY,
     is_optional=True,
-    title=N_("Subsidies"),
+    title=N_("Grants"),
     summary=N_("Follow your applications, their expenses and their deadlines."),
 )

@@ -38,10 +38,16 @@ if TYPE_CHECKING:
 
 def add_commands(commands: Any) -> None:
     """Register ``subsidies`` and its subcommands."""
-    list_parser = add_command(commands, "subsidies", list_grants, _("subsidies and where each stands"), has_json=True)
+    list_parser = add_command(commands, "subsidies", list_grants, _("list grants and their status"), has_json=True)
     subcommands = list_parser.add_subparsers(dest="action")
-    add_command(subcommands, "deadlines", list_deadlines, _("what is late or due within 60 days"), has_json=True)
-    add_parser = add_command(subcommands, "add", add_grant, _("begin a request"), has_json=True)
+    add_command(
+        subcommands,
+        "deadlines",
+        list_deadlines,
+        _("list the deadlines that are overdue or within 60 days"),
+        has_json=True,
+    )
+    add_parser = add_command(subcommands, "add", add_grant, _("create a grant application"), has_json=True)
     for name in ("funder", "name", "amount"):
         add_parser.add_argument(name, metavar="ACTION" if name == "name" else name.upper())
     add_parser.add_argument("year", type=parse_year_argument, metavar="YEAR")
@@ -50,12 +56,12 @@ def add_commands(commands: Any) -> None:
     parsers = [
         add_command(subcommands, name, run, help_text, has_json=True)
         for name, run, help_text in (
-            ("show", show_grant, _("one subsidy: costs, what is asked twice, papers")),
-            ("step", record_grant_step, _("date a step, or note a payment")),
+            ("show", show_grant, _("show a grant with its expenses, warnings and documents")),
+            ("step", record_grant_step, _("record the date of a step, or a payment")),
             ("expense", save_grant_expense, _("add or change an expense, with its shares")),
-            ("import", import_grant_expenses, _("read a table of expenses")),
-            ("keep", attach_grant_files, _("keep files with a subsidy")),
-            ("dossier", export_grant_dossier, _("write the dossier as a ZIP or one PDF")),
+            ("import", import_grant_expenses, _("import a table of expenses")),
+            ("keep", attach_grant_files, _("attach files to a grant")),
+            ("dossier", export_grant_dossier, _("save the grant file as a ZIP or a single PDF")),
         )
     ]
     for parser in parsers:
@@ -67,7 +73,7 @@ def add_commands(commands: Any) -> None:
     step_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     step_parser.add_argument("--cap", type=parse_positive_int, metavar="PERCENT")
     expense_parser.add_argument("label", metavar="TEXT")
-    expense_parser.add_argument("nature", metavar="NUMBER", help=_("number of the account of charges, such as 61"))
+    expense_parser.add_argument("nature", metavar="NUMBER", help=_("expense account number, such as 61"))
     expense_parser.add_argument("shares", nargs="+", metavar="ACTION=PERCENT")
     for name in ("--paid", "--planned"):
         expense_parser.add_argument(name, default="", metavar="AMOUNT")
@@ -76,7 +82,7 @@ def add_commands(commands: Any) -> None:
     import_parser.add_argument("source", type=Path, metavar="FILE")
     add_map_option(import_parser, "label, paid, planned, account, day, year")
     for parser in (step_parser, expense_parser, import_parser):
-        parser.add_argument("--account", default="", metavar="NAME", help=_("by default, the bank"))
+        parser.add_argument("--account", default="", metavar="NAME", help=_("default: the bank account"))
     keep_parser.add_argument(
         "paper", choices=[str(kind) for kind in GrantDocumentKind if kind is not GrantDocumentKind.DOSSIER]
     )
@@ -103,7 +109,7 @@ def list_grants(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         echo_json({"subsidies": [_serialize_grant(row) for row in overview.rows], "years": overview.totals})
     elif not overview.rows:
-        echo(_("No subsidy yet"))
+        echo(_("No grants yet"))
     else:
         echo_table(
             (_("No."), _("Title"), _("Funder"), _("Amount"), _("State")),
@@ -177,11 +183,11 @@ def show_grant(context: CommandContext, arguments: Any) -> None:
     format_sum = partial(grants_text.format_grant_amount, currency=row.currency)
     echo(f"{row.title} · {grants_text.format_grant_subtitle(row)} · {grants_text.format_grant_status(row)[0]}")
     echo_table(
-        (_("Expense"), _("Paid in all"), "%", _("Kept here")),
+        (_("Expense"), _("Total paid"), "%", _("Charged here")),
         [(cost.label, format_sum(cost.paid), cost.own.percent, format_sum(cost.own.kept)) for cost in detail.costs],
     )
     echo_table(
-        (_("Category"), _("Forecast"), _("Spent in fact")),
+        (_("Category"), _("Forecast"), _("Actual spending")),
         [(line.label, format_sum(line.planned), format_sum(line.kept)) for line in detail.lines],
     )
     for caution in grants_text.iter_grant_warnings(detail):

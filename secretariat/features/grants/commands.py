@@ -41,9 +41,9 @@ class SaveGrant:
 
     def __post_init__(self) -> None:
         check = _start_validation(self, "asked")
-        _check_name(check, "funder", N_("Type who is asked for the money."))
-        _check_name(check, "action", N_("Type the action that the money is for."))
-        check.require("asked", N_("Type the amount that is asked for."))
+        _check_name(check, "funder", N_("Enter the funder’s name."))
+        _check_name(check, "action", N_("Enter the action to be funded."))
+        check.require("asked", N_("Enter the amount requested."))
         check.parse_choice("aid", AidType)
         check.check_range("year_from", _FIRST_YEAR, _LAST_YEAR, is_required=True)
         if self.year_from is not None:
@@ -81,11 +81,11 @@ class RecordGrantDecision:
     def __post_init__(self) -> None:
         check = _start_validation(self, "granted")
         if self.granted and self.refusal:
-            check.add_error("refusal", N_("Type either an amount granted or the reason of a refusal, not both."))
+            check.add_error("refusal", N_("Enter either the amount granted or the reason for refusal, not both."))
         elif self.granted or self.refusal:
-            check.require("done_on", N_("Type the day on which the decision was notified."))
+            check.require("done_on", N_("Enter the date the decision was notified."))
         elif self.done_on:
-            check.add_error("granted", N_("Type the amount granted, or the reason of the refusal."))
+            check.add_error("granted", N_("Enter the amount granted or the reason for refusal."))
         check.finish()
 
 
@@ -148,7 +148,7 @@ class SaveActionBudget:
         check = FieldValidator(self)
         for category_id, amount in self.amounts.items():
             if (amount or 0) < 0:
-                check.add_error(str(category_id), N_("Type an amount without a minus."))
+                check.add_error(str(category_id), N_("Enter an amount without a minus sign."))
         check.finish()
 
 
@@ -171,11 +171,11 @@ class ShareExpenses:
         object.__setattr__(self, "shares", tuple((collapse_spaces(name), percent) for name, percent in self.shares))
         names = [name_key(name) for name, _percent in self.shares]
         if not all(names) or not all(0 < percent <= 100 for _name, percent in self.shares):
-            check.add_error("shares", N_("Give each action its name, and a share from 1 to 100."))
+            check.add_error("shares", N_("Enter a name and a share from 1 to 100 for each action."))
         elif len(set(names)) < len(names):
-            check.add_error("shares", N_("An action stands here twice: give it one share."))
+            check.add_error("shares", N_("An action is listed twice. Keep only one line."))
         elif not names:
-            check.add_error("shares", N_("Give a share to one action at least."))
+            check.add_error("shares", N_("Enter a share for at least one action."))
         check.finish()
 
 
@@ -192,7 +192,7 @@ class SaveGrantAnswers:
         object.__setattr__(self, "answers", {key: text.strip() for key, text in self.answers.items()})
         for key, text in self.answers.items():
             if len(text) > _MAX_ANSWER_LENGTH:
-                check.add_error(key, N_("This is too long for a form: add it to the dossier as a file."))
+                check.add_error(key, N_("This text is too long for the form. Attach it as a file."))
         check.finish()
 
 
@@ -210,7 +210,7 @@ def _check_name(check: FieldValidator, field: str, missing_message: str) -> None
     if not name_key(name := getattr(check.request, field)):
         check.add_error(field, missing_message)
     elif len(name) > _MAX_NAME_LENGTH:
-        check.add_error(field, N_("Shorten this name to {most} letters."), most=_MAX_NAME_LENGTH)
+        check.add_error(field, N_("Shorten this name to {most} characters."), most=_MAX_NAME_LENGTH)
 
 
 def _check_step_kind(check: FieldValidator, kind: GrantStepKind, kinds: tuple[GrantStepKind, ...]) -> None:

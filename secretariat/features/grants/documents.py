@@ -59,7 +59,7 @@ class DossierPdfWriter:
         if document is GrantDocumentKind.FORM:
             is_request = self._dossier.step is GrantStepKind.REQUEST
             note = _(
-                "Answers in the order of the form cerfa {number}, to carry over to it or to the funder’s site.",
+                "These answers follow cerfa form {number}. Copy them into the form or the funder’s website.",
                 number=get_dossier_form_number(self._detail, self._dossier.step),
             )
             return self._render_pdf(
@@ -81,8 +81,8 @@ class DossierPdfWriter:
 
     def render_checklist(self, lines: Sequence[str]) -> bytes:
         """Render the PDF page that lists the items still to supply."""
-        part = SummarySection(title=_("Take this page off before sending"), prose=tuple(lines))
-        return self._render_pdf(_("Still to supply"), (part,), self._subtitle)
+        part = SummarySection(title=_("Remove this page before sending"), prose=tuple(lines))
+        return self._render_pdf(_("Still to provide"), (part,), self._subtitle)
 
     @property
     def _subtitle(self) -> str:
@@ -134,7 +134,7 @@ class DossierPdfWriter:
 
     def _build_signature_part(self, title: str, *texts: str, signer: str = "") -> SummarySection:
         signer = signer or self._detail.answers.get("signer") or self._dossier.representative
-        rows = ((_("Signed by"), signer), (_("Place and day"), ""), (_("Signature"), "\xa0\n\xa0\n\xa0"))
+        rows = ((_("Signed by"), signer), (_("Place and date"), ""), (_("Signature"), "\xa0\n\xa0\n\xa0"))
         return self._build_answer_table(title, *rows, texts=texts)
 
     def _iter_statement_rows(self) -> Iterator[tuple[str, Decimal, Decimal]]:
@@ -164,12 +164,12 @@ class DossierPdfWriter:
         total_income = sum_optional_amounts(part for _name, part in rows)
         share = shares_and_funding_limits.ratio(row.funding, total_income)
         note = _(
-            "The subsidy of {amount} is {share} of all products.",
+            "The grant of {amount} is {share} of total income.",
             amount=self._format_amount(row.funding),
             share=locale_formatting.NOTHING if share is None else locale_formatting.format_percent(share),
         )
         return SummarySection(
-            title=_("Products of the action"),
+            title=_("Income of the action"),
             columns=(PdfColumn(title=_("Origin"), width=3), _build_right_aligned_column(_("Amount"))),
             rows=[(name, self._format_amount(part)) for name, part in (*rows, (_("Total"), total_income))],
             texts=(note,),
@@ -193,20 +193,20 @@ class DossierPdfWriter:
         ]
         return [
             self._build_answer_table(
-                _("The request"),
+                _("The application"),
                 (_("Addressed to"), row.funder),
                 (_("Financial years"), row.years),
-                (_("Amount asked for"), self._format_amount(row.asked)),
+                (_("Amount requested"), self._format_amount(row.asked)),
             ),
             self._build_answer_table(
                 _("The association"),
                 *self._build_identity_rows(),
-                (_("How to reach it"), contact_details),
+                (_("Contact information"), contact_details),
                 (_("Legal representative"), self._dossier.representative),
                 *self._build_answer_rows("contact", "approvals", "network", "notice"),
             ),
             self._build_answer_table(
-                _("Human means"),
+                _("Human resources"),
                 (_("Number of members"), locale_formatting.format_number(self._member_count)),
                 *self._build_answer_rows("volunteers", "staff", "full_time"),
             ),
@@ -218,7 +218,7 @@ class DossierPdfWriter:
                 ),
             ),
             SummarySection(
-                title=_("Charges of the action"),
+                title=_("Costs of the action"),
                 columns=(PdfColumn(title=_("Expense"), width=3), _build_right_aligned_column(_("Forecast"))),
                 rows=[*lines, (_("Total"), self._format_amount(detail.planned))],
             ),
@@ -226,9 +226,9 @@ class DossierPdfWriter:
             self._build_signature_part(
                 _("Attestations"),
                 _(
-                    "The form has its signatory declare that the association subscribes to the contract of republican "
-                    "commitment (decree 2021-1947), of which it informs its members, and state the public aid that it "
-                    "received over three years."
+                    "In the form, the signatory declares that the association subscribes to the republican commitment"
+                    " contract (decree 2021-1947) and informs its members of it. The signatory also states the public"
+                    " aid received over three years."
                 ),
             ),
         ]
@@ -251,9 +251,9 @@ class DossierPdfWriter:
         columns = (
             expense,
             _build_right_aligned_column(_("Forecast"), amount_width),
-            _build_right_aligned_column(_("Spent in fact"), amount_width),
+            _build_right_aligned_column(_("Actual spending"), amount_width),
             _build_right_aligned_column("%", 0.7),
-            _build_right_aligned_column(_("Gap to the forecast"), amount_width + 0.8),
+            _build_right_aligned_column(_("Budget variance"), amount_width + 0.8),
         )
         allocation_rows = [
             (
@@ -269,23 +269,23 @@ class DossierPdfWriter:
             self._build_answer_table(
                 _("The action"),
                 (_("Title"), row.title),
-                (_("What was done"), self._dossier.story),
+                (_("Work carried out"), self._dossier.story),
                 *self._build_answer_rows("reached", "places", "results", "remarks"),
             ),
             SummarySection(
-                title=_("Charges of the action"),
+                title=_("Costs of the action"),
                 columns=columns,
                 rows=[*lines, format_cells(_("Total"), detail.planned, detail.actual_cost)],
             ),
             self._build_income_part(detail.actual_cost),
             SummarySection(
-                title=_("How the expenses are shared"),
+                title=_("Allocation of expenses"),
                 rows=allocation_rows,
                 columns=(
                     PdfColumn(title=_("No."), width=0.4),
                     expense,
-                    _build_right_aligned_column(_("Paid in all"), amount_width),
-                    PdfColumn(title=_("Shared between the actions"), width=3.3),
+                    _build_right_aligned_column(_("Total paid"), amount_width),
+                    PdfColumn(title=_("Split between actions"), width=3.3),
                 ),
             ),
             self._build_variance_part(),
@@ -300,18 +300,18 @@ class DossierPdfWriter:
             )
             for line in self._detail.lines_to_explain
         )
-        return self._build_answer_table(_("Gaps to the forecast"), *rows)
+        return self._build_answer_table(_("Explanation of variances"), *rows)
 
     def _build_narrative_parts(self) -> list[SummarySection]:
         return [
-            SummarySection(title=_("What was done"), prose=tuple(filter(None, self._dossier.story.splitlines()))),
+            SummarySection(title=_("Work carried out"), prose=tuple(filter(None, self._dossier.story.splitlines()))),
             self._build_variance_part(),
         ]
 
     def _build_officer_parts(self) -> list[SummarySection]:
         """Build the list of officers, without the addresses and birth dates that a funder does not need."""
         columns = tuple(
-            PdfColumn(title=title) for title in (_("Name"), _("Function in the association"), _("Organisation"))
+            PdfColumn(title=title) for title in (_("Name"), _("Position in the association"), _("Organisation"))
         )
         rows = [
             (f"{officer.first_name} {officer.last_name}", ", ".join(officer.functions), officer.organisation)
@@ -322,13 +322,13 @@ class DossierPdfWriter:
     def _build_bank_parts(self) -> list[SummarySection]:
         association = self._association
         rows = (
-            (_("Holder of the account"), association.account_holder or association.name),
+            (_("Account holder"), association.account_holder or association.name),
             ("IBAN", locale_formatting.format_iban(association.iban)),
             ("BIC", association.bic),
         )
         return [
             self._build_answer_table(
-                association.name, *rows, texts=(_("Details given by the association, not by its bank."),)
+                association.name, *rows, texts=(_("These details are provided by the association, not by its bank."),)
             )
         ]
 
@@ -336,8 +336,8 @@ class DossierPdfWriter:
         giver, row = self._dossier.representative or _BLANK, self._row
         signer = self._detail.answers.get("signer", "")
         text = _(
-            "{giver}, legal representative of {association}, gives power to {signer} to sign the request for a "
-            "subsidy “{title}” addressed to {funder}.",
+            "{giver}, legal representative of {association}, authorises {signer} to sign the grant application "
+            "“{title}” to {funder}.",
             giver=giver,
             association=self._association.name,
             signer=signer + "," * ("," in signer),
@@ -409,7 +409,7 @@ def build_dossier_zip(dossier: GrantDossier, files: Sequence[DossierFile]) -> tu
     buffer, pending = BytesIO(), list_items_to_supply(dossier)
     with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
         if pending:
-            text = "\r\n".join((" · ".join((_("Still to supply"), dossier.detail.row.title)), "", *pending, ""))
+            text = "\r\n".join((" · ".join((_("Still to provide"), dossier.detail.row.title)), "", *pending, ""))
             archive.writestr(_("00-to-supply.txt"), text.encode("utf-8-sig"))
         for name, file in assign_dossier_file_names(dossier, files).items():
             archive.writestr(name, file.content)
@@ -426,7 +426,9 @@ def build_dossier_pdf(
     buffer, named = BytesIO(), assign_dossier_file_names(dossier, files).values()
     pending = list_items_to_supply(dossier)
     pending += (
-        _("“{name}” is no readable PDF: send it apart.", name=file.name) for file in named if not file.preview_pdf
+        _("“{name}” is not a readable PDF. Send it separately.", name=file.name)
+        for file in named
+        if not file.preview_pdf
     )
     concatenate_pdfs(
         buffer,

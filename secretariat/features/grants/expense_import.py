@@ -103,7 +103,9 @@ def parse_expense_table(
     ]
     title_years = [(title, year) for year in _iter_years(title, grant)][:1]
     if len(rows) > _MAX_LINES:
-        raise UserError(N_("This table has more than {most} lines: give the total of each expense."), most=_MAX_LINES)
+        raise UserError(
+            N_("This table has more than {most} rows. Use one row for the total of each expense."), most=_MAX_LINES
+        )
     expenses: dict[tuple[str, int], ImportedExpense] = {}
     previous_account = ""  # from the last line that is not a total
     for cells in rows:
@@ -136,11 +138,11 @@ def parse_expense_table(
         previous_account = account
         year = _resolve_year(label, [*_find_line_years(label, line, grant), *header_years] or title_years, grant)
         if (name_key(label), year) in expenses:
-            raise UserError(N_("“{label}” stands twice in this table: give its total on one line."), label=label)
+            raise UserError(N_("“{label}” appears twice in this table. Put its total on one row."), label=label)
         on = _parse_day(label, line["day"], grant) if line.get("day") else None
         expenses[name_key(label), year] = ImportedExpense(label, year, account, paid, planned, on)
     if not expenses:
-        raise UserError(N_("This table holds no expense: choose another file."))
+        raise UserError(N_("This table contains no expenses. Choose another file."))
     return list(expenses.values())
 
 
@@ -180,13 +182,15 @@ def _resolve_year(label: str, candidates: Sequence[tuple[str, int]], grant: Gran
     """Return the year on which all (source text, year) candidates agree, or raise ``UserError``."""
     for text, year in candidates:
         if not grant.year_from <= year <= grant.year_to:
-            message = N_("“{label}”: “{text}” is not of {years}, which this subsidy is for. Correct it, or remove it.")
+            message = N_("“{label}”: “{text}” is outside the grant period ({years}). Correct or remove this row.")
             raise UserError(message, label=label, text=text, years=grant.years)
         if year != candidates[0][1]:
-            message = N_("“{one}” and “{other}” are not of the same year: import one year at a time.")
+            message = N_("“{one}” and “{other}” are in different years. Import one year at a time.")
             raise UserError(message, one=candidates[0][0], other=text)
     if not candidates and grant.year_from != grant.year_to:
-        raise UserError(N_("“{label}”: give it a year of this subsidy, in a column “Year”."), label=label)
+        raise UserError(
+            N_("Enter the year of “{label}” in a “Year” column. It must be within the grant period."), label=label
+        )
     return candidates[0][1] if candidates else grant.year_from
 
 
@@ -200,7 +204,7 @@ def _check_unlabelled_line(line: dict[str, str], above: Sequence[ImportedExpense
     cells = " · ".join(cell for key, cell in line.items() if key and cell)
     paid, planned = (_parse_expense_amount(cells, line.get(key, ""), currency) for key in ("paid", "planned"))
     if not _is_sum(paid, planned, above):
-        raise UserError(N_("The line “{cells}” has an amount but no label: give it one, or remove it."), cells=cells)
+        raise UserError(N_("The row “{cells}” has an amount but no label. Add a label or delete the row."), cells=cells)
 
 
 @contextmanager
@@ -215,6 +219,8 @@ def _parse_expense_amount(label: str, text: str, currency: Currency) -> Decimal 
     with _prefix_errors(label):
         amount = check_amount(parse_amount(text, currency), currency) if text else None
     if amount is not None and amount < 0:
-        message = N_("“{label}” has a minus: take a credit note off its expense; an expense has no sign.")
+        message = N_(
+            "“{label}” has a negative amount. Remove the minus sign or, for a credit note, deduct it from its expense."
+        )
         raise UserError(message, label=label)
     return amount

@@ -111,7 +111,7 @@ class ExpenseMatcher:
         on = line.on or max(period.starts_on, min(period.ends_on, self._row.today))
         if on < open_on and not self._is_lock_told:
             self._is_lock_told = True
-            message = N_("The accounts of that year are locked: the new expenses count in them on {date}.")
+            message = N_("The accounts of that year are locked, so the new expenses are dated {date}.")
             add_notice(self._unit, _(message, date=format_short_date(open_on)))
         command = SaveTransaction(
             paid_on=max(on, open_on), splits=(split,), account_id=self._account_id, description=line.label
@@ -186,8 +186,8 @@ class ExpenseMatcher:
         if doubtful:
             raise UserError(
                 N_(
-                    "“{label}” may be in the accounts already, as “{other}” ({amount}). So that nothing counts twice, "
-                    "remove its line and use “Choose expenses”."
+                    "“{label}” may already be in the accounts as “{other}” ({amount}). To avoid a duplicate, remove "
+                    "its row and use “Choose expenses”."
                 ),
                 label=line.label,
                 other=doubtful[0].label,

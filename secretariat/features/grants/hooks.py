@@ -93,7 +93,7 @@ PAGES.add(
     PageSpec(
         key="grants",
         tab=Tab.ACCOUNTS,
-        label=N_("Subsidies"),
+        label=N_("Grants"),
         routes=(GrantsRoute,),
         load=_load_page,
         count=_count_near_deadlines,
@@ -114,13 +114,13 @@ def _load_grant_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Subsidies"),
+            title=N_("Grants"),
             keywords=N_("grants funders convention financial account dossier cerfa"),
             icon="folder",
             route=GrantsRoute(),
         ),
         PaletteCommand(
-            title=N_("New request for a subsidy"),
+            title=N_("New grant application"),
             keywords=N_("grants funders ask"),
             icon="folder",
             route=NewGrantRoute(),

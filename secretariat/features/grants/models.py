@@ -112,10 +112,10 @@ class GrantFile(Record):
 
 
 PERSONAL_DATA_SPECS = (
-    *ownerless_tables(N_("Subsidies"), Funder, Grant, GrantStep, ActionBudget, ExpenseShare),
+    *ownerless_tables(N_("Grants"), Funder, Grant, GrantStep, ActionBudget, ExpenseShare),
     PersonalDataSpec(
         GrantFile,
-        N_("Files of subsidies"),
+        N_("Grant files"),
         law=LegalRetention.VOUCHER,
         dated=GrantFile.added_on,
         file=GrantFile.digest,

@@ -104,7 +104,7 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         )
         receivables.append(add_receivable(unit, new, "SUB"))
         if decided_on < open_on and len(receivables) == 1:
-            message = N_("The accounts of that day are locked: this subsidy counts in them from {date}.")
+            message = N_("The accounts are locked on that date, so the grant is recorded on {date}.")
             add_notice(unit, _(message, date=format_short_date(open_on)))
     running = [round_half_up(total * min(index, count) / count, row.currency) for index in range(len(receivables) + 1)]
     paid = [load_amount_and_paid(session, receivable.id)[1] for receivable in receivables]
@@ -127,7 +127,7 @@ def set_award(unit: WriteUnit, row: GrantRow, granted: Decimal | None) -> None:
         receivable.starts_on, receivable.ends_on = period.starts_on, period.ends_on
         receivable.due_on = max(receivable.called_on, row.report_due_on)
     if is_corrected:
-        message = N_("The accounts of the decision are locked: the change of amount is dated {date}.")
+        message = N_("The decision is in a locked period, so the change of amount is dated {date}.")
         add_notice(unit, _(message, date=format_short_date(max(row.today, open_on))))
 
 
@@ -221,7 +221,7 @@ def record_payment(
 def check_changeable(transaction: Transaction, *, is_shared: bool) -> None:
     """Raise ``UserError`` unless a transaction is simple enough to be changed from a grant."""
     if is_shared or transaction.is_cleared or transaction.number or transaction.payment_id:
-        raise UserError(N_("Change this in “Accounts”, “Transactions”: more than the subsidy depends on it."))
+        raise UserError(N_("This transaction is cleared, numbered or split. Edit it in “Accounts”, “Transactions”."))
 
 
 def check_not_duplicate_payment(unit: WriteUnit, row: GrantRow, amount: Decimal, on: date, *, is_tied: bool) -> None:

@@ -127,29 +127,26 @@ def list_funders(context: ReportContext, span: AccountingPeriod) -> str:
 
 
 _RETIRED_KEY = "budget"  # no longer counted, but reports that an earlier version froze still show it
-_RECEIVED = N_("Subsidies received: the instalments that came in the period, whatever year they were granted for.")
+_RECEIVED = N_("Grants received: the payments received during the period, whichever year they were granted for.")
 REPORT_CONTRIBUTION = ReportContribution(
     indicators={
-        "subsidies": Indicator(ReportCard.MONEY, N_("Subsidies received"), _RECEIVED, FigureUnit.MONEY),
+        "subsidies": Indicator(ReportCard.MONEY, N_("Grants received"), _RECEIVED, FigureUnit.MONEY),
         "funding": Indicator(
             ReportCard.MONEY,
-            N_("Share of the subsidies"),
-            N_("Subsidies received, out of subsidies and dues together; other income is in the accounts, not here."),
+            N_("Share of grants"),
+            N_("Grants received as a share of grants plus dues. Other income is not included."),
             FigureUnit.RATE,
             FigureUnit.MONEY,
         ),
         _RETIRED_KEY: Indicator(
             ReportCard.MONEY,
-            N_("Budget: expenses noted"),
-            N_(
-                "The expenses of a whole year that were noted for subsidies, each once; "
-                "other charges are in the accounts."
-            ),
+            N_("Expenses of funded actions"),
+            N_("Total of the year’s expenses linked to grants, each counted once. Other expenses are not included."),
             FigureUnit.MONEY,
         ),
-        "funder": Indicator(ReportCard.FUNDERS, N_("Subsidies received"), _RECEIVED, FigureUnit.MONEY),
+        "funder": Indicator(ReportCard.FUNDERS, N_("Grants received"), _RECEIVED, FigureUnit.MONEY),
     },
     sources=(count_grants,),
-    links={"subsidy": (N_("See the subsidy"), GrantsRoute)},
-    chapters=(ChapterSource("grants", N_("Subsidies received"), list_funders, order=55, card=ReportCard.FUNDERS),),
+    links={"subsidy": (N_("View the grant"), GrantsRoute)},
+    chapters=(ChapterSource("grants", N_("Grants received"), list_funders, order=55, card=ReportCard.FUNDERS),),
 )

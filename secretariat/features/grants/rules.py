@@ -27,10 +27,10 @@ MAX_GRANT_YEARS = 10
 class AidType(TextChoices):
     """Type of aid requested. Only public money counts towards the thresholds (NET-10, NET-14)."""
 
-    MONEY = "money", N_("Public subsidy")
-    DE_MINIMIS = "de_minimis", N_("Public subsidy, de minimis aid")
-    EMPLOYMENT = "employment", N_("Employment aid that the accountant does not count")
-    IN_KIND = "in_kind", N_("Help in kind")
+    MONEY = "money", N_("Public grant")
+    DE_MINIMIS = "de_minimis", N_("Public grant, de minimis aid")
+    EMPLOYMENT = "employment", N_("Employment aid, excluded from the thresholds")
+    IN_KIND = "in_kind", N_("In-kind aid")
     PRIVATE = "private", N_("Patronage or private fund")
     SERVICE = "service", N_("Service sold")
 
@@ -45,10 +45,10 @@ class GrantStepKind(TextChoices):
 
     REQUEST = "request", N_("Request")
     DECISION = "decision", N_("Decision")
-    CONVENTION = "convention", N_("Convention")
+    CONVENTION = "convention", N_("Grant agreement")
     ADVANCE = "advance", N_("Advance payment")
-    REPORT = "report", N_("Final account")
-    BALANCE = "balance", N_("Last payment")
+    REPORT = "report", N_("Grant report")
+    BALANCE = "balance", N_("Final payment")
 
 
 PAYMENT_STEPS = (GrantStepKind.ADVANCE, GrantStepKind.BALANCE)
@@ -84,20 +84,20 @@ def compute_assembly_delay(assembly_on: date, due_on: date) -> int:
 
 
 class GrantDocumentKind(TextChoices):
-    FORM = "form", N_("Form of the funder")
+    FORM = "form", N_("Funder’s form")
     STATUTES = "statutes", N_("Statutes in force")
     OFFICERS = "officers", N_("Persons in charge of the administration")
     ACCOUNTS = "accounts", N_("Approved accounts")
-    AUDITOR = "auditor", N_("Report of the auditor")
+    AUDITOR = "auditor", N_("Auditor’s report")
     ACTIVITY = "activity", N_("Activity report")
     BUDGET = "budget", N_("Budget of the association")
-    BANK = "bank", N_("Statement of bank identity")
-    POWER = "power", N_("Power of the signatory")
-    CONVENTION = "convention", N_("Signed convention")
-    VOUCHERS = "vouchers", N_("Proof of an expense")
-    STORY = "story", N_("Story of the action")
-    OTHER = "other", N_("Another paper")
-    DOSSIER = "dossier", N_("Dossier as it was saved")
+    BANK = "bank", N_("Bank account details")
+    POWER = "power", N_("Signatory’s authorisation")
+    CONVENTION = "convention", N_("Signed agreement")
+    VOUCHERS = "vouchers", N_("Expense receipt")
+    STORY = "story", N_("Narrative report")
+    OTHER = "other", N_("Other document")
+    DOSSIER = "dossier", N_("Saved grant file")
 
 
 class DocumentReadiness(enum.StrEnum):
@@ -151,33 +151,35 @@ class GrantFormQuestion(NamedTuple):
 
 
 _SIGNER = GrantFormQuestion(
-    "signer", N_("Who signs, if not the legal representative"), is_lasting=True, is_needed=False
+    "signer", N_("Signatory, if not the legal representative"), is_lasting=True, is_needed=False
 )
 QUESTIONS = {
     GrantStepKind.REQUEST: (
         GrantFormQuestion("aims", N_("Aims of the action"), is_long=True),
         GrantFormQuestion("description", N_("Description of the action"), is_long=True),
-        GrantFormQuestion("public", N_("For whom it is")),
-        GrantFormQuestion("territory", N_("Where it takes place")),
-        GrantFormQuestion("means", N_("Material and human means")),
+        GrantFormQuestion("public", N_("Intended beneficiaries")),
+        GrantFormQuestion("territory", N_("Area of the action")),
+        GrantFormQuestion("means", N_("Material and human resources")),
         GrantFormQuestion("indicators", N_("Indicators of success")),
-        GrantFormQuestion("contact", N_("Person in charge of the request"), is_lasting=True),
+        GrantFormQuestion("contact", N_("Contact person for the application"), is_lasting=True),
         GrantFormQuestion("volunteers", N_("Number of volunteers"), is_lasting=True),
         GrantFormQuestion("staff", N_("Number of employees"), is_lasting=True),
         GrantFormQuestion("full_time", N_("Employees in full-time equivalents"), is_lasting=True),
         GrantFormQuestion("network", N_("Network or federation"), is_lasting=True, is_needed=False),
-        GrantFormQuestion("approvals", N_("Approvals of the administration"), is_lasting=True, is_needed=False),
-        GrantFormQuestion("notice", N_("Members told of the republican contract"), is_lasting=True, is_needed=False),
+        GrantFormQuestion("approvals", N_("Official approvals"), is_lasting=True, is_needed=False),
+        GrantFormQuestion(
+            "notice", N_("Members informed of the republican contract"), is_lasting=True, is_needed=False
+        ),
         _SIGNER,
-        GrantFormQuestion("request_form", N_("Version of the form"), is_lasting=True, is_needed=False),
+        GrantFormQuestion("request_form", N_("Form version"), is_lasting=True, is_needed=False),
     ),
     GrantStepKind.REPORT: (
-        GrantFormQuestion("reached", N_("Beneficiaries, by kind of public")),
+        GrantFormQuestion("reached", N_("Beneficiaries, by type")),
         GrantFormQuestion("places", N_("Dates and places")),
-        GrantFormQuestion("results", N_("Aims that were reached"), is_long=True),
+        GrantFormQuestion("results", N_("Objectives achieved"), is_long=True),
         GrantFormQuestion("remarks", N_("Remarks for the funder"), is_long=True, is_needed=False),
         _SIGNER,
-        GrantFormQuestion("report_form", N_("Version of the form"), is_lasting=True, is_needed=False),
+        GrantFormQuestion("report_form", N_("Form version"), is_lasting=True, is_needed=False),
     ),
 }
 STORY_KEY, GAP_KEY_PREFIX = "story", "gap:"

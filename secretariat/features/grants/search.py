@@ -24,5 +24,5 @@ def iter_grant_entries(session: Session, _now: datetime, today: date) -> Iterato
     for row in load_grants(session, today):
         facts = join_details(row.funder, row.reference)
         yield build_work_entry(
-            GrantsRoute(row.id), row.title, _("Subsidy of a funder"), row.funder, facts=facts, kind=_("Subsidies")
+            GrantsRoute(row.id), row.title, _("Grant from a funder"), row.funder, facts=facts, kind=_("Grants")
         )

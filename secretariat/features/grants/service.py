@@ -108,9 +108,7 @@ class GrantServiceBase(BaseService):
 
     def _load_editable_row(self, unit: ReadUnit, subsidy_id: int) -> GrantRow:
         if (row := self._load_row(unit, subsidy_id)).standing is GrantStatus.SETTLED:
-            raise GrantSettledError(
-                N_("This subsidy is settled. To change it, first remove the day of its final account.")
-            )
+            raise GrantSettledError(N_("This grant is closed. To edit it, first clear the date its report was sent."))
         return row
 
     @contextmanager
@@ -128,8 +126,8 @@ class GrantServiceBase(BaseService):
             if any(after.get(id_, 0) < claim for id_, claim in before.items()):
                 raise GrantSettledError(
                     N_(
-                        "The account of “{title}” was sent to {funder} with this share of the expense. To lower it, "
-                        "first remove the day of that final account."
+                        "This share of the expense is in the report on “{title}” sent to {funder}. To reduce it, "
+                        "first clear the date that report was sent."
                     ),
                     title=row.title,
                     funder=row.funder,
@@ -168,9 +166,9 @@ class ExpenseActions(GrantServiceBase):
 
     def copy_last_year_budget(self, subsidy_id: int) -> None:
         """Copy last year's budget of a grant's action. Raises ``UserError`` if there is nothing to copy."""
-        with self._store.write(N_("Budget of the year before taken over")) as unit:
+        with self._store.write(N_("Previous year’s budget copied")) as unit:
             if not copy_budget(unit, unit.get(Grant, self._load_editable_row(unit, subsidy_id).id)):
-                raise UserError(N_("There is no budget of the year before left to take over."))
+                raise UserError(N_("There is nothing left to copy from the previous year’s budget."))
 
     def share_expenses(self, command: ShareExpenses) -> None:
         """Charge expenses of the book to actions; allowed in a locked period, whose accounts it leaves alone.
@@ -182,9 +180,9 @@ class ExpenseActions(GrantServiceBase):
             unit.label(N_("“{title}”: expenses recorded"), title=row.title)
             years = {cost.id: cost.year for costs in book.load_costs(unit.session, row) for cost in costs}
             if not command.expense_ids:
-                raise UserError(N_("Tick one expense at least."))
+                raise UserError(N_("Tick at least one expense."))
             if not years.keys() >= set(command.expense_ids):
-                raise UserError(N_("This is no longer an expense of {years}: look at the list again."), years=row.years)
+                raise UserError(N_("This expense is no longer in {years}. Check the list again."), years=row.years)
             percents = _resolve_shares(unit, row, command.shares)
             for expense_id in command.expense_ids:
                 unit.touch(unit.load(Transaction, expense_id, command.version))
@@ -194,7 +192,7 @@ class ExpenseActions(GrantServiceBase):
         """Take an expense off a grant's action; its transaction stays in the book."""
         with self._store.write("") as unit, self._protect_reported_shares(unit, subsidy_id):
             row, session = self._load_editable_row(unit, subsidy_id), unit.session
-            unit.label(N_("“{title}”: expense taken off"), title=row.title)
+            unit.label(N_("“{title}”: expense removed"), title=row.title)
             for file in session.scalars(select(GrantFile).filter_by(expense_id=expense_id, subsidy_id=row.id)).all():
                 file.expense_id = None
             shares = select(ExpenseShare).filter_by(expense_id=expense_id, action_id=row.action_id)
@@ -221,7 +219,7 @@ class ExpenseActions(GrantServiceBase):
             check_amounts(unit, line, "paid", "planned")
             for field in ("paid", "planned"):
                 if (getattr(line, field) or 0) < 0:
-                    raise _build_field_error(field, N_("Type an amount without a minus."))
+                    raise _build_field_error(field, N_("Enter an amount without a minus sign."))
             matcher, percents = ExpenseMatcher(unit, row, [line], account_id), _resolve_shares(unit, row, shares)
             for expense_id in (expense_ids := matcher.record(line)):
                 _set_shares(unit, expense_id, line.year, percents, replaces=True)
@@ -257,7 +255,7 @@ class ExpenseActions(GrantServiceBase):
 
         table = open_table(file, progress=progress)
         with (
-            self._store.write(N_("Expenses taken from “{file}”: check their shares"), file=file.name) as unit,
+            self._store.write(N_("Expenses imported from “{file}”. Check their shares."), file=file.name) as unit,
             self._protect_reported_shares(unit, subsidy_id),
         ):
             row = self._load_editable_row(unit, subsidy_id)
@@ -285,7 +283,9 @@ class ExpenseActions(GrantServiceBase):
 
 def _check_year(row: GrantRow, year: int) -> None:
     if not row.year_from <= year <= row.year_to:
-        raise _build_field_error("year", N_("This subsidy is for {years}: choose that."), years=row.years)
+        raise _build_field_error(
+            "year", N_("This grant is for {years}. Choose a year in this period."), years=row.years
+        )
 
 
 def _get_free_percent(cost: GrantExpenseRow) -> int:
@@ -300,7 +300,7 @@ def _resolve_shares(unit: WriteUnit, row: GrantRow, shares: Sequence[tuple[str, 
         for name, percent in shares
     }
     if row.action_id not in percents:
-        raise _build_field_error("shares", N_("Give “{action}” its share."), action=row.action)
+        raise _build_field_error("shares", N_("Enter the share of “{action}”."), action=row.action)
     return percents
 
 
@@ -334,16 +334,18 @@ def _label_import(unit: WriteUnit, file: Path, fully_allocated: list[str], repla
         ", ".join(names[:_MAX_LISTED]) + "…" * (len(names) > _MAX_LISTED) for names in (fully_allocated, replaced)
     )
     if replaced and fully_allocated:
-        message = N_("Amounts replaced ({count}): {amounts}. Left out, as other actions have them in full: {labels}")
+        message = N_("Amounts replaced ({count}): {amounts}. Skipped, as fully charged to other actions: {labels}")
         unit.label(message, count=len(replaced), amounts=amounts, labels=labels)
     elif replaced:
-        unit.label(N_("Expenses taken, amounts replaced ({count}): {amounts}"), count=len(replaced), amounts=amounts)
+        unit.label(N_("Expenses imported, amounts replaced ({count}): {amounts}"), count=len(replaced), amounts=amounts)
     elif fully_allocated and unit.row_changes:
-        unit.label(N_("Expenses taken, but for what other actions have in full: {labels}"), labels=labels)
+        unit.label(N_("Expenses imported, except those fully charged to other actions: {labels}"), labels=labels)
     elif fully_allocated:
-        raise UserError(N_("Other actions have all of {labels}: take a share by “Choose expenses”."), labels=labels)
+        raise UserError(
+            N_("Already fully charged to other actions: {labels}. Use “Choose expenses” to split them."), labels=labels
+        )
     elif not unit.row_changes:
-        raise UserError(N_("The expenses of “{file}” are there already: nothing was changed."), file=file.name)
+        raise UserError(N_("The expenses in “{file}” were already imported. Nothing was changed."), file=file.name)
 
 
 class GrantDossierActions(GrantServiceBase):
@@ -390,7 +392,7 @@ class GrantDossierActions(GrantServiceBase):
         """Save which documents the funder requires for a step. Applies to all of that funder's grants."""
         with self._store.write("") as unit:
             funder = unit.get(Funder, unit.get(Grant, subsidy_id).funder_id)
-            unit.label(N_("List of papers of {funder} changed"), funder=funder.name)
+            unit.label(N_("List of documents for {funder} changed"), funder=funder.name)
             stored = {document_kind.value: is_wanted for document_kind, is_wanted in requirements.items()}
             funder.papers = {**funder.papers, step.value: funder.papers.get(step.value, {}) | stored}
 
@@ -413,7 +415,7 @@ class GrantDossierActions(GrantServiceBase):
         for name, content in files:
             if (is_pdf(content) or name.lower().endswith(".pdf")) and not sanitize_pdf(content):
                 raise UserError(
-                    N_("“{name}” is no readable PDF: save it again as a PDF, without a password."), name=name
+                    N_("“{name}” is not a readable PDF. Save it again as a PDF, without a password."), name=name
                 )
         self.attach_contents(subsidy_id, step, document_kind, files, expense_id)
 
@@ -430,15 +432,15 @@ class GrantDossierActions(GrantServiceBase):
         Raises ``UserError`` if none is new or they do not fit the document kind.
         """
         if document_kind not in DOCUMENTS_BY_STEP[step]:
-            raise UserError(N_("This paper is no part of this dossier: choose another kind."))
+            raise UserError(N_("This type of document is not part of this grant file. Choose another type."))
         if len(files) > 1 and document_kind not in MULTI_FILE_KINDS:
-            raise UserError(N_("This paper is one file: choose one, or add them as other papers."))
+            raise UserError(N_("This document takes a single file. Choose one, or add them as “Other document”."))
         with self._store.write("") as unit:
             unit.label(N_("“{title}”: files added"), title=self._load_row(unit, subsidy_id).title)
             if expense_id is not None:
                 unit.get(Transaction, expense_id)
             if not self._store_files(unit, subsidy_id, step, document_kind, files, expense_id) and files:
-                raise UserError(N_("“{file}” is in this dossier already."), file=files[0][0])
+                raise UserError(N_("“{file}” is already in this grant file."), file=files[0][0])
 
     def _store_files(
         self,
@@ -486,8 +488,8 @@ class GrantDossierActions(GrantServiceBase):
                 file.paper is GrantDocumentKind.DOSSIER
                 and self._load_row(unit, file.subsidy_id).step(file.step).done_on
             ):
-                raise UserError(N_("This dossier was sent: it is kept as it was."))
-            unit.label(N_("“{file}” taken off the subsidy"), file=file.name)
+                raise UserError(N_("This grant file was sent and can no longer be changed."))
+            unit.label(N_("“{file}” removed from the grant"), file=file.name)
             unit.delete(file)
 
     def _build_writer(self, session: Session, dossier: GrantDossier) -> DossierPdfWriter:
@@ -545,7 +547,7 @@ class GrantDossierActions(GrantServiceBase):
 
         dossier = self.dossier(subsidy_id, step)
         if not dossier.required_documents:
-            raise UserError(N_("Tick one paper at least."))
+            raise UserError(N_("Tick at least one document."))
         files = self.collect_dossier_files(dossier, progress)
         if target.suffix.lower() == ".pdf":
             with self._store.read() as unit:
@@ -560,7 +562,7 @@ class GrantDossierActions(GrantServiceBase):
             and not row.step(dossier.step).done_on
             and len(content) <= MAX_ATTACHMENT_SIZE
         ):
-            with self._store.write(N_("“{title}”: dossier saved"), title=row.title) as unit:
+            with self._store.write(N_("“{title}”: grant file saved"), title=row.title) as unit:
                 self._store_files(unit, row.id, dossier.step, GrantDocumentKind.DOSSIER, [(target.name, content)])
         return pending
 
@@ -595,7 +597,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             check_amounts(unit, command, "asked")
             before = None if command.id is None else self._load_editable_row(unit, command.id)
             if before and before.received and (before.aid is AidType.IN_KIND) != (command.aid is AidType.IN_KIND):
-                raise _build_field_error("aid", N_("Money came for this subsidy: remove its payments first."))
+                raise _build_field_error("aid", N_("Payments were received for this grant. Delete them first."))
             saved = unit.save(
                 Grant,
                 command.id,
@@ -606,7 +608,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             )
             row = self._load_row(unit, saved.id)
             set_award(unit, row, row.granted)
-            unit.label(N_("Subsidy “{title}” recorded"), title=row.title)
+            unit.label(N_("Grant “{title}” saved"), title=row.title)
             return saved.id
 
     def renew_grant(self, subsidy_id: int) -> int:
@@ -619,7 +621,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             identity = {"funder_id": old.funder_id, "action_id": old.action_id, "year_from": old.year_to + 1}
             if unit.session.scalar(select(Grant.id).filter_by(**identity).limit(1)):
                 raise UserError(
-                    N_("This request is there already for {year}: open it in the list."), year=str(old.year_to + 1)
+                    N_("This application already exists for {year}. Open it from the list."), year=str(old.year_to + 1)
                 )
             question_keys = {question.key for question in QUESTIONS[GrantStepKind.REQUEST] if not question.is_lasting}
             new = unit.add(
@@ -632,7 +634,7 @@ class GrantsService(GrantDossierActions, ExpenseActions):
                 )
             )
             copy_budget(unit, new)
-            unit.label(N_("Subsidy “{title}” recorded"), title=self._load_row(unit, new.id).title)
+            unit.label(N_("Grant “{title}” saved"), title=self._load_row(unit, new.id).title)
             return new.id
 
     def remove_grant(self, subsidy_id: int) -> None:
@@ -643,8 +645,8 @@ class GrantsService(GrantDossierActions, ExpenseActions):
         with self._store.write("") as unit:
             row = self._load_row(unit, subsidy_id)
             if row.received:
-                raise UserError(N_("Money came for this subsidy: remove its payments first."))
-            unit.label(N_("Subsidy “{title}” deleted"), title=row.title)
+                raise UserError(N_("Payments were received for this grant. Delete them first."))
+            unit.label(N_("Grant “{title}” deleted"), title=row.title)
             set_award(unit, row, None)
             for kind in (GrantStep, GrantFile):
                 for record in unit.session.scalars(select(kind).filter_by(subsidy_id=row.id)).all():
@@ -669,14 +671,12 @@ class GrantsService(GrantDossierActions, ExpenseActions):
             if row.granted:
                 self._load_editable_row(unit, row.id)
             if not command.granted and (row.instalments or row.step(GrantStepKind.REPORT).done_on):
-                raise _build_field_error(
-                    "granted", N_("Payments or an account were noted for this subsidy: remove them first.")
-                )
+                raise _build_field_error("granted", N_("This grant has payments or a report. Delete them first."))
             check_amounts(unit, command, "granted")
             if command.granted and command.granted != row.granted and command.granted < row.received:
                 raise _build_field_error(
                     "granted",
-                    N_("{amount} came already: correct this amount, or the payments first."),
+                    N_("You already received {amount}. Correct this amount, or correct the payments first."),
                     amount=format_money(row.received, row.currency),
                 )
             grant = self._save_step_dates(unit, row, GrantStepKind.DECISION, command)
@@ -776,18 +776,18 @@ def _check_instalment(
     unlinked_ids = {income.id for income in queries.load_unlinked_income(unit.session)}
     allowed_ids = {existing.transaction_id} if existing.transaction_id else {None, *unlinked_ids}
     if command.id != existing.id or command.transaction_id not in allowed_ids:
-        raise UserError(N_("This payment is no longer there: look at the subsidy again."))
+        raise UserError(N_("This payment no longer exists. Open the grant again."))
     balance = row.step(GrantStepKind.BALANCE)
     if command.kind is GrantStepKind.BALANCE and balance in row.instalments and balance is not existing:
-        raise _build_field_error("kind", N_("There is a last payment already: change that one, or note an advance."))
+        raise _build_field_error("kind", N_("A final payment already exists. Edit it, or record an advance."))
     if command.transaction_id is None:
         _check_step_date(row, command.done_on, GrantStepKind.DECISION)
     elif command.done_on is None:
-        raise _build_field_error("done_on", N_("Type the day on which the money came, or delete this payment."))
+        raise _build_field_error("done_on", N_("Enter the date received, or delete this payment."))
     else:
         _check_step_date(row, command.done_on, None)
     if (command.amount or ZERO) > left:
-        message = N_("Only {left} are left to receive: correct this, or the amount granted.")
+        message = N_("Only {left} remains to be received. Correct this payment or the amount granted.")
         raise _build_field_error("amount", message, left=format_money(left, row.currency))
     open_on = load_first_unlocked_date(unit.session)
     if command.done_on and command.done_on != existing.done_on and command.done_on < open_on:
@@ -806,9 +806,9 @@ def _choose_given_up(
     is_final = bool(advances) and all(advance.done_on for advance in advances)
     if rest:
         message = (
-            N_("{amount} that were granted are no longer awaited. If they are to come, note this one as an advance.")
+            N_("The remaining {amount} is no longer expected. If it will be paid, record this payment as an advance.")
             if is_final
-            else N_("{amount} that were granted are still awaited: note the advance, or correct the amount granted.")
+            else N_("{amount} is still expected. Record the advance, or correct the amount granted.")
         )
         add_notice(unit, _(message, amount=format_money(rest, row.currency)))
     return rest if is_final else ZERO
@@ -820,16 +820,16 @@ def _build_field_error(field: str, message: str, **values: object) -> Validation
 
 def _check_granted(row: GrantRow) -> None:
     if not row.granted:
-        raise UserError(N_("Nothing is granted yet: first note the decision of the funder."))
+        raise UserError(N_("Nothing has been granted yet. Record the funder’s decision first."))
 
 
 def _check_step_date(row: GrantRow, done_on: date | None, after: GrantStepKind | None) -> None:
     if done_on is not None and done_on > row.today:
-        raise _build_field_error("done_on", N_("This day is still to come: type it as the day that is expected."))
+        raise _build_field_error("done_on", N_("This date is in the future. Enter it as the expected date."))
     if done_on and after and (earliest := row.step(after).done_on) and done_on < earliest:
         raise _build_field_error(
             "done_on",
-            N_("This is before the step “{step}”, of {day}: correct one of the two days."),
+            N_("This date is before the “{step}” step ({day}). Correct one of the two dates."),
             step=_(after.label),
             day=format_short_date(earliest),
         )

@@ -33,14 +33,16 @@ from secretariat.features.grants.rules import (
 )
 
 _TASK_LABELS = {
-    GrantStepKind.REQUEST: N_("Send the request: {title}"),
+    GrantStepKind.REQUEST: N_("Submit the application: {title}"),
     GrantStepKind.DECISION: N_("Decision expected: {title}"),
-    GrantStepKind.CONVENTION: N_("Sign the convention: {title}"),
+    GrantStepKind.CONVENTION: N_("Sign the agreement: {title}"),
     GrantStepKind.ADVANCE: N_("Payment expected: {title}"),
-    GrantStepKind.REPORT: N_("Render the financial account: {title}"),
+    GrantStepKind.REPORT: N_("Send the financial report: {title}"),
     GrantStepKind.BALANCE: N_("Payment expected: {title}"),
 }
-_CONVERTED_THRESHOLD_NOTE = N_("This is the threshold of mainland France, in francs: check that it holds here.")
+_CONVERTED_THRESHOLD_NOTE = N_(
+    "This is the threshold for mainland France, converted to francs. Check that it applies to you."
+)
 
 
 class GrantWarning(NamedTuple):
@@ -91,12 +93,12 @@ def format_grant_status(row: GrantRow) -> tuple[str, str]:
     if due is not None and kind is GrantStepKind.DECISION and due.days_left >= 0:
         return _("decision in {month}", month=locale_formatting.format_month_year(due.due_on)), "neutral"
     labels = {
-        GrantStepKind.REQUEST: _("request to finish"),
+        GrantStepKind.REQUEST: _("application to finish"),
         GrantStepKind.DECISION: _("decision awaited"),
-        GrantStepKind.CONVENTION: _("convention to sign"),
+        GrantStepKind.CONVENTION: _("agreement to sign"),
         GrantStepKind.ADVANCE: _("advance awaited"),
-        GrantStepKind.REPORT: _("account in {month}", month=locale_formatting.format_month_year(row.report_due_on)),
-        GrantStepKind.BALANCE: _("last payment awaited"),
+        GrantStepKind.REPORT: _("report due in {month}", month=locale_formatting.format_month_year(row.report_due_on)),
+        GrantStepKind.BALANCE: _("final payment awaited"),
     }
     return labels[kind], "warn" if kind is GrantStepKind.CONVENTION and tone == "neutral" else tone
 
@@ -107,11 +109,11 @@ def format_grant_subtitle(row: GrantRow) -> str:
     Example: « Région Arvenne · 120 000 € · convention 2026-118 du 12 mars 2026 ».
     """
     amount, signed_on = format_grant_amount(row.amount, row.currency), row.step(GrantStepKind.CONVENTION).done_on
-    parts = [row.funder, amount if row.granted else _("{amount} asked for", amount=amount)]
+    parts = [row.funder, amount if row.granted else _("{amount} requested", amount=amount)]
     if row.granted and row.granted != row.asked:
-        parts[1] = _("{amount} of {asked} asked for", amount=amount, asked=format_grant_amount(row.asked, row.currency))
+        parts[1] = _("{amount} of {asked} requested", amount=amount, asked=format_grant_amount(row.asked, row.currency))
     if signed_on is not None:
-        template = _("convention {reference} of {day}") if row.reference else _("convention of {day}")
+        template = _("agreement {reference} of {day}") if row.reference else _("agreement of {day}")
         parts.append(template.format(reference=row.reference, day=locale_formatting.format_date(signed_on)))
     return " · ".join(parts)
 
@@ -128,10 +130,12 @@ def format_funder_share(detail: GrantDetail) -> str:
     share = format_whole_percent(
         shares_and_funding_limits.whole_percent(row.funding, detail.cost + (row.volunteering or 0))
     )
-    text = _("{funder}: {share}, for a ceiling of {cap}") if row.cap_percent else _("{funder}: {share} of the cost")
+    text = _("{funder}: {share} (limit: {cap})") if row.cap_percent else _("{funder}: {share} of the cost")
     text = text.format(share=share, funder=row.funder, cap=format_whole_percent(row.cap_percent))
     return (
-        _("{share} (on the forecast)", share=text) if detail.actual_cost and detail.cost != detail.actual_cost else text
+        _("{share} (based on the budget)", share=text)
+        if detail.actual_cost and detail.cost != detail.actual_cost
+        else text
     )
 
 
@@ -151,7 +155,7 @@ def format_report_deadline(detail: GrantDetail) -> str:
     row, vote = detail.row, detail.vote
     is_custom_date = row.report_due_on != compute_report_due_date(row.closed_on)
     reason = (
-        _("The day that the convention names.")
+        _("This date is set by the agreement.")
         if is_custom_date
         else _("Six months after the end of the financial year.")
     )
@@ -160,15 +164,15 @@ def format_report_deadline(detail: GrantDetail) -> str:
     day, days_left = format_grant_date(vote.held_on, row.today), (row.report_due_on - vote.held_on).days
     if vote.is_approved or days_left < 0:
         vote_text = (
-            _("The accounts were voted on {day}.") if vote.is_approved else _("The accounts are voted on {day}.")
+            _("The accounts were voted on {day}.") if vote.is_approved else _("The accounts will be voted on {day}.")
         )
         return reason + " " + vote_text.format(day=day)
     return (
         reason
         + " "
         + ngettext(
-            "The accounts are voted on {day}: {count} day will be left.",
-            "The accounts are voted on {day}: {count} days will be left.",
+            "The accounts will be voted on {day}, leaving {count} day.",
+            "The accounts will be voted on {day}, leaving {count} days.",
             days_left,
             day=day,
         )
@@ -181,13 +185,13 @@ def format_deadline_calculation(row: GrantRow) -> tuple[str, ...]:
         _("End of the financial year: {day}.", day=locale_formatting.format_date(row.closed_on)),
         _("Six months later: {day}.", day=locale_formatting.format_date(compute_report_due_date(row.closed_on))),
         _(
-            "Accounts to be voted {count} days ahead: by {day}.",
+            "Have the accounts approved {count} days earlier, by {day}.",
             count=SPARE_DAYS,
             day=locale_formatting.format_date(row.report_due_on - timedelta(days=SPARE_DAYS)),
         ),
         _(
-            "Law 2000-321, article 10: with the activity report and the approved accounts, and before any new request "
-            "to the same funder."
+            "Send it with the activity report and the approved accounts, before any new application to the same "
+            "funder (law 2000-321, article 10)."
         ),
     )
 
@@ -213,24 +217,24 @@ def iter_funding_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
             ]
             lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=format_sum(detail.cost)))
         yield GrantWarning(
-            "bad", _("{amount} are asked for twice", amount=format_sum(detail.claimed_twice)), "\n".join(lines)
+            "bad", _("{amount} is claimed twice", amount=format_sum(detail.claimed_twice)), "\n".join(lines)
         )
     account = replace(detail, printed_for=detail.printed_for or GrantStepKind.REPORT)
     if detail.left_to_justify:
-        text = _("{amount} of expenses are still to be justified", amount=format_sum(detail.left_to_justify))
+        text = _("{amount} of expenses still to be justified", amount=format_sum(detail.left_to_justify))
         spent, funding = format_sum(detail.actual_cost), format_sum(row.funding)
         yield GrantWarning(
             "info", text, _("{spent} spent so far, for a subsidy of {amount}.", spent=spent, amount=funding)
         )
     elif detail.over_ceiling and not detail.uses_actual_cost:
-        yield _build_ceiling_warning(detail, "warn", _("{amount} over what the budget allows"))
+        yield _build_ceiling_warning(detail, "warn", _("{amount} more than the budget allows"))
     elif overpaid := detail.over_ceiling - detail.withheld:
-        yield _build_ceiling_warning(detail, "bad", _("{amount} would have to be given back"), overpaid)
+        yield _build_ceiling_warning(detail, "bad", _("{amount} may have to be repaid"), overpaid)
     elif detail.withheld:
-        template = _("What is still to come falls to {amount}")
+        template = _("The amount still to be received drops to {amount}")
         yield _build_ceiling_warning(detail, "warn", template, row.awaited - detail.withheld)
     if account.over_ceiling > detail.over_ceiling:
-        yield _build_ceiling_warning(account, "info", _("On what is paid so far, the ceiling is passed by {amount}"))
+        yield _build_ceiling_warning(account, "info", _("Based on spending so far, the limit is exceeded by {amount}"))
 
 
 def _build_ceiling_warning(
@@ -258,7 +262,7 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     if detail.withheld:
         yield GrantWarning(
             "info",
-            _("The accounts still expect the whole subsidy of {amount}", amount=format_sum(row.funding)),
+            _("The accounts still include the full grant of {amount}", amount=format_sum(row.funding)),
             _("If the funder pays less, click “Decision” and correct the amount granted."),
         )
     if row.is_over:
@@ -273,8 +277,8 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
         yield GrantWarning(
             "warn",
             ngettext(
-                "The assembly is {count} day too late: tell {funder}",
-                "The assembly is {count} days too late: tell {funder}",
+                "The assembly is {count} day too late for the report. Inform {funder}",
+                "The assembly is {count} days too late for the report. Inform {funder}",
                 late,
                 funder=row.funder,
             ),
@@ -282,8 +286,8 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
     for other in detail.unreported if row.current is GrantStepKind.REQUEST else ():
         yield GrantWarning(
             "warn",
-            _("First render the account of “{title}”", title=other.title),
-            _("It is due before any new request to the same funder."),
+            _("First send the report on “{title}”", title=other.title),
+            _("This report is due before any new application to the same funder."),
         )
     currency_note = "" if row.currency == EUR else _(_CONVERTED_THRESHOLD_NOTE)
     if row.granted and row.needs_convention and not row.step(GrantStepKind.CONVENTION).done_on:
@@ -292,7 +296,7 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
         )
         yield GrantWarning(
             "warn",
-            _("Above {amount} a year from one funder, a written convention is needed", amount=threshold_text),
+            _("A written agreement is required above {amount} a year from one funder", amount=threshold_text),
             currency_note,
         )
     if detail.de_minimis > (
@@ -303,7 +307,7 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
         yield GrantWarning(
             "warn",
             _(
-                "{amount} of de minimis aid over three years, where the ceiling is {most}",
+                "{amount} of de minimis aid over three years (limit: {most})",
                 amount=format_sum(detail.de_minimis),
                 most=format_sum(limit),
             ),
@@ -316,19 +320,17 @@ def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ..
     threshold_text = format_grant_amount(
         shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, currency), currency
     )
-    sentences = [
-        _("{amount} of subsidies in {year}", amount=format_grant_amount(year.received, currency), year=year.label)
-    ]
+    sentences = [_("{amount} received in {year}", amount=format_grant_amount(year.received, currency), year=year.label)]
     if year.needs_auditor:
         sentences.append(_("Above {amount}, an auditor is needed.", amount=threshold_text))
     if year.tells_salaries:
-        sentences.append(_("The accounts tell the pay of the three highest executives."))
+        sentences.append(_("The accounts must disclose the pay of the three highest-paid executives."))
     if len(sentences) > 1 and currency != EUR:
         sentences.append(_(_CONVERTED_THRESHOLD_NOTE))
     if year.loose:
         sentences.append(
             _(
-                "Not counted: {amount} in the transactions, tied to no subsidy.",
+                "Not included: {amount} of transactions that are not linked to a grant.",
                 amount=format_grant_amount(year.loose, currency),
             )
         )
@@ -349,7 +351,11 @@ def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) ->
             )
         )
     if detail.actual_cost:
-        cost = _("The action cost {kept}, for {planned} planned.") if detail.planned else _("The action cost {kept}.")
+        cost = (
+            _("The action cost {kept}, against a budget of {planned}.")
+            if detail.planned
+            else _("The action cost {kept}.")
+        )
         sentences.append(
             cost.format(
                 kept=format_grant_amount(detail.actual_cost, row.currency),
@@ -360,9 +366,9 @@ def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) ->
 
 
 _READINESS_LABELS = {
-    DocumentReadiness.TO_READ: N_("To read over"),
+    DocumentReadiness.TO_READ: N_("To review"),
     DocumentReadiness.TO_SIGN: N_("To sign"),
-    DocumentReadiness.MISSING: N_("To supply"),
+    DocumentReadiness.MISSING: N_("To provide"),
     DocumentReadiness.TO_FREEZE: N_("Report to freeze"),
 }
 

@@ -86,7 +86,7 @@ def send_newsletter(context: CommandContext, arguments: Any) -> None:
     postal_count = sum(addressee.channel is not Channel.EMAIL for addressee in recipients)
     if not arguments.dry_run:
         if postal_count and not arguments.target:
-            raise UserError(N_("Name the PDF to write, or ask with --dry-run who would get a letter."))
+            raise UserError(N_("Enter the name of the PDF, or use --dry-run to list the recipients."))
         target = check_document_path(arguments.target, ending=".pdf") if arguments.target else None
         message = send_letters(
             app, letters, recipients, [attachment.name for attachment in letters.attached_files], target

@@ -209,7 +209,9 @@ class SavePressRelease:
             if len(str(getattr(self, field.name))) > (
                 max_length := LONGEST_NOTE if field.name == "title" else LONGEST_RELEASE
             ):
-                check.add_error(field.name, N_("This is longer than {most} letters: shorten it."), most=max_length)
+                check.add_error(
+                    field.name, N_("This text is longer than {most} characters. Shorten it."), most=max_length
+                )
         check.check_years()
         check.finish()
 

@@ -25,7 +25,7 @@ from secretariat.features.press.records import (
     article_key,
 )
 
-_FUTURE_DATE_MESSAGE = N_("This day is still to come: record what has happened.")
+_FUTURE_DATE_MESSAGE = N_("This date is in the future. Enter today or an earlier date.")
 
 
 class PressService(BaseService):

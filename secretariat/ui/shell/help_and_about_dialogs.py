@@ -32,7 +32,7 @@ PAGES = (
     ("accounts", N_("Accounts"), "bank"),
     ("financial_report", N_("Financial report"), "table"),
     ("gifts", N_("Gifts"), "star"),
-    ("grants", N_("Subsidies"), "folder"),
+    ("grants", N_("Grants"), "folder"),
     ("events", N_("Events"), "calendar"),
     ("meetings", N_("Meetings"), "meeting"),
     ("sitting", N_("Holding a sitting"), "vote"),

@@ -43,7 +43,7 @@ def test_a_text_is_added_signed_by_a_stranger_corrected_and_given_a_version(
         output = json.loads(charters("version", "rail", file, *options, "--json").out)
         assert (output["version"], output["signatories"]) == expected
         file.write_text("Nous demandons trois trains.", encoding="utf-8")
-    assert "Version périmée" in charters("show", "rail").out
+    assert "Ancienne version" in charters("show", "rail").out
     file.write_bytes("é".encode("latin-1"))
     assert "UTF-8" in charters("version", "rail", file).err
     assert "plusieurs" in charters("show", "e").err

@@ -334,9 +334,9 @@ def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 166_600)
     message = plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
-    assert (message, cautions(app, id_)) == ("Région : 72 %, pour un plafond de 75 %", "")
+    assert (message, cautions(app, id_)) == ("Région : 72 % du coût (plafond : 75 %)", "")
     spend(app, id_, "Salaires", 150_000)
-    assert cautions(app, id_).startswith("Ce qui reste à recevoir tombe à 112 500 €")
+    assert cautions(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
     pay(app, id_, 115_000)
     assert cautions(app, id_).startswith("2 500 € seraient à rembourser")
 
@@ -348,7 +348,7 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
     detail = app.service(GrantsService).detail(id_)
     line = replace(detail.lines[0], budgets={2026: Decimal(170_000)})
     detail = replace(detail, row=replace(detail.row, today=PAID_ON), lines=(line,))
-    assert plain(grants_text.format_funder_share(detail)) == "Région : 71 %, pour un plafond de 75 % (sur la prévision)"
+    assert plain(grants_text.format_funder_share(detail)) == "Région : 71 % du coût (plafond : 75 % (sur la prévision))"
 
 
 def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application) -> None:
@@ -405,8 +405,8 @@ def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Applicati
     id_ = granted(app, 1000)
     pay(app, id_, 1000)
     assembly(app, date(2027, 6, 29))
-    assert cautions(app, id_) == "L’AG est trop tard de 4 jours : prévenir Région"
-    assert cautions(app, asked(app, year_from=2028)).startswith("Rendez d’abord compte de « Animation 2026 »")
+    assert cautions(app, id_) == "L’AG a lieu 4 jours trop tard pour le compte rendu. Prévenez le financeur (Région)"
+    assert cautions(app, asked(app, year_from=2028)).startswith("Envoyez d’abord le compte rendu de « Animation 2026 »")
     tones = []
     for month, day in ((4, 30), (5, 1), (5, 30), (5, 31)):
         app.store.clock = FixedClock(now := datetime(2027, month, day, 10, tzinfo=UTC))
@@ -615,9 +615,9 @@ def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app
     assert "à rendre" not in cautions(app, id_)
     twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
     assert twice.startswith("À vérifier : 100 € sont demandés deux fois (Salle")
-    assert over.startswith("À vérifier : Ce qui reste à recevoir tombe à 11 700 €")
+    assert over.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
     assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
-    assert "Écart de « Loyers et salles »" in form
+    assert "Explication de l’écart pour « Loyers et salles »" in form
     app.service(GrantsService).save_answers(
         SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"})
     )
@@ -653,7 +653,7 @@ def test_a_request_names_the_line_that_has_no_forecast(app: Application) -> None
     spend(app, id_, "Salles", 0, 900, nature="61")
     spend(app, id_, "Salaires", 7700)
     dossier = app.service(GrantsService).dossier(id_)
-    assert plain(dossier.documents[0].lacks[-1]) == "Prévision de « Salaires », dans le budget"
+    assert plain(dossier.documents[0].lacks[-1]) == "Montant prévu pour « Salaires », dans le budget"
     assert "Salaires 0 €" not in plain(
         extract_pdf_text(app.service(GrantsService).collect_dossier_files(dossier)[0].content)
     )
@@ -688,7 +688,7 @@ def test_once_its_account_is_sent_a_grant_is_judged_by_what_was_paid(app: Applic
         "info"
     ]
     render(app, id_)
-    assert cautions(app, id_).startswith("Ce qui reste à recevoir tombe à 10 500 €")
+    assert cautions(app, id_).startswith("Le montant restant à recevoir est réduit à 10 500 €")
 
 
 def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Application) -> None:
@@ -699,7 +699,10 @@ def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Appli
         for document in app.service(GrantsService).dossier(id_).documents
         if document.kind is GrantDocumentKind.ACTIVITY
     )
-    assert (document.is_available, plain(document.detail)) == (False, "l’exercice entier, après le 31 décembre")
+    assert (document.is_available, plain(document.detail)) == (
+        False,
+        "à finaliser après le 31 décembre, pour l’année entière",
+    )
 
 
 def test_millions_of_francs_stay_on_one_line_in_the_account(app: Application) -> None:
@@ -742,7 +745,7 @@ def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(
     assert cautions(app, id_) == cautions(app, other) == ""
     assert (
         plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
-        == "Région : 80 %, pour un plafond de 80 %"
+        == "Région : 80 % du coût (plafond : 80 %)"
     )
     assert "74 · Région 8 000 €" in plain(
         extract_pdf_text(
@@ -823,7 +826,7 @@ def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Applicati
         grants_text.iter_funding_warnings(app.service(GrantsService).detail(id_)),
         list_dossier_warnings(app.service(GrantsService).dossier(id_)),
     )
-    assert plain(page.text) == "Sur ce qui est payé à ce jour, le plafond est dépassé de 300 €"
+    assert plain(page.text) == "D’après les dépenses payées à ce jour, le plafond est dépassé de 300 €"
     assert (page.tone, page.detail) == ("info", dossier.detail)
 
 
@@ -859,4 +862,4 @@ def test_a_running_action_tells_what_is_left_to_justify_then_what_the_accounts_e
     assert (detail.expected_balance, grants_text.format_funder_share(detail)) == (2500, "")
     render(app, id_)
     assert cautions(app, id_).startswith("600 € seraient à rembourser")
-    assert "Les comptes attendent toujours la totalité des 4 000 €" in cautions(app, id_)
+    assert "Vos comptes prévoient toujours la subvention entière (4 000 €)" in cautions(app, id_)

@@ -244,7 +244,7 @@ def test_members_who_share_an_e_mail_each_have_it_in_their_sheet(app: Applicatio
 
 
 def _shared(app: Application, sender: str = USER) -> tuple[int, list[int]]:
-    """One e-mail with the papers of two members; its mailing and the members."""
+    """One e-mail with the documents of two members; its mailing and the members."""
     ids = {name: add_recipient(app, name, "siege@asso.example") for name in ("Abeille", "Balise")}
     first, second = (
         build_email(

@@ -44,10 +44,10 @@ def open_charter_dialog(
     context, form, text = page.context, FormWidget(), QPlainTextEdit()
     today, correction_box, saved_ids = (
         context.today(),
-        QCheckBox(_("Without a new pledge: the signatures hold")),
+        QCheckBox(_("Keep the existing signatures")),
         list[int](),
     )
-    day, is_open = DateEdit(DateTense.PAST, today=lambda: today), QCheckBox(_("Others than members too"))
+    day, is_open = DateEdit(DateTense.PAST, today=lambda: today), QCheckBox(_("Allow non-members"))
     text.setFixedHeight(_TEXT_HEIGHT)
     form.add("title", _("Title"), QLineEdit(), 8, required=True)
     form.add("kind", _("Kind"), EnumField(CharterKind, get_choice_labels(CharterKind)), 4)
@@ -81,9 +81,9 @@ def open_charter_dialog(
             edition = charter.edition
             if key == "is_correction" and day.value() in (today, edition.dated_on):
                 day.set_value(edition.dated_on if correction_box.isChecked() else today)
-            subtitle = _("Version {number}: all are to sign again; former signatures stay in the history.")
+            subtitle = _("Everyone will have to sign version {number}. Earlier signatures stay in the history.")
             if correction_box.isChecked():
-                subtitle = _("Version {number} is corrected: nobody signs again.")
+                subtitle = _("You are correcting version {number}. Existing signatures remain valid.")
             dialog.set_subtitle(subtitle.format(number=edition.number + (not correction_box.isChecked())))
 
     values: dict[str, Any] = {"dated_on": today, "kind": CharterKind.CHARTER}
@@ -104,12 +104,12 @@ def open_charter_dialog(
 
 def _add_signing_fields(form: FormWidget, context: UiContext) -> None:
     form.add("signed_on", _("Signed on"), DateEdit(DateTense.PAST, today=context.today), 6, required=True)
-    form.add("is_public", _("Leave to publish"), QCheckBox(_("Yes")), 6)
-    form.add("means", _("How it was signed"), EnumField(SigningMethod, get_choice_labels(SigningMethod)))
+    form.add("is_public", _("Publication allowed"), QCheckBox(_("Yes")), 6)
+    form.add("means", _("Signing method"), EnumField(SigningMethod, get_choice_labels(SigningMethod)))
 
 
 def _add_consent(form: FormWidget) -> None:
-    form.add("has_consented", _("An opinion is kept on file"), QCheckBox(_("The person gave express consent")))
+    form.add("has_consented", _("Consent to record this opinion"), QCheckBox(_("The person gave express consent")))
 
 
 def build_signature_form(
@@ -129,23 +129,23 @@ def build_signature_form(
         defaults: The date and signing method entered last.
     """
     form, is_outsider = FormWidget(), signatory is None or signatory.id < 0
-    is_person, person = signatory is not None and signatory.is_person, QCheckBox(_("A person, in his own name"))
+    is_person, person = signatory is not None and signatory.is_person, QCheckBox(_("An individual, in their own name"))
     if signatory is None or (existing is not None and existing.party_id is None):
         form.add("name", _("Organisation or person"), QLineEdit(), required=True)
-        form.add("is_person", _("Who signs it"), person)
+        form.add("is_person", _("Type of signatory"), person)
     _add_signing_fields(form, context)
     if not is_person or "name" in form.fields:
         form.add("signer", _("Signed by"), QLineEdit())
     form.add("capacity", _("In the capacity of"), QLineEdit())
     if "signer" in form.fields:
-        form.add("is_signer_public", _("Name of the signer"), QCheckBox(_("It may be published too")))
+        form.add("is_signer_public", _("Name of the signer"), QCheckBox(_("May also be published")))
     if is_outsider:
-        form.add("email", _("E-mail"), QLineEdit(), help=_("To ask again after a new version."))
+        form.add("email", _("E-mail"), QLineEdit(), help=_("Used to request a signature for each new version."))
     if charter.kind is CharterKind.MANIFESTO and (is_person or "name" in form.fields):
         _add_consent(form)
     if len(charter.editions) > 1:
         editions = [(edition.number, format_edition(edition)) for edition in reversed(charter.editions)]
-        form.add("number", _("Version that was signed"), ComboField(editions))
+        form.add("number", _("Signed version"), ComboField(editions))
     last = signatory.signature if signatory else None
     values = {"signed_on": context.today(), "means": SigningMethod.PAPER, "number": charter.edition.number, **defaults}
     if signatory is not None:
@@ -202,9 +202,9 @@ def build_bulk_signature_form(
         _add_consent(form)
     form.set_values({"signed_on": context.today(), "means": SigningMethod.PAPER, **defaults})
     if len(names) > _MAX_LISTED_NAMES + 1:
-        names[_MAX_LISTED_NAMES:] = [_("{count} others of them", count=len(names) - _MAX_LISTED_NAMES)]
+        names[_MAX_LISTED_NAMES:] = [_("{count} more signatories", count=len(names) - _MAX_LISTED_NAMES)]
     subtitle = _(
-        "{names}: version {number}, signed by the representative of each.",
+        "{names}: version {number}, signed by their representatives.",
         names=format_list(names),
         number=charter.edition.number,
     )
@@ -225,12 +225,13 @@ def build_withdrawal_form(context: UiContext, signatory: SignatoryLine) -> SideF
     day = DateEdit(DateTense.PAST, context.today(), today=context.today)
     form.add("withdrawn_on", _("Withdrawn on"), day, 7, required=True)
     subtitle = _(
-        "{name} leaves the published lists and is not asked again. The signature of {date} stays in the history.",
+        "{name} will be removed from published lists and will get no more requests. The signature of {date} stays in "
+        "the history.",
         name=signatory.name,
         date=format_date(signature.signed_on),
     )
     return SideForm(
-        _("Take the signature back"),
+        _("Withdraw the signature"),
         subtitle,
         form,
         lambda typed: WithdrawSignature(id=signature.id, version=signature.version, **typed),
@@ -250,15 +251,15 @@ def build_approach_form(
     )
     form.add(
         "official",
-        _("Official approached"),
+        _("Official contacted"),
         QLineEdit(),
         required=True,
-        help=_("A minister, a deputy, a president of region…"),
+        help=_("Minister, member of parliament, regional president…"),
     )
     form.add("made_on", _("Day"), DateEdit(DateTense.PAST, context.today(), today=context.today), 6, required=True)
     form.add("made_by", _("Made by"), author_edit, 6, required=True)
     side_form = SideForm(
-        _("Approaches to officials"),
+        _("Lobbying contacts"),
         "{}. {}".format(*format_lobbying_status(lobbying)),
         form,
         lambda typed: RecordLobbyingApproach(pledge_id=charter.id, **typed),

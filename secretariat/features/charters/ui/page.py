@@ -85,11 +85,11 @@ def build_ask_button_action(detail: CharterDetail) -> tuple[str, Route]:
     if not lines:
         return _("Nobody to ask"), route
     if count := sum(not (line.asked_on or line.has_pending_request) for line in lines):
-        return _("Ask {count} to sign", count=count), route
+        return _("Request signatures ({count})", count=count), route
     if mailing_id := max(line.pending_mailing_id or 0 for line in lines):
         return _("See the mailing"), MailingRoute(mailing_id)
     ids = tuple(line.id for line in lines)
-    return _("Ask {count} again", count=len(ids)), RequestSignaturesRoute(detail.charter.id, ids)
+    return _("Send reminders ({count})", count=len(ids)), RequestSignaturesRoute(detail.charter.id, ids)
 
 
 class CharterCard(CardPanel):
@@ -100,7 +100,7 @@ class CharterCard(CardPanel):
         self._is_compact = self._has_withdrawn = False
         self.title, self.detail = ElidedLabel("", "title"), ElidedLabel("", "small")
         self.approaches = button("", "link")
-        self.publish = button(_("Publish"), icon="globe", tip=_("The list to put up, the web site, certificates"))
+        self.publish = button(_("Publish"), icon="globe", tip=_("List to display, website export and certificates"))
         self.ask = button("", "primary", icon="send")
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.bar, self.strip = StackBar(thickness=12), ResultStrip("warn")
@@ -136,16 +136,16 @@ class CharterCard(CardPanel):
         for status, status_lines in lines.items():
             asked_count = sum(line.asked_on is not None for line in status_lines)
             caption = (
-                ngettext("{count} was asked", "{count} were asked", asked_count)
+                ngettext("{count} request sent", "{count} requests sent", asked_count)
                 if asked_count
-                else _("none was asked yet")
+                else _("no request sent yet")
             )
             if pending_count := sum(line.has_pending_request for line in status_lines):
-                caption = ngettext("{count} request still to leave", "{count} requests still to leave", pending_count)
+                caption = ngettext("{count} request queued", "{count} requests queued", pending_count)
             if status is SignatureStatus.SIGNED:
                 caption = ngettext("{count} may be published", "{count} may be published", len(detail.published))
             elif status is SignatureStatus.WITHDRAWN:
-                caption = _("not asked again")
+                caption = _("no longer asked")
             self.figures[status].show_amount(format_number(len(status_lines)), caption if status_lines else NOTHING)
         self._has_withdrawn = bool(lines[SignatureStatus.WITHDRAWN])
         parts = [
@@ -157,7 +157,7 @@ class CharterCard(CardPanel):
         self.legend.set_parts(parts)
         self.bar.setToolTip("\n".join(figure.accessibleName() for figure in self.figures.values()))
         is_manifesto = charter.kind is CharterKind.MANIFESTO
-        self.approaches.setText(_("Approaches: {count}", count=len(lobbying.rows)))
+        self.approaches.setText(_("Lobbying contacts: {count}", count=len(lobbying.rows)))
         set_shown(self.approaches, is_manifesto)
         caption, rule = format_lobbying_status(lobbying)
         self.strip.set_result(
@@ -204,7 +204,7 @@ class ChartersPage(Page):
         self.empty = EmptyState(
             "sign",
             _("No charter or manifesto yet"),
-            _("Type the text once: who signed which version, the letters and the lists follow."),
+            _("Enter the text of your charter, then ask your members to sign it."),
         )
         self.empty.set_actions([button(_("New charter"), "primary", icon="plus", on=self.create_charter)])
         self.split = ListPane(context, self.list, self.side, self.empty, self.card)
@@ -226,15 +226,15 @@ class ChartersPage(Page):
 
         chips = (
             ("all", pgettext("debts", "All"), bool),
-            ("ask", _("To be asked"), lambda line: line.is_to_ask),
+            ("ask", _("Yet to sign"), lambda line: line.is_to_ask),
             (SignatureStatus.OUTDATED, _("Outdated version"), partial(_has_status, SignatureStatus.OUTDATED)),
-            (SignatureStatus.SIGNED, _("Signatories of it"), partial(_has_status, SignatureStatus.SIGNED)),
+            (SignatureStatus.SIGNED, _("Charter signatories"), partial(_has_status, SignatureStatus.SIGNED)),
             ("others", _("Non-members"), lambda line: not line.is_member),
         )
         self.list = FilteredListCard(
             build_signatory_columns(is_ticked),
             chips,
-            hint=_("Who signed?"),
+            hint=_("Search for a name"),
             name=_("Charters"),
             nothing=_("Nobody here"),
             is_ticked=is_ticked,
@@ -244,7 +244,7 @@ class ChartersPage(Page):
             icon="plus",
             on=partial(self.open_signature_form, None),
             compact=True,
-            tip=_("Record the signature of somebody who is no member"),
+            tip=_("Record a non-member’s signature"),
         )
         self.list.bar.insertWidget(self.list.bar.count() - 1, self.non_member_button)
         self.bulk = BulkActionBar(
@@ -351,7 +351,7 @@ class ChartersPage(Page):
         count = self.list.model.shown_count()
         self.list.footer.set_texts(
             ngettext("{count} line", "{count} lines", count),
-            right=_("Space ticks · Enter records a signature")
+            right=_("Space to tick · Enter to record a signature")
             if self.context.can_write(Permission.SECRETARIAT)
             else "",
         )
@@ -429,7 +429,7 @@ class ChartersPage(Page):
             if line.id in self.ticked_ids and line.is_counted and not line.is_signatory
         ]
         if not lines:
-            self.context.notify(_("All of them have signed this version already."), kind="refused")
+            self.context.notify(_("All the selected members have already signed this version."), kind="refused")
             return
         form = forms.build_bulk_signature_form(self.context, self.charter, lines, self._form_defaults)
         self._open_signing_form(form, self._charters.record_signatures, self._clear_ticks_and_search)
@@ -482,7 +482,7 @@ class ChartersPage(Page):
             print_items,
             [
                 (
-                    _("Attach the text as laid out…"),
+                    _("Attach the formatted text…"),
                     partial(self._choose_and_attach, _("Text to sign"), attach),
                     True,
                 ),
@@ -502,7 +502,7 @@ class ChartersPage(Page):
         write = partial(self.context.go_to, SendSignatureCertificatesRoute(self.charter.id))
         return build_grouped_menu(
             self,
-            [(_("List to put up"), self.print_poster, True), (_("For the web site…"), self.export, True)],
+            [(_("List to display"), self.print_poster, True), (_("Export for the website…"), self.export, True)],
             [(_("Print the certificates"), self.print_certificates, True), (_("Send the certificates"), write, True)],
         )
 
@@ -532,17 +532,17 @@ class ChartersPage(Page):
             else [
                 (_("Change the signature"), partial(self.open_signature_form, signatory, last), True),
                 (
-                    _("Attach the proof…"),
+                    _("Attach the signed copy…"),
                     partial(self._choose_and_attach, _("Signed sheet"), partial(self._charters.attach_proof, last.id)),
                     True,
                 ),
                 (
-                    _("Take the signature back"),
+                    _("Withdraw the signature"),
                     partial(self.open_withdrawal_form, signatory),
                     signatory.commitment is not SignatureStatus.WITHDRAWN,
                 ),
                 (
-                    _("Delete: recorded by mistake"),
+                    _("Delete (recorded by mistake)"),
                     partial(self.run_on_record, self._charters.remove_signature, last.id),
                     True,
                 ),
@@ -569,7 +569,7 @@ class ChartersPage(Page):
 
     def print_poster(self) -> None:
         """Preview the list of signatories who agreed to be published."""
-        self._print(_("List to put up"), self._documents.write_poster)
+        self._print(_("List to display"), self._documents.write_poster)
 
     def print_signing_forms(self, ids: Sequence[int]) -> None:
         """Preview a personal signing form for each of these signatories."""
@@ -588,8 +588,8 @@ class ChartersPage(Page):
 
     def export(self) -> None:
         """Ask for a file and export the published signatories as HTML, JSON or a spreadsheet."""
-        charter, title, documents = self.charter, _("For the web site…"), self._documents
-        kinds = ((_("Web page"), "*.html"), (_("Data for a web site"), "*.json"), *get_spreadsheet_file_types())
+        charter, title, documents = self.charter, _("Export for the website…"), self._documents
+        kinds = ((_("Web page"), "*.html"), (_("Website data"), "*.json"), *get_spreadsheet_file_types())
         if target := self.context.ask_save(self, title, safe_file_name(f"{charter.title}.html"), kinds):
             write_file(
                 self.context,

@@ -63,7 +63,7 @@ def format_publication_consent(signature: SignatureRow) -> str:
     """Describe whether the names of the signatory and the signer may be published."""
     if not signature.is_public:
         return _("Not to be published")
-    return _("Published with the signer") if signature.is_signer_public else _("Leave to publish")
+    return _("Publication allowed, with the signer’s name") if signature.is_signer_public else _("Publication allowed")
 
 
 def build_signatory_columns(is_ticked: Callable[[SignatoryLine], bool]) -> Columns[SignatoryLine]:
@@ -107,7 +107,7 @@ def _format_published(line: SignatoryLine) -> str:
 
 def _format_request(line: SignatoryLine) -> str:
     if line.has_pending_request:
-        return _("still to leave")
+        return _("queued for sending")
     return format_short_date(line.asked_on) if line.asked_on else NOTHING
 
 
@@ -149,13 +149,9 @@ class SignatoryInspector(Inspector):
         self._about.setText(" · ".join(filter(None, (membership_text, signatory.city))))
         state = build_signatory_pill(signatory)
         self.state.set_state(state.text, state.tone, state.sign)
-        request_text = _("asked on {date}", date=format_date(signatory.asked_on)) if signatory.asked_on else ""
+        request_text = _("requested on {date}", date=format_date(signatory.asked_on)) if signatory.asked_on else ""
         self._request_label.setText(
-            ""
-            if not signatory.is_to_ask
-            else _("request still to leave")
-            if signatory.has_pending_request
-            else request_text
+            "" if not signatory.is_to_ask else _("request queued") if signatory.has_pending_request else request_text
         )
         self.sign_button.setText(
             _("Change the signature")
@@ -172,13 +168,18 @@ class SignatoryInspector(Inspector):
         head = row(label(format_signature(signature), "strong"), None)
         if signature.digest:
             head.addWidget(
-                button(_("See the proof"), "link", compact=True, on=partial(self.file_requested.emit, signature.digest))
+                button(
+                    _("View the signed copy"),
+                    "link",
+                    compact=True,
+                    on=partial(self.file_requested.emit, signature.digest),
+                )
             )
         details = (
             ", ".join(filter(None, (signature.signer, signature.capacity))),
             signature.email,
             f"{_(signature.means.label)} · {format_publication_consent(signature)}",
-            signature.withdrawn_on and _("Taken back on {date}", date=format_date(signature.withdrawn_on)),
+            signature.withdrawn_on and _("Withdrawn on {date}", date=format_date(signature.withdrawn_on)),
         )
         return wrap_layout(column(head, *(label(text, "small", wrap=True) for text in details if text), spacing=1))
 

@@ -71,7 +71,7 @@ def _check_size(body: CommitteeRow, count: int) -> Iterator[CommitteeWarning]:
     if body.min_seats is not None and count < body.min_seats:
         yield CommitteeWarning(
             kind=CommitteeWarningKind.BELOW_MINIMUM,
-            message=N_("{count} in office: the statutes ask for {least} at least."),
+            message=N_("{count} in office, but the statutes require at least {least}."),
             values={"count": count, "least": body.min_seats},
         )
     if body.seats is not None and count > body.seats:
@@ -87,7 +87,10 @@ def _check_signing_powers(seats: Iterable[MandateRow]) -> Iterator[CommitteeWarn
     if len(signing) == 1 and signing[0].signature is SignaturePower.JOINT:
         yield CommitteeWarning(
             kind=CommitteeWarningKind.SIGNATURE,
-            message=N_("{name} signs jointly, but nobody else here may sign: nobody can bind the association."),
+            message=N_(
+                "{name} must sign jointly, but nobody else is allowed to sign. Give signing authority to another "
+                "person."
+            ),
             values={"name": signing[0].person},
             mandate_id=signing[0].id,
         )
@@ -136,7 +139,7 @@ def _check_end_dates(
         if mandate.ended_on is None and end is not None and end < on and is_last and (on - end).days <= _RECENT_DAYS:
             yield CommitteeWarning(
                 kind=CommitteeWarningKind.OVER,
-                message=N_("{name}: the mandate was to end on {date}. Renew it, or say when it ended."),
+                message=N_("The mandate of {name} was due to end on {date}. Renew it or enter its end date."),
                 values={"name": mandate.person, "date": format_short_date(end)},
                 mandate_id=mandate.id,
             )

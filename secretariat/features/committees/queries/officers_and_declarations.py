@@ -65,7 +65,7 @@ def build_remaining_bureau_notices(session: Session, day: date) -> list[str]:
     departing_ids = {mandate.person_id for mandate in board if mandate.last_on == day} - staying
     return [
         _(
-            "{name} leaves the board and is still “{title}”: end that mandate if it stops too.",
+            "{name} is leaving the board but is still “{title}”. End that mandate too if necessary.",
             name=mandate.person,
             title=mandate.title,
         )
@@ -88,8 +88,8 @@ def build_vacant_office_notices(session: Session, day: date) -> list[str]:
         return []
     return [
         _(
-            "Nobody is recorded on that day for {offices}. If your statutes ask for it, complete “Bodies”; for officers"
-            " chosen since, join the folder of the meeting that chose them.",
+            "Nobody holds {offices} on that date. If your statutes require it, complete “Officers and board”. If "
+            "officers were appointed later, attach the documents of that meeting.",
             offices=format_list(empty),
         )
     ]

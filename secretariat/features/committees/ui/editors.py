@@ -53,24 +53,27 @@ class MandateEditor(RecordEditor):
         form.add("body_id", _("Body"), self.body)
         form.add("person", _("Person"), self.person, required=True, check=self.person.check)
         form.add("function", pgettext("mandate", "Function"), self.function, 6)
-        form.add("title", _("Printed title"), QLineEdit(), 6, help=_("As printed, for example “Co-president”"))
+        form.add("title", _("Printed title"), QLineEdit(), 6, help=_("For example “Co-president”"))
         signatures = ComboField(
-            [(None, _("Does not sign")), *((power, _(SIGNATURE_LABELS[power])) for power in SignaturePower)]
+            [(None, _("No signing authority")), *((power, _(SIGNATURE_LABELS[power])) for power in SignaturePower)]
         )
         signature = form.add(
-            "signature", _("Signature"), signatures, help=_("How the statutes let the person bind the association.")
+            "signature",
+            _("Signature"),
+            signatures,
+            help=_("Authority to sign for the association, under your statutes."),
         )
         self._start = DateEdit(DateTense.EITHER, today=lambda: self._today)
         form.add("starts_on", _("Since"), self._start, 6, required=True)
         planned_end = DateEdit(DateTense.COMING, today=lambda: self._today)
-        form.add("planned_end_on", _("Until (planned)"), planned_end, 6, help=_("Empty: the term of the body"))
+        form.add("planned_end_on", _("Planned end"), planned_end, 6, help=_("Default: the usual term"))
         form.add("ended_on", _("Ended on"), DateEdit(DateTense.EITHER, today=lambda: self._today), 6)
-        form.add("end_reason", _("Reason of the end"), QLineEdit(), 6, help=_("Resignation, move…"))
+        form.add("end_reason", _("Reason for ending"), QLineEdit(), 6, help=_("Resignation, relocation…"))
         self.replaces = ComboField([(None, "—")])
         self._governing_fields = (
             signature,
             form.add("origin", _("Origin"), EnumField(MandateOrigin, ORIGIN_LABELS), 6),
-            form.add("lot", _("Lot of renewal"), CountEdit(), 6),
+            form.add("lot", _("Renewal group"), CountEdit(), 6),
             form.add("replaces_id", _("Takes over the seat of"), self.replaces),
         )
         super().__init__(
@@ -194,20 +197,22 @@ class CommitteeEditor(RecordEditor):
         form.add("name", _("Name"), QLineEdit(), required=True)
         form.add("kind", pgettext("body", "Kind"), ComboField([(kind, _(kind.label)) for kind in kinds]))
         seats = CountEdit(N_("Type a number of seats, or leave the field empty."), max_digits=4)
-        form.add("seats", _("Seats"), seats, 6, help=_("Empty: no limit"))
-        form.add("min_seats", _("Fewest persons"), CountEdit(), 6)
+        form.add("seats", _("Seats"), seats, 6, help=_("Leave empty for no limit"))
+        form.add("min_seats", _("Minimum members"), CountEdit(), 6)
         form.add("term_months", _("Term in months"), CountEdit(), 6, help=_("36 for three years"))
-        form.add("lots", _("Renewed in"), CountEdit(), 6, help=_("Lots: 3 for thirds, or empty"))
+        form.add("lots", _("Renewal groups"), CountEdit(), 6, help=_("3 to renew by thirds"))
         self.joining = form.add(
             "is_by_admission",
             _("Who may join"),
             ComboField([(option, _(JOINING_LABELS[option])) for option in (False, True)]),
-            help=_("By admission: the group or the board decides on each person who joins."),
+            help=_("With “Subject to approval”, the group or the board approves each new member."),
         )
-        super().__init__(form, self._build_command, title=_("New body"), verb=_("Save"), drafts=drafts, parent=parent)
+        super().__init__(
+            form, self._build_command, title=_("New board or committee"), verb=_("Save"), drafts=drafts, parent=parent
+        )
         form.changed.connect(lambda _key: self._on_kind_changed())
         self.delete_button = icon_button(
-            "trash", _("Delete the body"), kind="danger", on=lambda: self.delete_requested.emit(self._committee)
+            "trash", _("Delete this committee"), kind="danger", on=lambda: self.delete_requested.emit(self._committee)
         )
         self.foot.insertWidget(0, self.delete_button)
 
@@ -219,7 +224,7 @@ class CommitteeEditor(RecordEditor):
         if body is not None:
             values = {key: getattr(body, key) for key in self.form.fields}
         name = f"body:{body.id}" if body else f"body:new:{self._default_kind}"
-        self.begin(values, title=_("Edit the body") if body else _("New body"), draft_name=name)
+        self.begin(values, title=_("Committee settings") if body else _("New board or committee"), draft_name=name)
         self._on_kind_changed()
 
     def _on_kind_changed(self) -> None:

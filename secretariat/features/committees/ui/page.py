@@ -96,7 +96,7 @@ class CommitteeOverviewPage(QWidget):
         clear_layout(self._cards.content)
         if not data.has_officers:
             name_officers = button(
-                _("Name the officers"), "primary", on=self.officers_requested.emit, needs=Permission.SECRETARIAT
+                _("Enter the officers"), "primary", on=self.officers_requested.emit, needs=Permission.SECRETARIAT
             )
             text = _("Name the president, the treasurer and the secretary. The president will sign your letters.")
             self._cards.add(40, EmptyState("people", _("Who are the officers?"), text, [name_officers]), None)
@@ -113,7 +113,7 @@ class CommitteeOverviewPage(QWidget):
 
     def _build_pending_declaration(self, change: DeclarationRow) -> QWidget:
         left = (
-            _("The deadline has passed: declare it without delay.")
+            _("The deadline has passed. Declare this change as soon as possible.")
             if change.is_late
             else ngettext("{count} day left.", "{count} days left.", change.days_left)
         )
@@ -121,12 +121,12 @@ class CommitteeOverviewPage(QWidget):
         moved = (
             ""
             if target == rolled
-            else _("The office is closed that day: {date} is accepted.", date=format_short_date(rolled))
+            else _("The registry is closed that day, so you have until {date}.", date=format_short_date(rolled))
         )
         strip = ResultStrip(
             "bad" if change.is_late else "warn",
             _(
-                "Change of officers of {date}: to be declared by {target}.",
+                "The change of officers on {date} must be declared by {target}.",
                 date=format_short_date(change.changed_on),
                 target=format_short_date(target),
             ),
@@ -135,11 +135,13 @@ class CommitteeOverviewPage(QWidget):
         strip.add_action(
             button(_("List of officers"), icon="printer", on=lambda: self.list_requested.emit(change.changed_on))
         )
-        strip.add_action(button(_("Declared"), on=lambda: self.declared.emit(change), needs=Permission.SECRETARIAT))
+        strip.add_action(
+            button(_("Mark as declared"), on=lambda: self.declared.emit(change), needs=Permission.SECRETARIAT)
+        )
         return strip
 
     def _build_last_declaration(self, done: DeclarationRow | None, today: date) -> QWidget:
-        text = _("No change of officers waits to be declared.")
+        text = _("There is no change of officers to declare.")
         if done is not None and done.declared_on is not None:
             receipt = f" · {done.receipt}" if done.receipt else ""
             text = (
@@ -165,7 +167,7 @@ class CommitteeOverviewPage(QWidget):
         )
         is_short = body.seats is not None and count < body.seats
         edit = button(
-            _("Edit the body"),
+            _("Committee settings"),
             "link",
             compact=True,
             on=lambda: self.committee_requested.emit(body.id),
@@ -182,12 +184,12 @@ class CommitteeOverviewPage(QWidget):
         if detail.seats:
             card.add(self._build_seats_grid(detail.seats))
         else:
-            card.add(label(_("Nobody sits here yet"), "muted"))
+            card.add(label(_("No members in this committee yet"), "muted"))
         return card
 
     def _build_warning(self, warning: CommitteeWarning) -> QWidget:
         action, name = (
-            (self.ratify_requested, _("Ratified"))
+            (self.ratify_requested, _("Mark as ratified"))
             if warning.kind is CommitteeWarningKind.TO_RATIFY
             else (self.mandate_requested, _("Edit"))
         )
@@ -239,7 +241,7 @@ def _format_term(seat: MandateRow) -> str:
         text = "" if end is None else _("until {date}", date=format_short_date(end))
     parts = [text] if text else []
     if seat.lot is not None:
-        parts.append(_("lot {number}", number=seat.lot))
+        parts.append(_("renewal group {number}", number=seat.lot))
     if seat.signature is not None:
         parts.append(_(SIGNATURE_LABELS[seat.signature]).lower())
     if seat.origin is not MandateOrigin.ELECTED:
@@ -269,11 +271,11 @@ def _format_seats_to_fill(detail: CommitteeDetail) -> str:
         names.append(ngettext("{count} other", "{count} others", len(detail.ending) - _MAX_NAMES))
     parts = [format_list(names)] if names else []
     if detail.vacancy_count:
-        parts.append(ngettext("{count} empty already", "{count} empty already", detail.vacancy_count))
+        parts.append(ngettext("{count} already vacant", "{count} already vacant", detail.vacancy_count))
     if detail.body.lots and detail.body.seats:
         parts.append(
             _(
-                "lots of {sizes} seats",
+                "renewal groups of {sizes} seats",
                 sizes=" / ".join(str(size) for size in compute_renewal_lots(detail.body.seats, detail.body.lots)),
             )
         )
@@ -330,7 +332,7 @@ class CommitteesPage(MandatesPage):
     @needs(Permission.SECRETARIAT)
     def _ratify(self, mandate_id: int) -> None:
         ratify = partial(self._app.committees.ratify, mandate_id)
-        self._ask_past_day(_("Co-option ratified"), _("Day of the assembly"), f"ratify:{mandate_id}", None, ratify)
+        self._ask_past_day(_("Co-option ratified"), _("Assembly date"), f"ratify:{mandate_id}", None, ratify)
 
     @needs(Permission.SECRETARIAT)
     def _ask_past_day(
@@ -370,5 +372,5 @@ class CommitteesPage(MandatesPage):
             lambda target, progress: service.print_officers(target, changed_on, progress),
             title=_("Persons in charge of the administration"),
             file_name=_("officers {date}.pdf", date=changed_on.isoformat()),
-            progress_title=_("Writing the list"),
+            progress_title=_("Creating the list"),
         )

@@ -420,7 +420,7 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
             )
         emails = [addressee for addressee in recipients if arguments.send and addressee.channel is Channel.EMAIL]
         if not arguments.target and len(emails) < len(recipients):
-            raise UserError(N_("Name the PDF to write, or ask with --dry-run who would get a letter."))
+            raise UserError(N_("Enter the name of the PDF, or use --dry-run to list the recipients."))
         target = check_document_path(arguments.target, ending=".pdf") if arguments.target else None
         if arguments.send:
             keys = [enclosure.key for enclosure in letters.enclosures if enclosure.is_selected]

@@ -162,7 +162,7 @@ class EventForm(FormWidget):
         self.add_section(_("For whom"))
         self.add("host", _("Led by"), QLineEdit(), 6)
         capacity_field = CountEdit(N_("Type at least one place, or leave the field empty for no limit."), max_digits=6)
-        self.add("capacity", _("Places"), capacity_field, 6, help=_("Empty: no limit"))
+        self.add("capacity", _("Places"), capacity_field, 6, help=_("Leave empty for no limit"))
         self.add("member_price", _("Price for members"), MoneyEdit(), 6, check=_check_price)
         self.add("guest_price", _("Price for guests"), MoneyEdit(), 6, check=_check_price)
         self.add("description", _("Description"), description)

@@ -55,7 +55,7 @@ class CategoryKey(TextChoices):
 
     DUES = "dues", N_("Dues")
     GIFTS = "gifts", N_("Gifts")
-    GRANTS = "grants", N_("Subsidies")
+    GRANTS = "grants", N_("Grants")
     EVENTS = "events", N_("Events")
     SERVICES = "services", N_("Training and services")
     SPONSORING = "sponsoring", N_("Sponsoring")

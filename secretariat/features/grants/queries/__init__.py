@@ -224,7 +224,7 @@ _VOID_MEETING_STATES = (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
 def get_grant_row(rows: tuple[GrantRow, ...], subsidy_id: int) -> GrantRow:
     """Return the grant with this id among ``rows``. Raises an error if there is none."""
     if (row := next((candidate for candidate in rows if candidate.id == subsidy_id), None)) is None:
-        raise NotFoundError(N_("There is no subsidy {number}: look at the list again."), number=subsidy_id)
+        raise NotFoundError(N_("There is no grant {number}. Check the number in the list."), number=subsidy_id)
     return row
 
 

@@ -147,7 +147,7 @@ class _DossierDocumentFinder:
             row,
             readiness=DocumentReadiness.READY,
             files=((file.name, file.digest),),
-            detail=_("{name}, taken from another request", name=file.name),
+            detail=_("{name}, from another application", name=file.name),
         )
 
     def build_remark(self) -> str:
@@ -156,7 +156,7 @@ class _DossierDocumentFinder:
         if not self._is_request or coming is None or coming.is_approved or self._vote is None:
             return ""
         return _(
-            "The accounts of {year} will replace those of {before} once they are voted, on {day}.",
+            "The {year} accounts will replace those of {before} once approved, on {day}.",
             year=coming.label,
             before=self._vote.label,
             day=grants_text.format_grant_date(coming.held_on, self._today),
@@ -178,17 +178,19 @@ class _DossierDocumentFinder:
         }
         answers |= {
             _("SIRET or RIDET, in the settings"): association.siret or association.ridet,
-            _("Seat, in the settings"): association.city,
-            _("Legal representative, in the bodies"): self._representative_name,
+            _("Registered office, in the settings"): association.city,
+            _("Legal representative, in “Officers and board”"): self._representative_name,
             _("Expenses of the action"): "yes"
             if (grant_detail.planned if self._is_request else grant_detail.actual_cost)
             else "",
         }
         for line in grant_detail.lines if self._is_request and grant_detail.planned else ():
             if not line.planned:
-                answers[_("Forecast of “{label}”, in the budget", label=line.label)] = ""
+                answers[_("Planned amount for “{label}”, in the budget", label=line.label)] = ""
         for line in () if self._is_request else grant_detail.lines_to_explain:
-            answers[_("Gap of “{label}”", label=line.label)] = grant_detail.answers.get(f"{GAP_KEY_PREFIX}{line.id}")
+            answers[_("Variance of “{label}”", label=line.label)] = grant_detail.answers.get(
+                f"{GAP_KEY_PREFIX}{line.id}"
+            )
         missing = tuple(label for label, answer in answers.items() if not answer)
         detail = _(
             "cerfa {number}, {count} answers of {all}",
@@ -196,7 +198,7 @@ class _DossierDocumentFinder:
             count=len(answers) - len(missing),
             all=len(answers),
         )
-        title = _("Request for a subsidy") if self._is_request else _("Financial account of the subsidy")
+        title = _("Grant application") if self._is_request else _("Grant financial report")
         return self._build_row(
             GrantDocumentKind.FORM,
             detail,
@@ -208,7 +210,7 @@ class _DossierDocumentFinder:
     def _build_statutes_row(self) -> DossierDocumentRow:
         if (text := load_statute_text(self._session, self._today)) is None:
             return self._build_row(
-                GrantDocumentKind.STATUTES, _("give their PDF in the settings"), DocumentReadiness.MISSING
+                GrantDocumentKind.STATUTES, _("add the PDF in the settings"), DocumentReadiness.MISSING
             )
         detail = _("Settings, in force since {day}", day=locale_formatting.format_date(text.effective_on))
         if text.effective_on == SINCE_ALWAYS:
@@ -220,9 +222,11 @@ class _DossierDocumentFinder:
     def _build_officers_row(self) -> DossierDocumentRow:
         if not self._officers:
             return self._build_row(
-                GrantDocumentKind.OFFICERS, _("note the mandates in the bodies"), DocumentReadiness.MISSING
+                GrantDocumentKind.OFFICERS, _("enter the mandates in “Officers and board”"), DocumentReadiness.MISSING
             )
-        detail = ngettext("Bodies, {count} person", "Bodies, {count} persons", len(self._officers))
+        detail = ngettext(
+            "Officers and board, {count} person", "Officers and board, {count} people", len(self._officers)
+        )
         return self._build_row(GrantDocumentKind.OFFICERS, detail, DocumentReadiness.READY)
 
     def _iter_meeting_documents(self, *conditions: Any) -> Iterator[tuple[str, tuple[str, str], date]]:
@@ -236,7 +240,7 @@ class _DossierDocumentFinder:
     def _find_assembly_document(self, document_kind: GrantDocumentKind, title: str, **more: Any) -> DossierDocumentRow:
         if (vote := self._vote) is None:
             return self._build_row(
-                document_kind, _("no assembly has voted them yet"), DocumentReadiness.MISSING, title, **more
+                document_kind, _("no assembly has approved the accounts yet"), DocumentReadiness.MISSING, title, **more
             )
         day = grants_text.format_grant_date(vote.held_on, self._today)
         if not vote.is_approved:
@@ -275,7 +279,7 @@ class _DossierDocumentFinder:
     def _build_activity_row(self) -> DossierDocumentRow:
         title = _("Activity report of {year}", year=self._activity.label)
         readiness = DocumentReadiness.READY if self._activity.is_frozen else DocumentReadiness.TO_FREEZE
-        detail, ends_on = _("from the report of the year"), load_financial_year(self._session, self.year).ends_on
+        detail, ends_on = _("from the activity report"), load_financial_year(self._session, self.year).ends_on
         # a partial year is not enough, even frozen
         if not self._activity.is_frozen and self._today < ends_on:
             detail = _("the whole year, after {day}", day=grants_text.format_grant_date(ends_on, self._today))
@@ -295,7 +299,7 @@ class _DossierDocumentFinder:
         ]
         if not budgets:
             return self._build_row(
-                GrantDocumentKind.BUDGET, _("no meeting has it among its documents"), DocumentReadiness.MISSING
+                GrantDocumentKind.BUDGET, _("not among any meeting’s documents"), DocumentReadiness.MISSING
             )
         day, file = max(budgets)
         return self._build_row(
@@ -308,7 +312,7 @@ class _DossierDocumentFinder:
     def _build_bank_row(self) -> DossierDocumentRow:
         if not self._association.iban:
             return self._build_row(
-                GrantDocumentKind.BANK, _("give the IBAN in the settings"), DocumentReadiness.MISSING
+                GrantDocumentKind.BANK, _("enter the IBAN in the settings"), DocumentReadiness.MISSING
             )
         return self._build_row(
             GrantDocumentKind.BANK,
@@ -328,7 +332,7 @@ class _DossierDocumentFinder:
         row = self._grant_detail.row
         is_wanted = row.needs_convention or row.step(GrantStepKind.CONVENTION).done_on is not None
         return self._build_row(
-            GrantDocumentKind.CONVENTION, _("add its file"), DocumentReadiness.MISSING, is_wanted=is_wanted
+            GrantDocumentKind.CONVENTION, _("add the file"), DocumentReadiness.MISSING, is_wanted=is_wanted
         )
 
     def _build_vouchers_row(self) -> DossierDocumentRow:
@@ -336,7 +340,7 @@ class _DossierDocumentFinder:
             GrantDocumentKind.VOUCHERS,
             _("invoices and pay slips"),
             DocumentReadiness.MISSING,
-            _("Proofs of the expenses"),
+            _("Expense receipts"),
         )
 
     def _describe_vouchers(self) -> DossierDocumentRow:
@@ -359,9 +363,9 @@ class _DossierDocumentFinder:
         )
         return self._build_row(
             GrantDocumentKind.VOUCHERS,
-            _("none for: {lines}", lines=", ".join(missing)) if missing else _("invoices and pay slips"),
+            _("missing for: {lines}", lines=", ".join(missing)) if missing else _("invoices and pay slips"),
             DocumentReadiness.TO_COMPLETE if missing else DocumentReadiness.READY,
-            ngettext("{count} proof of an expense", "{count} proofs of expenses", len(files)),
+            ngettext("{count} expense receipt", "{count} expense receipts", len(files)),
             files=numbered_files,
             lacks=missing,
         )
@@ -369,19 +373,19 @@ class _DossierDocumentFinder:
     def _build_story_row(self) -> DossierDocumentRow:
         grant_detail = self._grant_detail
         if not grant_detail.answers.get(STORY_KEY):
-            return self._build_row(GrantDocumentKind.STORY, _("proposed from the figures"), DocumentReadiness.TO_READ)
+            return self._build_row(GrantDocumentKind.STORY, _("suggested from the figures"), DocumentReadiness.TO_READ)
         if grant_detail.answers.get(REVIEWED_COST_KEY, PROPOSED) not in (PROPOSED, f"{grant_detail.actual_cost:.2f}"):
             return self._build_row(
-                GrantDocumentKind.STORY, _("the expenses have changed since"), DocumentReadiness.TO_READ
+                GrantDocumentKind.STORY, _("the expenses have changed since it was written"), DocumentReadiness.TO_READ
             )
         if unexplained := tuple(
             line.label
             for line in grant_detail.lines_to_explain
             if not grant_detail.answers.get(f"{GAP_KEY_PREFIX}{line.id}")
         ):
-            detail = _("gap to explain: {lines}", lines=", ".join(unexplained))
+            detail = _("variance to explain: {lines}", lines=", ".join(unexplained))
             return self._build_row(GrantDocumentKind.STORY, detail, DocumentReadiness.TO_COMPLETE, lacks=unexplained)
-        return self._build_row(GrantDocumentKind.STORY, _("read over"), DocumentReadiness.READY)
+        return self._build_row(GrantDocumentKind.STORY, _("reviewed"), DocumentReadiness.READY)
 
     def _build_other_row(self) -> None:
         return None

@@ -83,7 +83,7 @@ def attach_grant_files(
             context,
             lambda progress: service.attach_files(detail.row.id, step, document_kind, paths, expense_id, progress),
             on_refused=(lambda error: problem.set_result("bad", str(error))) if problem else None,
-            title=_("Keeping the files"),
+            title=_("Adding the files"),
             owner=owner,
         )
 
@@ -106,7 +106,10 @@ def show_document_kind_menu(
             continue
         submenu = PlainMenu(_(document_kind.label), menu)
         menu.addMenu(submenu)
-        for id_, text in (*((cost.id, f"{cost.number} · {cost.label}") for cost in detail.costs), (None, _("Several"))):
+        for id_, text in (
+            *((cost.id, f"{cost.number} · {cost.label}") for cost in detail.costs),
+            (None, _("Several expenses")),
+        ):
             submenu.addAction(text).triggered.connect(lambda _checked=False, add=add, id_=id_: add(id_))
     menu.popup(position)
     return menu
@@ -121,7 +124,7 @@ class GrantFilesDialog(ModalDialog):
     """List, add, open and remove the files of a grant (« Fichiers »)."""
 
     def __init__(self, parent: QWidget, context: UiContext, detail: GrantDetail) -> None:
-        super().__init__(parent, _("Files of the subsidy"), detail.row.title, size=QSize(820, 480))
+        super().__init__(parent, _("Files of this grant"), detail.row.title, size=QSize(820, 480))
         self._context, self._detail = context, detail
         self.model = RowTableModel(
             [
@@ -137,14 +140,14 @@ class GrantFilesDialog(ModalDialog):
             ],
             parent=self,
         )
-        self.table, self.problem = RowTableView(self.model, name=_("Files of the subsidy")), ResultStrip("bad")
+        self.table, self.problem = RowTableView(self.model, name=_("Files of this grant")), ResultStrip("bad")
         self.body.addWidget(wrap_in_card(self.table), 1)
-        self.body.addWidget(label(_("Files may be dropped here, many at once."), "small"))
+        self.body.addWidget(label(_("You can drop one or more files here."), "small"))
         self.body.addWidget(self.problem)
         self.attach_button = button(
-            _("Add a paper"), icon="plus", on=lambda: self._ask_document_kind(()), needs=Permission.MONEY
+            _("Add a document"), icon="plus", on=lambda: self._ask_document_kind(()), needs=Permission.MONEY
         )
-        self.remove_button = button(_("Take it off"), "danger", icon="trash", on=self._remove)
+        self.remove_button = button(_("Remove this file"), "danger", icon="trash", on=self._remove)
         for index, footer_button in enumerate((self.attach_button, self.remove_button)):
             self.footer.insertWidget(index, footer_button)
         self.open_button = self.add_button(_("Open"), on=self._open)
@@ -222,7 +225,7 @@ class GrantDossierDialog(ModalDialog):
         until = _("to send by {day}", day=format_long_date(due)) if due else ""
         subtitle_parts = (grant.title, grants_text.format_grant_subtitle(grant), until)
         super().__init__(
-            page, _("Prepare the dossier"), " · ".join(filter(None, subtitle_parts)), size=QSize(1224, 720)
+            page, _("Prepare the grant file"), " · ".join(filter(None, subtitle_parts)), size=QSize(1224, 720)
         )
         self._page, self._context, self._on_sent, self.dossier, self.document_kind = (
             page,
@@ -247,13 +250,18 @@ class GrantDossierDialog(ModalDialog):
     def _build(self) -> None:
         self.count, self.remark, self.problem = label("", "sub"), label("", "small", wrap=True), ResultStrip("bad")
         self.add_document_button = button(
-            _("Add a paper"), "link", icon="plus", on=lambda: self._ask_file(()), compact=True, needs=Permission.MONEY
+            _("Add a document"),
+            "link",
+            icon="plus",
+            on=lambda: self._ask_file(()),
+            compact=True,
+            needs=Permission.MONEY,
         )
         self.table = CheckableTableView(
             RowTableModel(self._build_columns(), parent=self),
             lambda document: document.is_wanted,
             row_height=_ROW_HEIGHT,
-            name=_("The dossier"),
+            name=_("Grant file"),
         )
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.table.ticked.connect(self._set_required)
@@ -263,14 +271,14 @@ class GrantDossierDialog(ModalDialog):
         holder = Panel("surface", margins=(0,), spacing=8)
         holder.add(self.caution, (self._frame, 1000), self.remark, None)
         self.saved = ResultStrip("ok")
-        self.sent_button = button(_("Sent on…"), icon="send", on=self._on_sent_clicked, compact=True)
+        self.sent_button = button(_("Mark as sent…"), icon="send", on=self._on_sent_clicked, compact=True)
         self.saved.add_action(self.sent_button)
         left = column(
             self.problem, self.saved, row(self.count, None, self.add_document_button), (ScrollColumn(holder), 1)
         )
         self.preview, self.preview_title = PdfPreview(self._context.runner, has_bar=False), ElidedLabel("", "small")
         self.preview.page_changed.connect(self._on_page_changed)
-        self.supply = button(_("Choose its file…"), icon="upload", on=self._attach_missing_file)
+        self.supply = button(_("Choose the file…"), icon="upload", on=self._attach_missing_file)
         self.absent = EmptyState("file", "", "", [self.supply])
         self._preview_stack = make_stack(self.preview, make_centred_panel(self.absent, "sunken"))
         page_buttons = (
@@ -283,14 +291,14 @@ class GrantDossierDialog(ModalDialog):
         self.body.addLayout(row((left, 5), (right, 3), spacing=18), 1)
         self.body.setContentsMargins(26, 0, 20, 10)
         self.format_selector = SegmentedControl(
-            [(".pdf", _("One PDF")), (".zip", _("A ZIP folder"))], name=_("Shape of the dossier")
+            [(".pdf", _("One PDF")), (".zip", _("A ZIP file"))], name=_("Grant file format")
         )
         self.format_selector.choose(".zip")
         self.size_label = ElidedLabel("", "small")
         self.footer.insertWidget(0, self.format_selector)
         self.footer.insertWidget(1, self.size_label)
         self.complete = self.add_button(format_complete_button_label(self.dossier), icon="edit", on=self._open_answers)
-        self.save_button = self.add_button(_("Save the dossier"), "primary", icon="download", on=self.save)
+        self.save_button = self.add_button(_("Save the grant file"), "primary", icon="download", on=self.save)
         self.footer.addWidget(KeyCap("Ctrl+Return"))
 
     def _build_columns(self) -> list[TableColumn]:
@@ -299,7 +307,7 @@ class GrantDossierDialog(ModalDialog):
             checkbox_column(lambda document: document.is_wanted),
             fixed(
                 key="title",
-                title=lambda: pgettext("paper of a dossier", "Paper"),
+                title=lambda: pgettext("paper of a dossier", "Required document"),
                 kind="two_lines",
                 stretch=1,
                 second=lambda document: document.detail,
@@ -385,12 +393,12 @@ class GrantDossierDialog(ModalDialog):
         )
         ready = sum(document.readiness is DocumentReadiness.READY for document in dossier.required_documents)
         count_text = ngettext(
-            "{count} paper of {all} is there already",
-            "{count} papers of {all} are there already",
+            "{count} of {all} documents is ready",
+            "{count} of {all} documents are ready",
             ready,
             all=len(dossier.required_documents),
         )
-        self.count.setText(count_text if ready else _("No paper is ready yet"))
+        self.count.setText(count_text if ready else _("No document is ready yet"))
         warnings, funding_warnings = (
             list_dossier_warnings(dossier),
             list(grants_text.iter_funding_warnings(dossier.detail)),
@@ -433,7 +441,7 @@ class GrantDossierDialog(ModalDialog):
             [file for file in self._get_files(document_kind) if file.preview_pdf],
         )
         self.complete.setText(
-            _("Read the story over")
+            _("Review the narrative")
             if document_kind is GrantDocumentKind.STORY
             else format_complete_button_label(self.dossier)
         )
@@ -442,7 +450,11 @@ class GrantDossierDialog(ModalDialog):
         if readable:
             self.preview.show_pdf(readable[file_index].preview_pdf, readable[file_index].pages if from_end else 1)
         elif self.files is not None:
-            message = _("No preview: it goes into the ZIP as it is.") if chosen.is_available else chosen.detail
+            message = (
+                _("No preview is available. The file will be included in the ZIP.")
+                if chosen.is_available
+                else chosen.detail
+            )
             self.absent.set_texts(chosen.title, message[:1].upper() + message[1:])
             self.supply.setVisible(not chosen.is_available)
 
@@ -499,7 +511,7 @@ class GrantDossierDialog(ModalDialog):
 
     def save(self) -> None:
         """Ask for a file name and write the dossier. Does nothing while a save is running."""
-        dossier, suffix, title = self.dossier, self.format_selector.current(), _("Save the dossier")
+        dossier, suffix, title = self.dossier, self.format_selector.current(), _("Save the grant file")
         kinds = [("ZIP", "*.zip")] if suffix == ".zip" else [("PDF", "*.pdf")]
         if self._save_job or not (
             target := self._context.ask_save(self, title, build_dossier_file_name(dossier, suffix), kinds)
@@ -530,13 +542,15 @@ class GrantDossierDialog(ModalDialog):
             return
         saved_dossier, name, pending_count = self._last_saved
         if saved_dossier != self.dossier.without_saved_copy:
-            self.saved.set_result("warn", _("The dossier has changed since “{name}”: save it again.", name=name))
+            self.saved.set_result(
+                "warn", _("The grant file has changed since “{name}” was saved. Save it again.", name=name)
+            )
             self.sent_button.hide()
             return
         message, grant = _("“{name}” saved", name=name), self.dossier.detail.row
         pending_text = ngettext(
-            "{count} point is still to see to: it is named at the head of the dossier.",
-            "{count} points are still to see to: they are named at the head of the dossier.",
+            "{count} item still needs attention. See the first page of the grant file.",
+            "{count} items still need attention. See the first page of the grant file.",
             pending_count,
         )
         self.saved.set_result(

@@ -136,7 +136,7 @@ class ActionBudgetCard(_AmountsCard):
 
     def __init__(self, on_copy_last_year: Callable[[], object]) -> None:
         carry_button = button("", "link", icon="copy", on=on_copy_last_year, compact=True, needs=Permission.MONEY)
-        edit_button = button(_("Type the budget"), "link", icon="edit", on=self._request_edit, compact=True)
+        edit_button = button(_("Enter the budget"), "link", icon="edit", on=self._request_edit, compact=True)
         super().__init__(
             _("Budget of the action"), _("Type what you plan to spend in each category."), carry_button, edit_button
         )
@@ -163,14 +163,14 @@ class ActionBudgetCard(_AmountsCard):
                 tip=self._format_variance,
                 tone=lambda line: "warn" if self._format_variance(line) else "",
             ),
-            self._build_amount_column("kept", lambda: _("Spent in fact"), lambda line: line.kept, kind="strong"),
+            self._build_amount_column("kept", lambda: _("Actual spending"), lambda line: line.kept, kind="strong"),
         ]
 
     def show_detail(self, detail: GrantDetail, *, is_editable: bool) -> None:
         """Show the budget of a grant."""
         self._show_rows(detail, detail.lines, planned=detail.planned, kept=detail.actual_cost)
         self.edit_button.setVisible(is_editable)
-        self.carry_button.setText(_("Take over {year}", year=str(detail.row.year_from - 1)))
+        self.carry_button.setText(_("Copy from {year}", year=str(detail.row.year_from - 1)))
         self.carry_button.setVisible(is_editable and detail.can_carry)
 
 
@@ -191,7 +191,7 @@ class GrantExpensesCard(_AmountsCard):
     def __init__(self, on_add: Callable[[], object], on_import: Callable[[], object]) -> None:
         add_button = button(_("Choose expenses"), "link", icon="plus", on=on_add, compact=True, needs=Permission.MONEY)
         import_button = button(_("Import…"), "link", icon="upload", on=on_import, compact=True, needs=Permission.MONEY)
-        hint = _("Choose them among your transactions: nothing is typed twice.")
+        hint = _("Choose the expenses from your existing transactions.")
         super().__init__(_("Expenses of the action"), hint, import_button, add_button)
         self.add_button, self.import_button, self.legend = add_button, import_button, Legend()
         self._tokens: dict[int, str] = {}
@@ -202,7 +202,7 @@ class GrantExpensesCard(_AmountsCard):
         return [
             TableColumn(key="label", title=lambda: _("Expense"), kind="strong", stretch=3, min_width=130, width=140),
             build_day_column(),
-            self._build_amount_column("paid", lambda: _("Paid in all"), lambda cost: cost.paid, kind="muted"),
+            self._build_amount_column("paid", lambda: _("Total paid"), lambda cost: cost.paid, kind="muted"),
             TableColumn(
                 key="shares",
                 title=lambda: _("Share of the action"),
@@ -216,7 +216,7 @@ class GrantExpensesCard(_AmountsCard):
             ),
             self._build_amount_column(
                 "kept",
-                lambda: _("Kept here"),
+                lambda: _("Charged here"),
                 lambda cost: cost.own.kept,
                 kind="strong",
                 tone=lambda cost: "bad" if cost.twice else "",
@@ -259,7 +259,7 @@ class GrantExpensesCard(_AmountsCard):
         parts += (_build_bar_part(1, token, _elide(names[id_])) for id_, token in self._tokens.items())
         parts += [_build_bar_part(1, _OTHER_ACTION_COLORS[-1], _("other actions"))] * (len(names) > _MAX_NAMED_ACTIONS)
         if any(sum(share.percent for share in cost.shares) < 100 for cost in detail.costs):
-            parts.append(_build_bar_part(1, "neutral_fill", _("no action")))
+            parts.append(_build_bar_part(1, "neutral_fill", _("unallocated")))
         self.legend.set_parts(parts)
         self._show_rows(detail, detail.costs, kept=detail.actual_cost)
         self.legend.setVisible(len(parts) > 1)

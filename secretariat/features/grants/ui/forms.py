@@ -71,7 +71,7 @@ from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.validated_form_grid import FieldValidator, FormWidget
 
-_YEAR_ERROR, PERCENT_ERROR = N_("Type a year in four figures."), N_("Type a whole percentage, from 1 to 100.")
+_YEAR_ERROR, PERCENT_ERROR = N_("Enter a four-digit year."), N_("Type a whole percentage, from 1 to 100.")
 
 
 def build_name_completion_field(existing_names: Sequence[str], name: str, *, takes_match: bool = False) -> QLineEdit:
@@ -89,7 +89,7 @@ def build_new_name_check(existing_names: Sequence[str], message: str) -> FieldVa
         if not names or name_key(typed) in names:
             return None
         if near := next((name for key, name in names.items() if name_key(typed) in key), None):
-            return "warning", _("{new}, or “{name}”?", new=message, name=near)
+            return "warning", _("{new}. Did you mean “{name}”?", new=message, name=near)
         return "help", message
 
     return check
@@ -122,32 +122,32 @@ def open_grant_form(
         build_name_completion_field(overview.funders, _("Funder")),
         required=True,
         check=build_new_name_check(overview.funders, _("A new funder")),
-        missing=_("Type who is asked for the money."),
+        missing=_("Enter the funder’s name."),
     )
     form.add(
         "action",
-        _("Action that is funded"),
-        build_name_completion_field(overview.actions, _("Action that is funded")),
+        _("Funded action"),
+        build_name_completion_field(overview.actions, _("Funded action")),
         required=True,
         check=build_new_name_check(overview.actions, _("A new action")),
-        missing=_("Type the action that the money is for."),
+        missing=_("Enter the action to be funded."),
     )
     form.add(
         "asked",
-        _("Amount asked for"),
+        _("Amount requested"),
         MoneyEdit(currency=overview.currency),
         6,
         required=True,
-        missing=_("Type the amount that is asked for."),
+        missing=_("Enter the amount requested."),
     )
     form.add("year_from", _("For the year"), CountEdit(_YEAR_ERROR, minimum=1000, max_digits=4), 3, required=True)
     form.add("year_to", _("Until the year"), CountEdit(_YEAR_ERROR, minimum=1000, max_digits=4), 3)
     if row is not None:
-        form.add("aid", _("Kind of aid"), ComboField([(aid, _(aid.label)) for aid in AidType]))
+        form.add("aid", _("Type of aid"), ComboField([(aid, _(aid.label)) for aid in AidType]))
     dialog = FormDialog(
         page,
         form,
-        title=_("Change the subsidy") if row else _("New request for a subsidy"),
+        title=_("Edit the grant") if row else _("New grant application"),
         verb=_("Save"),
         make=lambda values: SaveGrant(id=row.id if row else None, version=row.version if row else None, **values),
         send=lambda command: saved.append(service.save_grant(command)),
@@ -190,28 +190,28 @@ def open_grant_step_form(page: Page, row: GrantRow, kind: GrantStepKind, *, is_s
             _("Amount granted"),
             MoneyEdit(currency=row.currency),
             6,
-            help=_("{amount} asked for", amount=format_grant_amount(row.asked, row.currency)),
+            help=_("{amount} requested", amount=format_grant_amount(row.asked, row.currency)),
         )
-        form.add("refusal", _("If it is refused, why"), QLineEdit())
+        form.add("refusal", _("Reason, if refused"), QLineEdit())
         form.add("due_on", _("Answer expected on"), _build_date_field(row, DateTense.COMING), 6)
         values |= {"granted": row.granted, "refusal": row.refusal}
     elif kind is GrantStepKind.CONVENTION:
         make, send = RecordGrantAgreement, service.record_agreement
-        form.add("done_on", _("Convention signed on"), _build_date_field(row, DateTense.PAST), 4)
-        form.add("reference", _("Its number"), QLineEdit(), 4)
+        form.add("done_on", _("Agreement signed on"), _build_date_field(row, DateTense.PAST), 4)
+        form.add("reference", _("Agreement number"), QLineEdit(), 4)
         form.add("due_on", _("To sign by"), _build_date_field(row, DateTense.COMING), 4)
-        form.add("cap_percent", _("Ceiling, in % of the cost"), CountEdit(PERCENT_ERROR), 4)
-        form.add("volunteering", _("Volunteering admitted"), MoneyEdit(currency=row.currency), 4)
-        form.add("gap_percent", _("Gap to explain, in %"), CountEdit(PERCENT_ERROR), 4, required=True)
+        form.add("cap_percent", _("Limit, as % of cost"), CountEdit(PERCENT_ERROR), 4)
+        form.add("volunteering", _("Volunteer time accepted"), MoneyEdit(currency=row.currency), 4)
+        form.add("gap_percent", _("Explain variances above (%)"), CountEdit(PERCENT_ERROR), 4, required=True)
         values |= {key: getattr(row, key) for key in form.fields.keys() - values.keys()}
     else:
         make, send, fixed_values["kind"] = SetGrantStepDates, service.set_step_dates, kind
         legal_hint = (
-            _("By law, {day}", day=format_date(compute_report_due_date(row.closed_on)))
+            _("Legal deadline: {day}", day=format_date(compute_report_due_date(row.closed_on)))
             if kind is GrantStepKind.REPORT
             else ""
         )
-        form.add("done_on", _("Dossier sent on"), _build_date_field(row, DateTense.PAST), 6)
+        form.add("done_on", _("Grant file sent on"), _build_date_field(row, DateTense.PAST), 6)
         form.add("due_on", _("To send by"), _build_date_field(row, DateTense.COMING), 6, help=legal_hint)
     dialog = FormDialog(
         page,
@@ -256,14 +256,14 @@ def open_grant_instalment_form(
     )
     form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in PAYMENT_STEPS]), 6)
     form.add("due_on", _("Payment expected on"), _build_date_field(row, DateTense.COMING), 6, help=legal_hint)
-    form.add("done_on", _("Money came on"), _build_date_field(row, DateTense.PAST), 6)
+    form.add("done_on", _("Payment received on"), _build_date_field(row, DateTense.PAST), 6)
     if row.aid is not AidType.IN_KIND:
-        hint = _("Once the money has come, it is among your transactions: do not type it there again.")
+        hint = _("Once received, the payment is added to your transactions automatically.")
         form.add("account_id", _("Account"), _build_account_field(overview, step.account_id), help=hint)
     dialog = FormDialog(
         page,
         form,
-        title=_("Payment of the subsidy"),
+        title=_("Grant payment"),
         subtitle=f"{row.title} · {row.funder}",
         verb=_("Save"),
         make=lambda typed: SaveGrantInstalment(
@@ -329,7 +329,7 @@ def open_expense_import(page: Page, overview: GrantsOverview, grant: GrantRow, f
             proposal,
             lambda pointed: service.import_expenses(grant.id, file, account_id=options["account_id"], pointed=pointed),
         )
-        hint = _("Expenses that are not yet among your transactions are added there. The others are not counted twice.")
+        hint = _("Missing expenses will be added to your transactions, without duplicates.")
         dialog.body.addLayout(
             layout_row(label(account.accessibleName()), account, (label(hint, "small", wrap=True), 1))
         )
@@ -348,7 +348,7 @@ def _add_expense_picker(page: Page, dialog: FormDialog, detail: GrantDetail, tic
         TableColumn(key="shares", title=lambda: _("Other actions"), text=format_shares, tip=format_shares, stretch=1),
         TableColumn(
             key="paid",
-            title=lambda: _("Paid in all"),
+            title=lambda: _("Total paid"),
             text=lambda cost: format_money(cost.paid, detail.row.currency),
             value=lambda cost: cost.paid,
             kind="amount",
@@ -401,21 +401,23 @@ def open_expense_shares_form(
         paid = sum((expense.paid for expense in ticked), Decimal(0))
         parts = split_expense(paid, percents, row.currency)
         if not ticked:
-            empty = _("No other expense of {years} is among your transactions.", years=row.years)
+            empty = _("Your transactions have no other expense for {years}.", years=row.years)
             summary.set_result("neutral", _("Tick the expenses of this action.") if detail.other_costs else empty)
         elif sum(percents) > 100:
             excess = format_grant_amount(sum(parts, -paid), row.currency)
-            message = N_("{share} in all: {amount} are asked for twice")
+            message = N_("The total is {share}, so {amount} is claimed twice")
             summary.set_result("bad", _(message, share=format_whole_percent(sum(percents)), amount=excess))
         else:
-            summary.set_result("neutral", _("Kept here: {amount}", amount=format_grant_amount(parts[0], row.currency)))
+            summary.set_result(
+                "neutral", _("Charged to this action: {amount}", amount=format_grant_amount(parts[0], row.currency))
+            )
 
     def build_command(values: dict[str, Any]) -> ShareExpenses:
         percents = [(row.action, values["percent"])]
         for index in range(count):
             name, percent = values[f"action{index}"], values[f"percent{index}"]
             if bool(name) != bool(percent):
-                error = UserError(N_("Give each action its name, and a share from 1 to 100."))
+                error = UserError(N_("Enter a name and a share from 1 to 100 for each action."))
                 raise ValidationError({f"percent{index}" if name else f"action{index}": error})
             percents += [(name, percent)] * bool(name)
         return ShareExpenses(
@@ -430,7 +432,7 @@ def open_expense_shares_form(
     dialog = FormDialog(
         page,
         form,
-        title=_("Shared between the actions") if cost else _("Choose expenses"),
+        title=_("Split between actions") if cost else _("Choose expenses"),
         subtitle=f"{cost.label} · {format_grant_amount(cost.paid, row.currency)}" if cost else row.title,
         verb=_("Save"),
         make=build_command,
@@ -445,7 +447,7 @@ def open_expense_shares_form(
     if cost is None:
         _add_expense_picker(page, dialog, detail, ticked)
     else:
-        add_remove_button(page, dialog, _("Take off this action"), lambda: service.remove_expense(row.id, cost.id))
+        add_remove_button(page, dialog, _("Remove from this action"), lambda: service.remove_expense(row.id, cost.id))
     dialog.begin(values)
     update_summary()
     form.focus("percent")
@@ -454,14 +456,14 @@ def open_expense_shares_form(
 
 def format_complete_button_label(dossier: GrantDossier) -> str:
     """Return the label of the button that opens a dossier's form answers."""
-    return _("Complete the request") if dossier.step is GrantStepKind.REQUEST else _("Complete the account")
+    return _("Complete the application") if dossier.step is GrantStepKind.REQUEST else _("Complete the report")
 
 
 def _build_full_time_hint(posts: str) -> tuple[str, str] | None:
     return (
         None
         if (count := parse_full_time_equivalent(posts)) is None
-        else ("ok", _("{count} in full time", count=format_number(count)))
+        else ("ok", _("{count} FTE", count=format_number(count)))
     )
 
 
@@ -493,16 +495,20 @@ def _open_dialog(
 def _add_variance_fields(form: FormWidget, dossier: GrantDossier) -> None:
     for line in dossier.detail.lines_to_explain:
         gap = format_budget_variance(line.planned, line.kept, dossier.detail.row.currency)
-        form.add(f"{GAP_KEY_PREFIX}{line.id}", _("{label}: why {gap}?", label=line.label, gap=gap), QLineEdit())
+        form.add(
+            f"{GAP_KEY_PREFIX}{line.id}",
+            _("{label}: reason for the variance ({gap})", label=line.label, gap=gap),
+            QLineEdit(),
+        )
 
 
 def open_grant_answers_form(page: Page, dossier: GrantDossier, over: ModalDialog | None = None) -> FormDialog:
     """Open a dialog with the questions of a grant form, unanswered required ones first."""
     answers, today = dossier.detail.answers, dossier.detail.row.today
     helps = {
-        "full_time": _("A number, or the posts: “100 % + 80 % 6 months”"),
-        "notice": _("When and how: a notice on the premises, the web site…"),
-        f"{dossier.step}_form": _("If it is not {number}", number=get_cerfa_number(dossier.step, today)),
+        "full_time": _("A number, or a list of jobs such as “100 % + 80 % 6 months”"),
+        "notice": _("Date and method, such as a notice at the office"),
+        f"{dossier.step}_form": _("Only if it is no longer {number}", number=get_cerfa_number(dossier.step, today)),
     }
     form = FormWidget()
     for question in sorted(
@@ -525,10 +531,16 @@ def open_grant_narrative_form(page: Page, dossier: GrantDossier, over: ModalDial
     """Open a dialog to edit a grant's narrative report and explain each large budget variance."""
     detail, text = dossier.detail, QPlainTextEdit()
     form = FormWidget()
-    form.add(STORY_KEY, _("What was done"), text, required=True, missing=_("Say in a few lines what was done."))
+    form.add(
+        STORY_KEY,
+        _("Work carried out"),
+        text,
+        required=True,
+        missing=_("Describe the work carried out in a few lines."),
+    )
     _add_variance_fields(form, dossier)
     dialog = _open_dialog(
-        page, dossier, form, _("Story of the action"), {**detail.answers, STORY_KEY: dossier.story}, over
+        page, dossier, form, _("Narrative report"), {**detail.answers, STORY_KEY: dossier.story}, over
     )
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)

@@ -103,7 +103,7 @@ class FundingSourcesCard(CardPanel):
     def __init__(self) -> None:
         super().__init__(margins=_MARGINS, spacing=6)
         self.sentence, self.bar, self.legend = ElidedLabel("", "small"), StackBar(), Legend()
-        self.add(row(label(_("Who pays for it"), "sub"), None, self.sentence), self.bar, self.legend)
+        self.add(row(label(_("Funding of the action"), "sub"), None, self.sentence), self.bar, self.legend)
 
     def show_detail(self, detail: GrantDetail) -> None:
         """Show how the cost is split between the grant, other funders and the association's own funds."""
@@ -120,9 +120,9 @@ class FundingSourcesCard(CardPanel):
                 (
                     grant_amount - grant.received,
                     "info_fill",
-                    _("{amount} to come") if grant.granted else _("{amount} asked for"),
+                    _("{amount} to come") if grant.granted else _("{amount} requested"),
                 ),
-                (detail.co_funding_total, "plum_fill", _("{amount} from others")),
+                (detail.co_funding_total, "plum_fill", _("{amount} from other funders")),
                 (
                     detail.cost - grant_amount - detail.co_funding_total,
                     "neutral_fill",
@@ -142,14 +142,16 @@ class GrantNarrativeCard(CardPanel):
     def __init__(self, edit: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=4)
         self.origin, self.text = label("", "small"), label("", wrap=True)
-        self.edit_button = button(_("Read it over"), "link", icon="edit", on=edit, compact=True, needs=Permission.MONEY)
-        self.add(row(label(_("Story of the action"), "sub"), self.origin, None, self.edit_button), self.text)
+        self.edit_button = button(
+            _("Review the text"), "link", icon="edit", on=edit, compact=True, needs=Permission.MONEY
+        )
+        self.add(row(label(_("Narrative report"), "sub"), self.origin, None, self.edit_button), self.text)
 
     def show_dossier(self, dossier: GrantDossier, *, is_editable: bool) -> None:
         """Show the dossier's narrative, and say if it was proposed from the figures."""
         is_proposed = dossier.story and dossier.story != dossier.detail.answers.get(STORY_KEY)
-        self.origin.setText(_("proposed from the figures") if is_proposed else "")
-        self.text.setText(dossier.story or _("Say in a few lines what was done."))
+        self.origin.setText(_("suggested from the figures") if is_proposed else "")
+        self.text.setText(dossier.story or _("Describe the work carried out in a few lines."))
         self.edit_button.setVisible(is_editable)
 
 
@@ -161,7 +163,7 @@ class GrantDeadlineCard(CardPanel):
         self.day, self.explanation, self.calculation = (
             label("", role, wrap=True) for role in ("strong", "small", "small")
         )
-        self.more = button(_("See how it is counted"), "link", on=self._toggle_calculation, compact=True)
+        self.more = button(_("Show the calculation"), "link", on=self._toggle_calculation, compact=True)
         self.add(row((self.day, 1), self.more), self.explanation, self.calculation)
         self.calculation.hide()
 
@@ -183,11 +185,13 @@ class GrantDossierCard(CardPanel):
     def __init__(self, on_sent: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=8)
         self.count, self.entries = label("", "small"), EntryList(spacing=8, line=WrappedEntryButton)
-        self.sent_button = button(_("Sent on…"), "link", icon="send", on=on_sent, compact=True, needs=Permission.MONEY)
+        self.sent_button = button(
+            _("Mark as sent…"), "link", icon="send", on=on_sent, compact=True, needs=Permission.MONEY
+        )
         self._documents: tuple[DossierDocumentRow, ...] = ()
         self.copy = label("", "small", wrap=True)
         self.add(
-            row(label(_("The dossier"), "sub"), None, self.count), self.entries, self.copy, row(self.sent_button, None)
+            row(label(_("Grant file"), "sub"), None, self.count), self.entries, self.copy, row(self.sent_button, None)
         )
 
     def show_dossier(self, dossier: GrantDossier) -> None:
@@ -195,7 +199,7 @@ class GrantDossierCard(CardPanel):
         self._documents, connected_count = dossier.required_documents, len(self.entries.lines())
         ready = sum(document.readiness is DocumentReadiness.READY for document in self._documents)
         self.count.setText(
-            ngettext("{count} paper of {all}", "{count} papers of {all}", ready, all=len(self._documents))
+            ngettext("{count} document of {all}", "{count} documents of {all}", ready, all=len(self._documents))
         )
         self.entries.set_entries([_build_entry(document) for document in self._documents])
         for index, entry_line in enumerate(self.entries.lines()[connected_count:], connected_count):
@@ -207,14 +211,16 @@ class GrantDossierCard(CardPanel):
             if (file.step, file.paper) == (dossier.step, GrantDocumentKind.DOSSIER)
         ]
         self.copy.setText(
-            _("“{name}” is kept as it left, among the files.", name=saved_names[-1])
+            _("The file that was sent, “{name}”, is kept in Files.", name=saved_names[-1])
             if saved_names
-            else _("It has left: there is nothing more to gather.")
+            else _("The grant file has been sent.")
         )
         self.copy.setVisible(sent_on is not None)
         for part in (self.count, self.entries):
             part.setVisible(sent_on is None)
-        text = _("Dossier sent on {day}", day=locale_formatting.format_date(sent_on)) if sent_on else _("Sent on…")
+        text = (
+            _("Grant file sent on {day}", day=locale_formatting.format_date(sent_on)) if sent_on else _("Mark as sent…")
+        )
         self.sent_button.setText(text)
 
     def _on_entry_clicked(self, index: int, _checked: bool = False) -> None:

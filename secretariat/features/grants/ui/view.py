@@ -107,8 +107,8 @@ def _paint_row(painter: QPainter, grant: GrantRow, box: QRect) -> None:
 
 def _get_group(grant: GrantRow) -> tuple[int, str]:
     if grant.is_over:
-        return 2, pgettext("subsidies", "Over")
-    return (0, _("To render")) if grant.standing is GrantStatus.TO_RENDER else (1, pgettext("subsidies", "Under way"))
+        return 2, pgettext("subsidies", "Closed")
+    return (0, _("Report due")) if grant.standing is GrantStatus.TO_RENDER else (1, pgettext("subsidies", "Under way"))
 
 
 def _format_row(grant: GrantRow) -> str:
@@ -136,12 +136,12 @@ def _build_export_columns() -> tuple[TableColumn, ...]:
     return (
         TableColumn(key="title", title=lambda: _("Title"), width=240),
         TableColumn(key="funder", title=lambda: _("Funder")),
-        build_amount_column("asked", lambda: _("Amount asked for")),
+        build_amount_column("asked", lambda: _("Amount requested")),
         build_amount_column("granted", lambda: _("Amount granted")),
-        build_amount_column("received", lambda: _("Amount that came")),
+        build_amount_column("received", lambda: _("Amount received")),
         TableColumn(
             key="due",
-            title=lambda: _("Final account"),
+            title=lambda: _("Grant report"),
             text=lambda grant: format_short_date(grant.report_due_on),
             value=lambda grant: grant.report_due_on,
         ),
@@ -161,14 +161,12 @@ class GrantList(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.search = SearchField(_("Funder, action…"))
-        self.create_button = icon_button(
-            "plus", _("New request for a subsidy"), on=create, kind="secondary", key="Ctrl+N"
-        )
+        self.create_button = icon_button("plus", _("New grant application"), on=create, kind="secondary", key="Ctrl+N")
         self.model = RowTableModel(
             [
                 TableColumn(
                     key="title",
-                    title=lambda: _("Subsidies"),
+                    title=lambda: _("Grants"),
                     text=_format_row,
                     tip=_format_row,
                     paint=_paint_row,
@@ -181,12 +179,12 @@ class GrantList(QFrame):
             group=_get_group,
             parent=self,
         )
-        self.table = RowTableView(self.model, row_height=61, name=_("Subsidies"))
+        self.table = RowTableView(self.model, row_height=61, name=_("Grants"))
         self.table.horizontalHeader().hide()
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.search.connect_table(self.table)
         empty_state = EmptyState(
-            "search", _("No subsidy matches"), "", [button(_("Show them all"), on=self.search.clear)]
+            "search", _("No grant matches"), "", [button(_("Show all grants"), on=self.search.clear)]
         )
         self._stack = make_stack(self.table, make_centred_panel(empty_state))
         self.total, self.rules = label("", "strong", wrap=True), label("", "small", wrap=True)
@@ -249,9 +247,9 @@ class GrantsView(Page):
             column(self._build_header(), divider_line(), (ScrollColumn(self._build_body()), 1), spacing=0)
         )
         self._right = make_stack(Panel("window"), self.detail)
-        self.first_grant_button = button(_("New request"), "primary", icon="plus", on=self.new_record)
-        hint = _("Follow each one from the request to the last euro: its dates, its money, its dossier.")
-        empty = make_centred_panel(EmptyState("folder", _("No subsidy yet"), hint, [self.first_grant_button]), "window")
+        self.first_grant_button = button(_("New application"), "primary", icon="plus", on=self.new_record)
+        hint = _("Track each grant from application to final payment.")
+        empty = make_centred_panel(EmptyState("folder", _("No grants yet"), hint, [self.first_grant_button]), "window")
         self._stack = make_stack(wrap_layout(row(self.list, (self._right, 1), spacing=0)), empty)
         self.setLayout(column(self._stack))
         restrict(Permission.MONEY, self.list.create_button)
@@ -277,11 +275,11 @@ class GrantsView(Page):
         self.title, self.about, self.pill = ElidedLabel("", "title"), ElidedLabel("", "small"), Pill()
         self.files = button("", icon="folder", on=self.open_files)
         self.prepare = button(
-            _("Prepare the dossier"),
+            _("Prepare the grant file"),
             "primary",
             icon="folder",
             on=self.open_dossier,
-            tip=shortcut_hint(_("Prepare the dossier"), "Ctrl+Return"),
+            tip=shortcut_hint(_("Prepare the grant file"), "Ctrl+Return"),
         )
         self.more, self.steps = icon_button("more", _("More actions"), on=self._show_more), ProgressStepper()
         head = Panel("surface", margins=(24, 8, 16, 8), spacing=8)
@@ -293,7 +291,7 @@ class GrantsView(Page):
     def _build_body(self) -> QWidget:
         self.strips: list[ResultStrip] = []
         self._warnings_layout, self.unlinked_strip = column(), ResultStrip("info")
-        self.link_button = button(_("Tie it to this subsidy"), "link", on=self._link_income, compact=True)
+        self.link_button = button(_("Link to this grant"), "link", on=self._link_income, compact=True)
         self.unlinked_strip.add_action(self.link_button)
         self.renew_button = button("", icon="copy", on=self.repeat_record)
         self.costs, self.payers = (
@@ -394,7 +392,7 @@ class GrantsView(Page):
         self.dossier, detail, grant = dossier, dossier.detail, dossier.detail.row
         status_text, tone = grants_text.format_grant_status(grant)
         if grant.standing is GrantStatus.TO_RENDER:
-            status_text = _("To render {when}", when=status_text)
+            status_text = _("Report due {when}", when=status_text)
         self.title.setText(grant.title)
         self.about.setText(grants_text.format_grant_subtitle(grant))
         self.pill.set_state(
@@ -408,7 +406,7 @@ class GrantsView(Page):
             self._warnings_layout.addWidget(self.strips[-1])
         for index, strip in enumerate(self.strips):
             strip.set_result(*(warnings[index] if index < len(warnings) else ("info", "")))
-        self.renew_button.setText(_("Ask again for {year}", year=str(grant.year_to + 1)))
+        self.renew_button.setText(_("Apply again for {year}", year=str(grant.year_to + 1)))
         self.renew_button.setVisible(bool(grant.refusal))
         self.budget.show_detail(detail, is_editable=self._is_editable)
         self.costs.show_detail(detail, is_editable=self._is_editable)
@@ -445,7 +443,7 @@ class GrantsView(Page):
             self.unlinked_strip.set_result("info", "")
         else:
             message = _(
-                "{amount} came on {day}, for no subsidy yet",
+                "{amount} received on {day} is not linked to any grant",
                 day=format_date(income.on),
                 amount=grants_text.format_grant_amount(income.amount, self.row.currency),
             )
@@ -549,11 +547,9 @@ class GrantsView(Page):
         if self.dossier is None:
             return
         party_id, actions = self.dossier.detail.party_id, []
-        actions += [(_("Change the subsidy"), self.edit_record)] * self._is_editable
+        actions += [(_("Edit the grant"), self.edit_record)] * self._is_editable
         actions += [(self.renew_button.text(), self.repeat_record)]
-        actions += [(_("Record of the funder"), partial(self.context.go_to, MemberRoute(party_id or 0)))] * bool(
-            party_id
-        )
+        actions += [(_("Funder’s record"), partial(self.context.go_to, MemberRoute(party_id or 0)))] * bool(party_id)
         actions.append((_("Export the list…"), self.export_rows))
         actions += [(_("Delete"), partial(self._run_on_grant, lambda service, id_: service.remove_grant(id_)))]
         self._show_menu(get_position_below(self.more), actions)
@@ -565,7 +561,7 @@ class GrantsView(Page):
             return
         kind = GrantStepKind(key)
         if kind not in (GrantStepKind.REQUEST, GrantStepKind.DECISION, GrantStepKind.CONVENTION) and not grant.granted:
-            self.context.notify(_("Nothing is granted yet: first note the decision of the funder."), kind="refused")
+            self.context.notify(_("Nothing has been granted yet. Record the funder’s decision first."), kind="refused")
         elif kind not in PAYMENT_STEPS:
             application_and_step_forms.open_grant_step_form(self, grant, kind)
         elif kind is GrantStepKind.BALANCE or not grant.advances:
@@ -575,7 +571,7 @@ class GrantsView(Page):
                 (_format_instalment(grant, advance), partial(self._open_instalment, advance))
                 for advance in grant.advances
             ]
-            actions.append((_("Another advance…"), partial(self._open_instalment, GrantStepRow(kind=kind))))
+            actions.append((_("Add an advance…"), partial(self._open_instalment, GrantStepRow(kind=kind))))
             self._show_menu(get_position_below(self.steps) + QPoint(self.steps.width() // 2, 0), actions)
 
     @needs(Permission.MONEY)

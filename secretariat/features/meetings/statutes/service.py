@@ -180,7 +180,7 @@ def _get_or_create_board(unit: WriteUnit) -> Committee:
     name = _(CommitteeKind.BOARD.label)
     board = meeting_queries.find_committee_by_kind(unit.session, CommitteeKind.BOARD)
     if board is None and find_committee_by_name(unit.session, name) is not None:
-        raise UserError(N_("There is already a body named “{name}”: choose another name."), name=name)
+        raise UserError(N_("A committee named “{name}” already exists. Choose another name."), name=name)
     return board or unit.add(Committee(kind=CommitteeKind.BOARD, name=name))
 
 

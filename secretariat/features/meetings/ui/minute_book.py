@@ -187,7 +187,7 @@ class MinuteBookView(MeetingSubview):
             work,
             title=_("Register of minutes"),
             file_name=f"{self._context.today().isoformat()} " + _("Register of minutes") + ".pdf",
-            progress_title=_("Writing the list"),
+            progress_title=_("Creating the list"),
         )
 
     def open_pdf(self) -> None:

@@ -287,7 +287,7 @@ class MemberNotesController(QObject):
             lambda progress: notes.attach_files(party_id, paths, progress),
             on_done=show,
             owner=self,
-            title=_("Keeping the files"),
+            title=_("Adding the files"),
         )
 
     def _open_file(self, file: PartyFileRow) -> None:

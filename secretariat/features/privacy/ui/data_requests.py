@@ -56,7 +56,7 @@ class RequesterField(QLineEdit):
         """Return the (level, message) hint that shows which person was recognised."""
         matches = self.find_matches()
         if len(matches) > 1:
-            return "error", _("Several people answer to “{text}”: choose one in the list.", text=self.text().strip())
+            return "error", _("Several people match “{text}”. Choose one from the list.", text=self.text().strip())
         if matches:
             return "ok", " · ".join(filter(None, (matches[0].standing, matches[0].organisation, matches[0].email)))
         return "warning", _("No record has this name. The request will be recorded anyway.")
@@ -125,7 +125,7 @@ def open_data_request_dialog(
     dialog = FormDialog(
         page,
         form,
-        title=_("New request") if row is None else _("Request of {name}", name=row.name),
+        title=_("New application") if row is None else _("Request of {name}", name=row.name),
         verb=_("Record the request") if row is None else _("Save"),
         make=build_command,
         send=privacy.save_request,

@@ -191,7 +191,7 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
             if voted is None
             else format_date(voted.notified_on)
             if voted.notified_on
-            else _("still to leave")
+            else _("queued for sending")
             if voted.is_written
             else format_deadline(project.closes_on),
         ),

@@ -138,7 +138,7 @@ class ClubPage(QWidget):
         self.choice = with_accessible_name(ComboField(), _("Club or commission"), min_width=200)
         self.about = ElidedLabel("", "small")
         self.edit = button(
-            _("Edit the body"),
+            _("Committee settings"),
             "link",
             on=lambda: self.committee_requested.emit(self.choice.value()),
             needs=Permission.SECRETARIAT,
@@ -211,7 +211,7 @@ class ClubPage(QWidget):
         self.add.setText(_("Add somebody") if key == PEOPLE else _("New event"))
         self.add.setVisible(key != DECISIONS)
         empty = {
-            PEOPLE: (_("Nobody sits here yet"), _("Who comes to its events is shown here too.")),
+            PEOPLE: (_("No members in this committee yet"), _("Who comes to its events is shown here too.")),
             DATES: (_("No event yet"), _("An event belongs here once “Club or commission” says so in its form.")),
             DECISIONS: (_("No decision yet"), _("What its meetings decide is followed here.")),
         }[key]

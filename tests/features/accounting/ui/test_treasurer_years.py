@@ -120,7 +120,7 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     she.click("Préparer")
     assert call(she) == "4050 · 8 cotisations à demander · 1 adhérent dispensé ne doit rien"
     she.assert_screens(
-        home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à venir"],
+        home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à recevoir"],
         members=[
             "Cotisation 2026: 300 à venir | 600 à venir | 300 à venir | 900 à venir | 600 à venir"
             " | 300 à venir | 900 à venir | 150 à venir | rien à payer",
@@ -147,7 +147,7 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
     she.advance_to(2026, 2, 10)
     deposit_slip(she, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
     she.assert_screens(
-        home=["Cotisations 2026 · 24 % · 1000 sur 4050 · 3050 à venir"],
+        home=["Cotisations 2026 · 24 % · 1000 sur 4050 · 3050 à recevoir"],
         members=[
             "Cotisation 2026: 300 | 600 à venir | 300 | reste 500 | 600 à venir | 300 à venir | 900 à venir"
             " | 150 à venir | rien à payer",
@@ -303,7 +303,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     assert call(she) == "3680 · 7 cotisations à demander · 1 adhérent dispensé ne doit rien"
     she.assert_screens(
         home=[
-            "Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à venir",
+            "Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à recevoir",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
         ],
         members=[
@@ -340,7 +340,7 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
     deposit_slip(she, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
     she.assert_screens(
         home=[
-            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 950 en retard · 2026",
         ],
         members=[
@@ -379,7 +379,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
     she.assert_screens(
         bank=[WHOLE, "Solde du 14 septembre · 4488 · 3 lignes · +758 · Solde du 31 décembre · 5246"],
         home=[
-            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
             "2 adhérents en retard à relancer · 800 en retard · 2026",
         ],
         members=[
@@ -426,7 +426,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     she.assert_screens(
         bank=[WHOLE, "Solde du 13 janvier · 5246 · 1 ligne · −300 · Solde du 14 janvier · 4946"],
         home=[
-            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 1100 en retard · 2026",
         ],
         members=[

@@ -109,9 +109,9 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
     opened.context.ask_save = opened.context.ask_open = lambda *_args: site
     choose(page.build_publish_menu(), "Pour le site")
     assert site.read_text(encoding="utf-8").count("<li>") == len(page.detail.published)
-    choose(page.build_signatory_menu(who), "Joindre la preuve")
+    choose(page.build_signatory_menu(who), "Joindre l’exemplaire signé")
     opened.activateWindow()
-    choose(page.build_signatory_menu(page.detail.published[0]), "Noter un retrait")
+    choose(page.build_signatory_menu(page.detail.published[0]), "Retirer la signature")
     hands.press("Ctrl+Return")
     (line,) = (line for line in page.detail.lines if line.id == who.id)
     assert (line.commitment, bool(line.signatures[0].digest)) == ("withdrawn", True)
@@ -169,7 +169,7 @@ def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(open
         for recipient in letters.addressees
         if recipient.exclusion_reason is None
     }
-    assert page.card.ask.text() == f"Solliciter {len(chosen)}"
+    assert page.card.ask.text() == f"Faire signer ({len(chosen)})"
     mailing = queue_mailing(app, letters, chosen, enclosures=(), held_s=600)
     settle(opened)
     assert page.card.ask.text() == "Voir l’envoi"

@@ -128,12 +128,15 @@ def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
     )
     settle()
     board_text = texts(page.board)
-    assert "1 en fonction\u00a0: les statuts en demandent 2 au moins." in board_text
+    assert "Membres en fonction : 1. Les statuts en exigent au moins 2." in board_text
     assert "À pourvoir à l’assemblée du 17/06/2027\u00a0: 2 sièges (2 déjà vacants)" in board_text
-    assert "Changement de dirigeants du 01/04/2027\u00a0: à déclarer avant le 01/07/2027." in board_text
+    assert "Le changement de dirigeants du 01/04/2027 est à déclarer avant le 01/07/2027." in board_text
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
-    for action, proposed, day in (("Ratifié", None, date(2027, 5, 20)), ("Déclaré", app.today, date(2027, 5, 28))):
+    for action, proposed, day in (
+        ("Marquer comme ratifié", None, date(2027, 5, 20)),
+        ("Déclaré", app.today, date(2027, 5, 28)),
+    ):
         press(page.board, action)
         (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
         assert dialog.form.values() == {"on": proposed}

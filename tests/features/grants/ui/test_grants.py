@@ -220,7 +220,7 @@ def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
 
 def test_the_beginning_of_a_known_name_is_doubted() -> None:
     check = build_new_name_check(["Salon du numérique"], "Nouvelle")
-    assert check("Salon") == ("warning", "Nouvelle, ou «\xa0Salon du numérique\xa0»\u202f?")
+    assert check("Salon") == ("warning", "Nouvelle. Vouliez-vous dire « Salon du numérique » ?")
     assert (check("salon du numerique"), check("Forum")) == (None, ("help", "Nouvelle"))
 
 

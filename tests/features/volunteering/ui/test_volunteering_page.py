@@ -89,10 +89,10 @@ def test_a_group_is_open_to_every_member_or_by_admission(
     editor.submit()
     settle()
     assert [body.name for body in app.committees.committees() if body.is_by_admission] == ["Commission Label"]
-    assert "Sur admission" in page.group.about.text()
+    assert "Sur candidature" in page.group.about.text()
     app.undo()
     settle()
-    assert "Sur admission" not in page.group.about.text()
+    assert "Sur candidature" not in page.group.about.text()
 
 
 def test_who_joins_a_club_is_a_member(page: VolunteeringPage, app: Application, settle: Settle) -> None:

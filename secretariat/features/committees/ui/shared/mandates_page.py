@@ -109,7 +109,7 @@ def _format_end_date(row: MandateRow) -> str:
 
 def _format_origin(mandate: MandateRow) -> str:
     """Describe how a mandate was obtained and its renewal lot; only the lot for an elected member with one."""
-    lot = "" if mandate.lot is None else _("lot {number}", number=mandate.lot)
+    lot = "" if mandate.lot is None else _("renewal group {number}", number=mandate.lot)
     if mandate.origin is MandateOrigin.ELECTED and (lot or mandate.body_kind in JOINABLE_KINDS):
         return lot
     return " · ".join(part for part in (_(ORIGIN_LABELS[mandate.origin]), lot) if part)
@@ -150,7 +150,7 @@ class MandatesPage(MeetingSubview):
     def __init__(self, context: UiContext, title: str, kinds: Sequence[CommitteeKind], *tools: QWidget) -> None:
         self.add = button(_("New mandate"), "primary", icon="plus", on=self.new_mandate)
         self.new_committee_button = button(
-            _("New body"), on=lambda: self._open_committee(None), needs=Permission.SECRETARIAT
+            _("New board or committee"), on=lambda: self._open_committee(None), needs=Permission.SECRETARIAT
         )
         super().__init__(title, self.new_committee_button, self.add, *tools)
         self.context, self._app, self._kinds = context, context.opened, kinds
@@ -177,9 +177,7 @@ class MandatesPage(MeetingSubview):
 
     def _set_parts(self, parts: Mapping[str, tuple[str, QWidget]], beside: QWidget | None = None) -> None:
         """Lay the page out. ``parts`` gives each label and widget by key; ``beside`` goes next to their labels."""
-        self.parts = SegmentedControl(
-            [(key, text) for key, (text, _part) in parts.items()], name=_("Part of the bodies")
-        )
+        self.parts = SegmentedControl([(key, text) for key, (text, _part) in parts.items()], name=_("Committee view"))
         for _text, part in parts.values():
             self._parts.addWidget(part)
         self.parts.chosen.connect(lambda key: self._parts.setCurrentWidget(parts[key][1]))
@@ -194,13 +192,13 @@ class MandatesPage(MeetingSubview):
     def _build_mandates_page(self) -> QWidget:
         self.choice = with_accessible_name(ComboField([(None, _("All bodies"))]), _("Body"), min_width=190)
         self.on = with_accessible_name(
-            DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("Who sat on"), width=136
+            DateEdit(DateTense.EITHER, self.context.today(), today=self.context.today), _("In office on"), width=136
         )
         self.search = SearchField(
             _("Person, organisation…") if self.context.member_kind.has_organisations else _("Type a name…"),
             widths=(120, 216),
         )
-        self.edit_committee_button = button(_("Edit the body"), "link", on=self._edit_selected_committee)
+        self.edit_committee_button = button(_("Committee settings"), "link", on=self._edit_selected_committee)
         self.model = RowTableModel(
             build_mandate_columns(lambda: self._loaded.on if self._loaded is not None else self.context.today()),
             search=lambda mandate: search_key(mandate.person, mandate.organisation, mandate.title, mandate.body),
@@ -209,7 +207,7 @@ class MandatesPage(MeetingSubview):
         self.table = RowTableView(self.model, row_height=46, name=_("Mandates"))
         self.empty = EmptyState(
             "people",
-            _("Nobody sits here yet"),
+            _("No members in this committee yet"),
             _("Add the first mandate."),
             [button(_("New mandate"), on=self.new_mandate)],
         )
@@ -218,7 +216,7 @@ class MandatesPage(MeetingSubview):
         page = Panel("window", margins=(0,), spacing=12)
         page.add(
             row(
-                label(_("Who sat on"), "small"),
+                label(_("In office on"), "small"),
                 self.on,
                 8,
                 self.search,

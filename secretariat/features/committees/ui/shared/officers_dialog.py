@@ -117,7 +117,7 @@ def find_page(widget: QWidget) -> Page:
 def format_members_question(kind: CommitteeKind) -> str:
     if kind is CommitteeKind.BUREAU:
         return _("Who are the officers?")
-    return _("Who sits on the board?") if kind is CommitteeKind.BOARD else _("Who takes part in this commission?")
+    return _("Who sits on the board?") if kind is CommitteeKind.BOARD else _("Who is in this commission?")
 
 
 @needs(Permission.SECRETARIAT)

@@ -47,7 +47,7 @@ class CommitteePersonField(QLineEdit):
         """Return a message if several people match the text, else an empty string."""
         if len(self._find_matches()) < 2:
             return ""
-        return _("Several people answer to “{text}”: choose one in the list.", text=self.text().strip())
+        return _("Several people match “{text}”. Choose one from the list.", text=self.text().strip())
 
     def check(self, value: object) -> tuple[str, str] | None:
         """Return ``("error", message)`` for the form if no single person is selected, else None."""
