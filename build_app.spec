@@ -1,7 +1,5 @@
 # Build one folder with the program, its resources, migrations and supported languages. This spec is used on
 # Windows, Wine and Linux. See packaging/README.md.
-import ast
-import os
 import re
 import sys
 from importlib.util import find_spec
@@ -11,7 +9,6 @@ sys.path[:0] = [SPECPATH, str(Path(SPECPATH, "packaging"))]
 
 import bundled
 from icon import write_icon
-from one_openssl import with_one_openssl
 from PyInstaller.config import CONF
 from PyInstaller.utils.hooks import collect_data_files, collect_submodules
 
@@ -100,7 +97,6 @@ analysis = Analysis(
         "lxml.sax",
         "rapidfuzz.fuzz_cpp_avx2",
         "rapidfuzz.distance.metrics_cpp_avx2",  # optional AVX2 variants
-        "_hashlib",  # the built-in hash implementations are enough
         "multiprocessing",
         "xmlrpc",
         "pdb",
@@ -138,33 +134,6 @@ DATA_USED = {
 # their check digits even without a registry.
 BANKS = re.compile(r"(generated|manual)_(fr|mc|be|lu|ch|es|it|ad|pt|nl)(\.v2)?\.json")
 
-# Lightweight replacements for modules with many unused imports.
-REPLACED = {
-    "holidays.countries": root / "packaging" / "replaced" / "holidays" / "countries" / "__init__.py",
-}
-# Packages whose docstrings are stripped to save space.
-WORDY = {
-    "secretariat",
-    "sqlalchemy",
-    "alembic",
-    "odfdo",
-    "icalendar",
-    "dns",
-    "xlsxwriter",
-    "jinja2",
-    "babel",
-    "more_itertools",
-    "PIL",
-    "phonenumbers",
-    "holidays",
-    "dateutil",
-    "asyncio",
-    "email",
-}
-LEFT_OUT = re.compile(
-    r"holidays\.(countries\.(?!france$)|financial\.)\w+|PIL\.(?!(Bmp|Gif|Jpeg|Png|Ppm)I)\w+ImagePlugin"
-)
-
 
 def wanted(entry):
     """Return whether to bundle a collected file; unused locales, plug-ins and data are dropped."""
@@ -190,94 +159,45 @@ def wanted(entry):
 
 
 analysis.binaries = [entry for entry in analysis.binaries if wanted(entry)]
-if is_windows:
-    analysis.binaries = with_one_openssl(analysis.binaries, Path(workpath))
 analysis.datas = [entry for entry in analysis.datas if wanted(entry)]
-
-
-def with_other_sources(entries, sources):
-    """Return ``entries`` with the modules in ``sources`` replaced, keeping the cached code of the others."""
-    changed = [entry for entry in entries if entry[0] not in sources]
-    changed += [(name, str(source), "PYMODULE") for name, source in sources.items()]
-    compiled = CONF["code_cache"].get(id(entries), {})
-    CONF["code_cache"][id(changed)] = {name: code for name, code in compiled.items() if name not in sources}
-    return changed
-
-
-def without_docstrings(name, source):
-    """Compile libraries as ``python -OO`` does; strip docstrings from our modules but keep their assertions."""
-    if not name.startswith("secretariat"):
-        return compile(Path(source).read_bytes(), source, "exec", dont_inherit=True, optimize=2)
-    tree = ast.parse(Path(source).read_bytes())
-    for node in ast.walk(tree):
-        if isinstance(node, ast.ClassDef) and node.decorator_list:
-            continue  # a dataclass without a docstring generates one at every start
-        if isinstance(node, (ast.Module, ast.ClassDef, ast.FunctionDef)) and ast.get_docstring(node, clean=False):
-            node.body = node.body[1:] or [ast.copy_location(ast.Pass(), node.body[0])]
-    return compile(tree, source, "exec", dont_inherit=True)
-
-
-analysis.pure[:] = [entry for entry in analysis.pure if not LEFT_OUT.fullmatch(entry[0])]
-CONF["code_cache"].setdefault(id(analysis.pure), {}).update(
-    (name, without_docstrings(name, source))
-    for name, source, _kind in analysis.pure
-    if name.partition(".")[0] in WORDY and str(source).endswith(".py")
-)
-modules = with_other_sources(analysis.pure, REPLACED)
 # Bundle package metadata so that « À propos » can show the licences.
 report = bundled.Report(analysis, root, __version__)
 analysis.datas += report.metadata()
 
 
-def programs(version, modules, name="secretariat"):
-    """Build the executable and, on Windows, a second one for the console; both share ``name.pkg``."""
-    archive = PYZ(modules, name=str(Path(workpath, f"{name}.pyz")))
+def build_executables():
+    """Build the executable and, on Windows, a second one for the console; both share ``secretariat.pkg``."""
+    archive = PYZ(analysis.pure)
     shared = {"exclude_binaries": True, "upx": False}
     if not is_windows:
-        return [EXE(archive, analysis.scripts, name=name, console=True, **shared)]
+        return [EXE(archive, analysis.scripts, name="secretariat", console=True, **shared)]
     shared["icon"] = str(write_icon(root / "resources" / "icons" / "app.svg", Path(workpath, "secretariat.ico")))
     shared["manifest"] = str(root / "packaging" / "secretariat.manifest")
     return [
         EXE(
             archive,
             analysis.scripts,
-            name=exe_name,
+            name=name,
             console=is_console,
             append_pkg=False,
             disable_windowed_traceback=True,
-            version=bundled.version_resource(exe_name, version),
+            version=bundled.version_resource(name, __version__),
             **shared,
         )
-        for exe_name, is_console in ((name, False), (f"{name}-console", True))
+        for name, is_console in (("secretariat", False), ("secretariat-console", True))
     ]
-
-
-def join(folder, name):
-    """Rename the Windows console executable to ``name.com``, which shells prefer, and delete its duplicate package."""
-    if is_windows:
-        Path(folder, f"{name}-console.exe").replace(Path(folder, f"{name}.com"))
-        Path(folder, f"{name}-console.pkg").unlink()
 
 
 finished = Path(DISTPATH, "secretariat")
 COLLECT(
-    *programs(__version__, modules),
+    *build_executables(),
     analysis.binaries,
     analysis.datas,
     name=finished.name,
     upx=False,
     strip=sys.platform.startswith("linux"),
 )
-join(finished, "secretariat")
+if is_windows:  # shells prefer a .com to an .exe of the same name
+    (finished / "secretariat-console.exe").replace(finished / "secretariat.com")
+    (finished / "secretariat-console.pkg").unlink()
 report.write(finished)
-
-# Build an older version for the upgrade test in packaging/try_windows.sh; only the executables differ.
-older = os.environ.get("SECRETARIAT_OLDER")
-if older and is_windows:
-    package = Path(workpath, "older", "__init__.py")
-    package.parent.mkdir(parents=True, exist_ok=True)
-    package.write_text(
-        f'"""A lower version, for the tests of upgrades."""\n\n__version__ = "{older}"\n', encoding="utf-8"
-    )
-    COLLECT(*programs(older, with_other_sources(modules, {"secretariat": package}), "older"), name="older", upx=False)
-    join(Path(DISTPATH, "older"), "older")

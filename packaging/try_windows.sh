@@ -3,6 +3,7 @@
 # Where Wine cannot be had it says so and ends well; where it is there, any failure is one.
 # What was tried is written to packaging/tried.txt, to be committed: .ci/run tries it again when something else is made.
 #   packaging/try_windows.sh [--short | --times]
+# PREVIOUS=<installer> upgrades from that release; without it, from this program installed under the number 0.0.1.
 # --short leaves out most tests, for every day; --times also measures the start, frozen and from source, side by side.
 set -euo pipefail
 # shellcheck source=packaging/wine.sh
@@ -12,6 +13,7 @@ if ! install_tools; then
   echo "NOT TRIED: the Windows program, since these are missing here: $(missing_tools | tr '\n' ' ')"
   exit 0
 fi
+checksum=$(made_of) # now: a change made during the trial was not tried
 kept=$project/build/windows-try
 rm -rf "$kept"
 mkdir -p "$kept"
@@ -54,15 +56,15 @@ tests() {
 step "tests on the offscreen platform, and the program, at the same time"
 (tests >"$kept/tests.txt" 2>&1) &
 tests_pid=$!
-build_program 0.0.1
-step "installers of 0.0.1 and of $(version)"
+build_program
+step "installer of $(version)"
 new=$root/program/secretariat
-old=$root/program/old
-cp -r "$new" "$old"
-for end in exe com pkg; do cp "$root/program/older/older.$end" "$old/secretariat.$end"; done
-echo "of the older version" >"$old/_internal/old.txt"
-make_installer "$old" 0.0.1 "$root/old-setup.exe" -DQUICK
 make_installer "$new" "$(version)" "$root/setup.exe" -DQUICK
+if [ -n "${PREVIOUS:-}" ]; then
+  cp "$PREVIOUS" "$root/old-setup.exe"
+else
+  make_installer "$new" 0.0.1 "$root/old-setup.exe" -DQUICK
+fi
 echo "folder: $(size_of "$new") bytes"
 
 if ! wait $tests_pid; then
@@ -73,6 +75,9 @@ tail -n 30 "$kept/tests.txt"
 
 installed() { wine "$place/$1" "${@:2}"; }
 version_installed() { installed secretariat.com --version | tr -d '\r' | grep -o '[0-9.]*$'; }
+version_registered() {
+  wine reg query 'HKCU\Software\Microsoft\Windows\CurrentVersion\Uninstall\Secretariat' /v DisplayVersion | tr -d '\r' | grep -o '[0-9.]\+$'
+}
 wait_for_window() { timeout 90 xdotool search --sync --onlyvisible --name "$1" >/dev/null || fail "no window called $1"; }
 picture() { timeout 30 import -window root "$kept/$1.png"; }
 quit_program() { LIMIT=90 installed secretariat.exe --quit || fail "the window did not close"; }
@@ -80,8 +85,12 @@ quit_program() { LIMIT=90 installed secretariat.exe --quit || fail "the window d
 step "the older version: installed silently, used"
 # NSIS wants /D= last and without quotes, and the command line cannot hold a path with spaces beside it.
 (cd "$root" && wine cmd /c "old-setup.exe /S /D=$(as_windows "$place")")
-[ "$(version_installed)" = 0.0.1 ] || fail "the older version is not there"
+older=$(version_registered) || fail "the older version is not there"
+[ "$older" != "$(version)" ] || fail "the previous installer is of this version"
+echo "installed: $older; the program says $(version_installed)"
+echo "of the older version" >"$place/_internal/old.txt"
 installed secretariat.com demo "$database" --no-window >/dev/null
+installed secretariat.com --db "$database" members export "$(as_windows "$data/avant.csv")"
 mkdir -p "$settings"
 printf 'theme = "light"\nactor = "Camille Morel"\n' >"$settings/settings.toml"
 installed secretariat.exe open "$database" &
@@ -91,8 +100,11 @@ picture light
 
 step "upgrade while it runs"
 LIMIT=200 wine "$root/setup.exe" /S || fail "the upgrade was refused although the window can be closed"
-[ "$(version_installed)" = "$(version)" ] || fail "the upgrade is not there"
+[ "$(version_installed) $(version_registered)" = "$(version) $(version)" ] || fail "the upgrade is not there"
 [ ! -e "$place/_internal/old.txt" ] || fail "something of the older version stayed"
+installed secretariat.com --db "$database" members export "$(as_windows "$data/après.csv")"
+[ "$(wc -l <"$data/avant.csv")" = "$(wc -l <"$data/après.csv")" ] || fail "the new version does not list the same number of members"
+echo "upgraded from $older to $(version), which reads the older version's file"
 
 step "upgrade while the program cannot be closed: refused with a sentence"
 winpy -c "import ctypes, sys, time; h = ctypes.windll.kernel32.CreateFileW(sys.argv[1], 0x80000000, 1, None, 3, 0, None); time.sleep(60)" \
@@ -158,5 +170,5 @@ if [ "${1:-}" = --times ]; then
       "$(shown installed secretariat.exe open "$database")"
   done | tee "$kept/times.txt"
 fi
-made_of >"$project/packaging/tried.txt"
+echo "$checksum" >"$project/packaging/tried.txt"
 step "the Windows program was tried under Wine, not on Windows: $kept"

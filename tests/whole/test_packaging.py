@@ -72,30 +72,6 @@ def test_the_lock_for_windows_holds_all_that_the_project_asks_for() -> None:
     assert {"pip", "pyinstaller", "psycopg-binary", "shiboken6", "tzdata"} <= set(locked)
 
 
-def test_the_built_program_can_speak_to_a_server_without_a_second_openssl(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
-    from one_openssl import with_one_openssl
-
-    number = "cf63d49b9f814ec2621b3cc097f6d68a"
-    own = [f"libcrypto-3-x64-{number}.dll", f"libssl-3-x64-{number}.dll"]
-    libpq = tmp_path / "libpq-1.dll"
-    libpq.write_bytes(b"code" + b"\0".join(name.encode() for name in own) + b"\0code")
-    output_folder = tmp_path / "made"
-    output_folder.mkdir()
-    asked = [(f"psycopg_binary.libs\\{name}", name, "BINARY") for name in (*own, "zlib.dll")]
-    asked.append(("psycopg_binary.libs\\libpq-1.dll", str(libpq), "BINARY"))
-    kept = with_one_openssl(asked, output_folder)
-    assert [destination.split("\\")[1] for destination, _source, _kind in kept] == ["zlib.dll", "libpq-1.dll"]
-    changed = Path(kept[1][1]).read_bytes()
-    assert len(changed) == libpq.stat().st_size  # nothing in it has moved
-    assert [part for part in changed.split(b"\0") if part] == [b"codelibcrypto-3.dll", b"libssl-3.dll", b"code"]
-    libpq.write_bytes(b"linked otherwise")
-    with pytest.raises(ValueError, match="not for two"):
-        with_one_openssl(asked, output_folder)
-
-
 def test_the_vat_numbers_of_every_member_state_are_in_the_built_program(monkeypatch: pytest.MonkeyPatch) -> None:
     from stdnum.eu import vat
 
