@@ -19,6 +19,8 @@ from secretariat.application.integrity_checks import build_integrity_report
 
 PASSED, FAILED, UNWRITABLE = 0, 1, 2
 LIMIT_S = 300.0
+OLDEST_PYTHON = (3, 13, 15)
+OLDEST_SQLITE = (3, 51, 3)  # earlier ones can corrupt a file that is written during a checkpoint (« WAL-reset »)
 _NO_ERROR_DIALOGS = 0x8007  # Windows error mode: no dialog for a missing disk, library or file, or for a crash
 
 Check = Callable[[dict[str, Any]], str]
@@ -139,6 +141,29 @@ def _disable_error_dialogs() -> None:
         ctypes.windll.kernel32.SetErrorMode(_NO_ERROR_DIALOGS)
 
 
+def _is_windows_program() -> bool:
+    return sys.platform == "win32" and getattr(sys, "frozen", False)
+
+
+def _check_versions(_state: dict[str, Any]) -> str:
+    """Check the Python and the SQLite that the Windows program ships; elsewhere they are the system's."""
+    import sqlite3
+
+    from sqlcipher3 import dbapi2 as sqlcipher  # type: ignore[import-untyped]
+
+    versions = (
+        ("Python", sys.version_info[:3], OLDEST_PYTHON),
+        ("SQLite", sqlite3.sqlite_version_info, OLDEST_SQLITE),
+        ("SQLCipher's SQLite", sqlcipher.sqlite_version_info, OLDEST_SQLITE),
+    )
+    summary = ", ".join(f"{name} {'.'.join(map(str, version))}" for name, version, _oldest in versions)
+    if not _is_windows_program():
+        return f"{summary} (not checked outside the Windows program)"
+    outdated = [name for name, version, oldest in versions if version < oldest]
+    assert not outdated, f"too old: {', '.join(outdated)} ({summary})"
+    return summary
+
+
 def _check_resources(_state: dict[str, Any]) -> str:
     from secretariat.core.i18n import _, set_language
     from secretariat.core.postcode_lookup import find_communes
@@ -237,7 +262,7 @@ def _check_encryption(state: dict[str, Any]) -> str:
     assert b"CREATE TABLE" not in copy.read_bytes()
     assert decrypt_bytes(encrypt_bytes(b"draft", key)) == b"draft"
     with raw_connection(copy) as connection:
-        return f"SQLCipher {connection.execute('PRAGMA cipher_version').fetchone()[0]}"
+        return f"a file encrypted, opened and copied, SQLCipher {connection.execute('PRAGMA cipher_version').fetchone()[0]}"
 
 
 def _check_demo(state: dict[str, Any]) -> str:
@@ -300,7 +325,7 @@ def _check_documents(state: dict[str, Any]) -> str:
     text = "# Essai\n\n1. [Lien](https://example.org)\n\n| a | b |\n|---|---|"
     write_docx(folder / "essai.docx", WordDocument(letterhead=Letterhead(name="Essai"), title="Essai", body=text))
     assert b"word/footer1.xml" in (folder / "essai.docx").read_bytes()
-    return f"{cards.cards} cards, {letters.count} convocations"
+    return f"{cards.cards} cards, {letters.count} convocations, a DOCX"
 
 
 def _check_window(state: dict[str, Any]) -> str:
@@ -338,6 +363,7 @@ def _check_closing(state: dict[str, Any]) -> str:
 
 
 CHECKS: tuple[tuple[str, Check], ...] = (
+    ("versions", _check_versions),
     ("resources", _check_resources),
     ("libraries", _check_libraries),
     ("migration", _check_migration),

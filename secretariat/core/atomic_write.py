@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import errno
 import os
+import shutil
 import sys
-import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
+from uuid import uuid4
 
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
@@ -39,20 +40,34 @@ def write_atomically(target: Path, *, kind: type[InfrastructureError] = Infrastr
     check_not_database(target)
     partial: Path | None = None
     try:
-        handle, name = tempfile.mkstemp(prefix=f".{target.stem[:40]}-", suffix=target.suffix[:20], dir=target.parent)
-        os.close(handle)
-        partial = register_temp_path(Path(name))
+        # Not tempfile: on Windows it takes a refusal for a name in use, and may try two billion names.
+        path = register_temp_path(target.parent / f".{target.stem[:40]}-{uuid4().hex[:8]}{target.suffix[:20]}")
+        os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
+        partial = path
         yield partial
         if target.exists() and not os.access(target, os.W_OK):
             raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(target))
         _apply_default_permissions(partial)
         replace_file(partial, target)
     except OSError as error:
+        if partial is None and error.errno in _ACCESS_ERRNOS:  # os.access does not see Windows' access lists
+            raise kind(_NO_RIGHT, name=target.name, folder=str(target.parent)) from error
         raise build_write_error(error, target, kind=kind) from error
     finally:
         if partial is not None:
             with suppress(OSError):
                 partial.unlink(missing_ok=True)
+
+
+@contextmanager
+def make_folder_beside(partial: Path) -> Iterator[Path]:
+    """Yield a private work folder beside a temporary file, and delete it afterwards. Raises ``OSError``."""
+    folder = register_temp_path(partial.with_name(f"{partial.stem}-{uuid4().hex[:8]}"))
+    folder.mkdir(0o700)
+    try:
+        yield folder
+    finally:
+        shutil.rmtree(folder, ignore_errors=True)
 
 
 def replace_file(file: Path, target: Path) -> None:
@@ -102,7 +117,7 @@ def _exists(target: Path) -> bool:
 
 
 def _apply_default_permissions(path: Path) -> None:
-    """Give a temporary file the permissions of an ordinary new file (``mkstemp`` makes it private)."""
+    """Give a temporary file the permissions of an ordinary new file (it is private while it is written)."""
     if os.name == "posix":
         mask = os.umask(0)
         os.umask(mask)

@@ -1,4 +1,4 @@
-"""Set up the log file, which records errors without personal data."""
+"""Set up the log files: one that stays on this computer, and one without personal data for problem reports."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from secretariat.core.error_trace import CRASH_LOG, TRACE_LOG, TraceFormatter, format_trace
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.user_dirs import logs_folder
@@ -16,8 +17,9 @@ from secretariat.core.user_dirs import logs_folder
 class _LazyFileHandler(logging.Handler):
     """Open a rotating log file at the first record, since most runs log nothing."""
 
-    def __init__(self, file: Path) -> None:
+    def __init__(self, file: Path, formatter: logging.Formatter) -> None:
         super().__init__()
+        self.setFormatter(formatter)
         self._file = file
         self._target: logging.Handler | None = None
 
@@ -44,20 +46,9 @@ class _PrivateFormatter(logging.Formatter):
 
         if has_keys():
             error = record.exc_info[1] if record.exc_info else None
-            hidden: dict[str, Any] = {"args": None, "exc_info": None, "exc_text": _format_locations(error)}
+            hidden: dict[str, Any] = {"args": None, "exc_info": None, "exc_text": format_trace(error)}
             record = logging.makeLogRecord(vars(record) | hidden)
         return super().format(record)
-
-
-def _format_locations(error: BaseException | None) -> str:
-    """Format the traceback and the type of an exception and of its causes, latest first."""
-    import traceback
-
-    chain: list[BaseException] = []
-    while error is not None and error not in chain:
-        chain.append(error)
-        error = error.__cause__ or error.__context__
-    return "\n".join("".join(traceback.format_tb(cause.__traceback__)) + type(cause).__name__ for cause in chain)
 
 
 def clear_logs() -> None:
@@ -75,9 +66,10 @@ def start_logging() -> None:
     root.setLevel(logging.INFO)
     try:
         folder = ensure_folder(logs_folder())
-        handler: logging.Handler = _LazyFileHandler(folder / "secretariat.log")
-        faulthandler.enable(open(folder / "crash.log", "a", encoding="utf-8"))  # noqa: SIM115 (kept open for the crash)
+        faulthandler.enable(open(folder / CRASH_LOG, "a", encoding="utf-8"))  # noqa: SIM115 (kept open for the crash)
     except (OSError, InfrastructureError):
-        handler = logging.NullHandler()
-    handler.setFormatter(_PrivateFormatter("%(asctime)s %(levelname)s %(name)s %(message)s"))
-    root.addHandler(handler)
+        root.addHandler(logging.NullHandler())
+        return
+    formatter = _PrivateFormatter("%(asctime)s %(levelname)s %(name)s %(message)s")
+    root.addHandler(_LazyFileHandler(folder / "secretariat.log", formatter))
+    root.addHandler(_LazyFileHandler(folder / TRACE_LOG, TraceFormatter()))

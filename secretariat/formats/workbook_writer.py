@@ -9,13 +9,12 @@ from datetime import date, datetime, time
 from decimal import Decimal
 from itertools import chain
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any, BinaryIO, NamedTuple
 from xml.sax.saxutils import escape, quoteattr
 
+from secretariat.core.atomic_write import make_folder_beside
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.tempfiles import register_temp_path
 from secretariat.formats.workbook_reader import format_yes_no
 
 ROW_LIMIT = 1_048_575
@@ -48,11 +47,8 @@ def write_xlsx(partial: Path, *worksheets: Worksheet) -> None:
     """Write worksheets, which need distinct titles, to an XLSX file with frozen, filtered headers."""
     # Open the stream here so that it is always closed: Windows cannot delete an open, unfinished file.
     # The temporary folder must be removed too, because it holds member data.
-    with (
-        TemporaryDirectory(prefix=f"{partial.stem}-", dir=partial.parent) as folder,
-        partial.open("wb") as stream,
-    ):
-        _write_xlsx(stream, register_temp_path(Path(folder)), worksheets)
+    with make_folder_beside(partial) as folder, partial.open("wb") as stream:
+        _write_xlsx(stream, folder, worksheets)
 
 
 def _write_xlsx(stream: BinaryIO, folder: Path, worksheets: Sequence[Worksheet]) -> None:

@@ -7,9 +7,11 @@ import os
 import re
 import sqlite3
 import sys
+import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
+from types import SimpleNamespace
 from unittest.mock import Mock
 
 import pytest
@@ -177,3 +179,29 @@ def test_a_database_is_never_written_over_whatever_its_name(tmp_path: Path, name
         write(target)
     assert target.read_bytes().startswith(b"SQLite format 3")
     assert list(tmp_path.iterdir()) == [target]
+
+
+@pytest.mark.parametrize("is_there", [False, True])
+def test_a_folder_closed_by_a_windows_access_list_is_tried_once(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_there: bool
+) -> None:
+    """WIN-05: ``os.access`` does not see access lists, so ``tempfile`` takes the refusal for a name in use."""
+    target = tmp_path / "liste.csv"
+    if is_there:
+        target.touch()
+    refuse = Mock(side_effect=PermissionError(errno.EACCES, "Access is denied"))
+    with monkeypatch.context() as patch:
+        patch.setattr(tempfile, "_os", SimpleNamespace(**vars(os) | {"name": "nt", "open": refuse}))
+        patch.setattr(tempfile, "TMP_MAX", 50)
+        patch.setattr(os, "open", refuse)
+        patch.setattr(atomic_write, "check_not_database", Mock())
+        with pytest.raises(InfrastructureError, match="Choisissez un autre dossier"):
+            write(target)
+    assert refuse.call_count == 1
+
+
+def test_tempfile_is_never_given_a_folder() -> None:
+    """WIN-05: only the system's temporary folder is tested for writing before ``tempfile`` uses it."""
+    call = re.compile(r"(mk[sd]temp|Temporary(File|Directory))\([^)]*\bdir=")
+    sources = Path(secretariat.__file__).parent.rglob("*.py")
+    assert [file.name for file in sources if call.search(file.read_text("utf-8"))] == []

@@ -80,7 +80,7 @@ from secretariat.importing.ui.column_dialog import ColumnReviewDialog
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
+from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.shell.help_and_about_dialogs import AboutDialog, HelpDialog
 from secretariat.ui.shell.main_window import MainWindow
@@ -250,7 +250,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     ProtectionDialog: opened_by(lambda window: ProtectionDialog(window, EncryptionKey.generate())),
     UserChoiceDialog: opened_by(lambda window: UserChoiceDialog(window, window.context.opened.users)),
     ServerDialog: lambda window: window.opening.connect_to_server(),
-    BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
+    ProblemReportDialog: opened_by(lambda window: ProblemReportDialog(window, window.context, "Détails\n" * 60)),
     MissingActionsDialog: opened_by(make_missing_actions_dialog),
     SettingsDialog: lambda window: window.show_settings(),
     ErasureDialog: lambda window: open_erasure_dialog(

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from PySide6.QtCore import QObject, Qt
-from PySide6.QtGui import QGuiApplication, QImage
+from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication, QMainWindow, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
@@ -21,7 +21,8 @@ from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext, make_context
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog
-from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog, BugReporter
+from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
+from secretariat.ui.dialogs.uncaught_exception_dialog import BugReporter
 from secretariat.ui.shell.qt_translations import install_translator
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
@@ -184,22 +185,24 @@ def test_nothing_is_answered_to_a_page_that_is_gone(context: UiContext) -> None:
 
 
 @pytest.mark.expects_warnings
-def test_a_bug_is_shown_once_with_details_to_copy(context: UiContext, qtbot: QtBot, monkeypatch: Any) -> None:
-    reporter = BugReporter()
+def test_a_bug_is_shown_once_with_a_report_to_save(context: UiContext, qtbot: QtBot, monkeypatch: Any) -> None:
+    qtbot.addWidget(window := QWidget())
+    window.resize(1000, 700)
+    reporter = BugReporter(window, context)
     monkeypatch.setattr(sys, "excepthook", reporter.handle_exception)
 
     def broken(progress: Progress) -> None:
-        raise ZeroDivisionError("bug")
+        raise ZeroDivisionError("Morel")
 
     for _again in range(2):
         act(context, broken)
         context.runner.wait_idle(5000)
-    dialogs = [w for w in QApplication.topLevelWidgets() if isinstance(w, BugDialog) and w.isVisible()]
+    dialogs = [w for w in QApplication.topLevelWidgets() if isinstance(w, ProblemReportDialog) and w.isVisible()]
     assert len(dialogs) == 1
     assert_accessible(dialogs[0])
     assert_no_cut_text(dialogs[0])
-    dialogs[0].copy_details()
-    assert "ZeroDivisionError: bug" in QGuiApplication.clipboard().text()
+    report = dialogs[0].text.toPlainText()
+    assert ("ZeroDivisionError" in report, "broken" in report, "Morel" in report) == (True, True, False)
     dialogs[0].accept()
 
 

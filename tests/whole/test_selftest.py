@@ -7,10 +7,12 @@ import subprocess
 import sys
 import threading
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from secretariat import selftest
 from secretariat.selftest import FAILED, PASSED, UNWRITABLE, run_self_test
 
 
@@ -108,3 +110,20 @@ def test_it_leaves_the_settings_of_this_seat_alone(tmp_path: Path, monkeypatch: 
     assert run_self_test(str(tmp_path / "report.txt"), (("spoiling", spoiling),)) == PASSED
     assert os.environ["SECRETARIAT_HOME"] == str(tmp_path / "home")
     assert not (tmp_path / "home").exists()
+
+
+@pytest.mark.parametrize(
+    ("python", "sqlite", "code"),
+    [((3, 13, 15), (3, 51, 3), PASSED), ((3, 13, 2), (3, 53, 4), FAILED), ((3, 13, 15), (3, 45, 3), FAILED)],
+)
+def test_the_windows_program_refuses_an_old_python_or_sqlite(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, python: tuple[int, ...], sqlite: tuple[int, ...], code: int
+) -> None:
+    """REL-08."""
+    monkeypatch.setattr(selftest, "sys", SimpleNamespace(**vars(sys) | {"version_info": python}))
+    monkeypatch.setattr("sqlite3.sqlite_version_info", sqlite)
+    checks = tuple(check for check in selftest.CHECKS if check[0] == "versions")
+    monkeypatch.setattr(selftest, "_is_windows_program", lambda: False)
+    assert run_self_test(str(tmp_path / "report.txt"), checks) == PASSED
+    monkeypatch.setattr(selftest, "_is_windows_program", lambda: True)
+    assert run_self_test(str(tmp_path / "report.txt"), checks) == code

@@ -6,18 +6,16 @@ import hashlib
 from collections.abc import Collection
 from datetime import date, timedelta
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.atomic_write import write_atomically
+from secretariat.core.atomic_write import make_folder_beside, write_atomically
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
-from secretariat.core.tempfiles import register_temp_path
 from secretariat.core.untrusted_files import write_untrusted_file
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, load_attachment_content, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
@@ -167,9 +165,9 @@ class AccountingService(PeriodLockActions):
                 archive.compute_fingerprint(),
             )
             previous = _find_reusable_archive(unit.session, accounts, contents, fingerprint)
-        with write_atomically(target) as partial, TemporaryDirectory(prefix=partial.stem, dir=partial.parent) as folder:
+        with write_atomically(target) as partial, make_folder_beside(partial) as folder:
             try:
-                content = previous or archive.build_zip(register_temp_path(Path(folder)), progress or Progress())
+                content = previous or archive.build_zip(folder, progress or Progress())
             except InfrastructureError as fault:  # report the archive's name, not that of a temporary file
                 raise fault.__cause__ or fault from None
             partial.write_bytes(content)

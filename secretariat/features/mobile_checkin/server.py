@@ -66,6 +66,7 @@ class MobileCheckInServer:
             raise CheckInUnavailableError(
                 N_("“{title}” is cancelled, so nobody can be checked in."), title=detail.row.title
             )
+        self.opened_at = now
         self.closes_at = min(max(detail.row.ends_at, now) + _GRACE_PERIOD, now + _MAX_DURATION)
         self._app, self._event_id, self._handler = app, event_id, PhoneActionHandler(app, detail)
         self._phones: dict[str, ConnectedPhone] = {}

@@ -140,7 +140,7 @@ def _disable_pyside_source_scan() -> None:
 def _install_bug_reporter(window: MainWindow) -> None:
     from secretariat.ui.dialogs.uncaught_exception_dialog import BugReporter
 
-    BugReporter(window).install()
+    BugReporter(window, window.context).install()
 
 
 def _format_target_name(target: str) -> str:

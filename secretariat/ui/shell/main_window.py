@@ -331,6 +331,11 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         show_sharing(self)
 
+    def report_problem(self) -> None:
+        from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
+
+        ProblemReportDialog(self, self.context).open()
+
     def show_about(self) -> None:
         from secretariat.ui.shell.help_and_about_dialogs import open_about
 
@@ -478,6 +483,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         )
         help_menu = (
             anytime("show_help", _("&Help on this screen"), self.show_help, ("F1",), _("manual how question")),
+            anytime("report_problem", _("&Report a problem…"), self.report_problem, (), _("bug error crash support")),
             anytime("show_about", _("A&bout Secrétariat"), self.show_about),
         )
         self.menus.fill(

@@ -14,6 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.icons import set_icon
+from secretariat.ui.screen_reader import announce
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -89,6 +90,7 @@ class NoticeBar(QFrame):
             self.folder.setVisible(self._written is not None)
             self._cap.setVisible(not notice.is_undoable)
             self._show_countdown()
+            announce(self, notice.text)
             return
         self.show_message(
             notice.text,
@@ -158,6 +160,7 @@ class NoticeBar(QFrame):
         self._cap.setVisible(undo and not action)
         self.show()
         self.raise_()
+        announce(self, text)
         if self._stays:
             self._hide_timer.stop()
         else:

@@ -19,6 +19,7 @@ from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.icons import icon
 from secretariat.ui.permissions import get_permission, restrict
+from secretariat.ui.screen_reader import announce
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
@@ -108,6 +109,7 @@ class CheckInResultBanner(QFrame):
         restrict(get_permission(on_next), self.next)
         self.setAccessibleName(f"{text}. {detail}" if detail else text)
         self.show()
+        announce(self, text, detail)
 
     def _on_next_clicked(self) -> None:
         if self._next is not None:

@@ -25,6 +25,7 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
+from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.basic_controls import (
     button,
     column,
@@ -39,6 +40,7 @@ from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 REFRESH_INTERVAL_MS = 2_000
 _SILENT_AFTER = timedelta(seconds=30)
+_FIREWALL_ADVICE_AFTER = timedelta(minutes=1)
 _SIDE, _WIDTH, _HEIGHT = 264, 760, 410
 
 
@@ -153,17 +155,16 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.trouble = label("", "medium", tone="warn", wrap=True)
         self.phones = label("", "strong", wrap=True)
         self.silent = label("", "small", tone="warn", wrap=True)
+        advice = _(
+            "If the page does not open on the phone, the Windows firewall may be blocking it. In the Start menu, type "
+            "“Allow an app through Windows Firewall”, then tick Secrétariat."
+        )
+        self.firewall = label(advice, "small", tone="warn", wrap=True)
+        self._firewall_advice = wrap_layout(column(self.firewall))
+        self._firewall_advice.hide()
         instructions = (
             ("", _("1. Connect the phones to the same Wi-Fi as this computer.")),
             ("", _("2. Point their camera at this code, then tap the link.")),
-            (
-                "small",
-                _(
-                    "The page does not open? Allow Secrétariat if the firewall asks. Some public "
-                    "Wi-Fi keep devices apart:"
-                    " share the connection of a telephone instead."
-                ),
-            ),
             (
                 "small",
                 _(
@@ -174,11 +175,13 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         )
         first, second, *notes = (label(text, role, wrap=True) for role, text in instructions)
         self._instructions = wrap_layout(
-            column(first, second, divider_line(), self.phones, self.silent, divider_line(), *notes)
+            column(
+                first, second, divider_line(), self.phones, self.silent, self._firewall_advice, divider_line(), *notes
+            )
         )
         text_panel = Panel("surface")
         text_panel.add(self.trouble, self._instructions)
-        for text_label in (self.until, self.trouble, self.phones, self.silent, first, second, *notes):
+        for text_label in (self.until, self.trouble, self.phones, self.silent, self.firewall, first, second, *notes):
             text_label.setSizePolicy(
                 text_label.sizePolicy().horizontalPolicy(), text_label.sizePolicy().Policy.Preferred
             )
@@ -324,6 +327,10 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             else ""
         )
         self.silent.setVisible(bool(silent))
+        is_blocked = not phones and now - server.opened_at >= _FIREWALL_ADVICE_AFTER
+        if is_blocked and self._firewall_advice.isHidden():
+            announce(self, self.firewall.text())
+        self._firewall_advice.setVisible(is_blocked)
 
     def _copy(self) -> None:
         QGuiApplication.clipboard().setText(self.code.link)

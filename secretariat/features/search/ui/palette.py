@@ -10,7 +10,7 @@ from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QMouseEvent,
 from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 from shiboken6 import isValid
 
-from secretariat.core.i18n import _, pgettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.routes import LogCallRoute
 from secretariat.features.search.rows import SearchResult
 from secretariat.features.search.ui.palette_actions import PaletteAction
@@ -23,6 +23,7 @@ from secretariat.hookspecs.window import SearchHost
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.basic_controls import KeyCap, ThemedIcon, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import Panel
@@ -86,6 +87,7 @@ class SearchPalette(QWidget):
         self._group: SearchGroup | None = None  # the active filter
         self._is_user_selection = self._is_preview_only = False
         self._pending_action: Callable[[], object] | None = None  # for a key pressed before any result arrived
+        self._announced: tuple[str, ...] = ()
         self.controller = PaletteController(context, self, host.list_menu_commands)
         self.field = QLineEdit()  # its border is a separate widget, so typing does not repaint it
         self.field.setPlaceholderText(_("Search for a name, a number, a document or an action"))
@@ -176,7 +178,7 @@ class SearchPalette(QWidget):
         """Hide the palette and restore the previous focus."""
         if self.isHidden():
             return
-        self._pending_action = None
+        self._pending_action, self._announced = None, ()
         self.hide()
         self._preview_timer.stop()
         self._clear_timer.start()
@@ -278,7 +280,17 @@ class SearchPalette(QWidget):
         self.keys.show_keys([name for name, is_shown in keys.items() if is_shown])
         description = ", ".join(filter(None, (hit.title.text, hit.detail.text))) if hit is not None else ""
         self.field.setAccessibleDescription(" ".join(filter(None, (self._results.message, description))))
+        self._announce_results(description)
         self._update_layout()
+
+    def _announce_results(self, description: str) -> None:
+        """Say the number of results and the selected one, since the focus stays in the field."""
+        count = sum(self._results.counts.values())
+        total = ngettext("{count} result", "{count} results", count) if count else ""
+        sentences = (description,) if self._is_user_selection else (self._results.message, total, description)
+        if sentences != self._announced:
+            self._announced = sentences
+            announce(self.field, *sentences)
 
     def _set_preview_only(self, is_preview_only: bool) -> None:
         """Show the preview instead of the results in a narrow window, or switch back."""

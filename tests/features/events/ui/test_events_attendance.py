@@ -163,3 +163,19 @@ def test_the_signed_sheet_is_typed_with_arrows_and_space(
     assert dialog.problems.isVisible(), "the afternoon has not begun"
     assert dialog.grid.presences.detail == detail
     hands.press("Esc")
+
+
+def test_the_firewall_is_explained_when_no_phone_has_connected_after_a_minute(
+    screen: Screen, hands: SimulatedUser, clock: FixedClock
+) -> None:
+    window = open_door(screen, hands)
+    for seconds, is_explained in ((59, False), (1, True)):
+        clock.instant += timedelta(seconds=seconds)
+        window.refresh()
+        assert window.firewall.isVisible() is is_explained
+    assert "pare-feu" in window.firewall.text()
+    assert_no_cut_text(window)
+    exchange(window.server)
+    clock.instant += timedelta(minutes=5)  # a phone that falls silent did get through
+    window.refresh()
+    assert not window.firewall.isVisible()

@@ -8,6 +8,7 @@ import threading
 import pytest
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QPushButton
+from pytestqt.qtbot import QtBot
 
 from secretariat.core.routes import LogCallRoute, MemberRoute, Route, WindowRoute
 from secretariat.features.meetings.commands import SaveMinutes
@@ -21,6 +22,7 @@ from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.form_navigation import put_away
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.screen_reader import listen
 from tests.helpers.ui.screens import assembly, get_app
 from tests.helpers.ui.search_everywhere import ask, titles
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -436,3 +438,19 @@ def test_a_name_that_is_half_known_says_so_and_can_still_be_created(opened: Main
 def test_a_word_that_a_top_row_answers_is_not_called_ignored(opened: MainWindow) -> None:
     town = next(row.city for row in get_app(opened).overview.rows() if row.city)
     assert town not in ask(opened, f"les adhérents de {town}").message.text()
+
+
+def test_a_screen_reader_hears_the_results_and_each_selected_one(
+    opened: MainWindow, hands: SimulatedUser, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    heard = listen(monkeypatch)
+    palette = ask(opened, "cartes")
+    first, second = titles(palette)[:2]
+    qtbot.waitUntil(lambda: bool(heard) and first in heard[-1])
+    assert re.match(r"\d+ résultats\. ", heard[-1])
+    heard.clear()
+    hands.press("Down")
+    qtbot.wait(150)
+    assert [text.startswith(second) for text in heard] == [True]
+    ask(opened, "zzzzqq")
+    qtbot.waitUntil(lambda: palette.message.text() in heard[-1])

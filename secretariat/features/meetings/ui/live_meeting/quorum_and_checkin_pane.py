@@ -16,6 +16,7 @@ from secretariat.features.meetings.ui.live_meeting.meeting_state import LiveMeet
 from secretariat.features.meetings.ui.live_meeting.people_list_widget import PeopleList, PersonLine
 from secretariat.features.meetings.ui.shared.vote_text import build_quorum_segments, format_quorum_margin
 from secretariat.features.meetings.ui.shared.voter_picker import VoterPicker, VoterSearchIndex
+from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.charts import Gauge, Legend
@@ -303,6 +304,7 @@ class MeetingCheckInPanel(Panel):
         self.newcomers.hide()
         self.status_strip.set_result(tone, text, detail)
         self.status_strip.setAccessibleName(f"{text}. {detail}" if detail else text)
+        announce(self.status_strip, text, detail)
 
     def _on_search_edited(self, _text: str) -> None:
         self.status_strip.hide()
