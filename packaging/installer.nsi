@@ -30,6 +30,10 @@ InstallDirRegKey HKCU "${KEY}" "Folder"
   SetCompressor /SOLID lzma
   SetCompressorDictSize 64
 !endif
+!ifdef SIGN ; a command that signs the file it is given
+  !finalize '${SIGN} "%1"' = 0
+  !uninstfinalize '${SIGN} "%1"' = 0
+!endif
 ManifestDPIAware true
 BrandingText "${NAME} ${VERSION}"
 VIProductVersion "${VERSION}.0"

@@ -149,7 +149,7 @@ def _check_versions(_state: dict[str, Any]) -> str:
     """Check the Python and the SQLite that the Windows program ships; elsewhere they are the system's."""
     import sqlite3
 
-    from sqlcipher3 import dbapi2 as sqlcipher  # type: ignore[import-untyped]
+    from sqlcipher3 import dbapi2 as sqlcipher
 
     versions = (
         ("Python", sys.version_info[:3], OLDEST_PYTHON),
@@ -262,7 +262,8 @@ def _check_encryption(state: dict[str, Any]) -> str:
     assert b"CREATE TABLE" not in copy.read_bytes()
     assert decrypt_bytes(encrypt_bytes(b"draft", key)) == b"draft"
     with raw_connection(copy) as connection:
-        return f"a file encrypted, opened and copied, SQLCipher {connection.execute('PRAGMA cipher_version').fetchone()[0]}"
+        version = connection.execute("PRAGMA cipher_version").fetchone()[0]
+    return f"a file encrypted, opened and copied, SQLCipher {version}"
 
 
 def _check_demo(state: dict[str, Any]) -> str:

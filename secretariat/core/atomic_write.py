@@ -41,9 +41,9 @@ def write_atomically(target: Path, *, kind: type[InfrastructureError] = Infrastr
     partial: Path | None = None
     try:
         # Not tempfile: on Windows it takes a refusal for a name in use, and may try two billion names.
-        path = register_temp_path(target.parent / f".{target.stem[:40]}-{uuid4().hex[:8]}{target.suffix[:20]}")
+        path = target.parent / f".{target.stem[:40]}-{uuid4().hex[:8]}{target.suffix[:20]}"
         os.close(os.open(path, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
-        partial = path
+        partial = register_temp_path(path)
         yield partial
         if target.exists() and not os.access(target, os.W_OK):
             raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(target))

@@ -44,7 +44,9 @@ def test_no_creation_is_undone_while_something_refers_to_it(app: Application) ->
     before = dump_tables(app.store)
     for link in (link for link in LINKS if link[0] is not Invoice):
         created = created_and_used(app, *link)
-        with pytest.raises(UndoDependencyError, match="d’autres saisies en dépendent" if app.store.is_server else "Used"):
+        with pytest.raises(
+            UndoDependencyError, match="d’autres saisies en dépendent" if app.store.is_server else "Used"
+        ):
             app.undo(created)
         app.undo()
         app.undo(created)

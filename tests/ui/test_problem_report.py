@@ -39,7 +39,8 @@ def test_the_saved_report_has_the_errors_and_no_personal_data(opened: MainWindow
     subprocess.run([sys.executable, script], env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}, check=True)
     assert "Aubert" in (logs_folder() / "secretariat.log").read_text("utf-8")
     (logs_folder() / "crash.log").write_text(
-        'Windows fatal exception: access violation\n\nThread 0x01 [Aubert]:\n  File "C:\\Users\\Morel\\table.py", line 7 in paint\n'
+        "Windows fatal exception: access violation\n\nThread 0x01 [Aubert]:\n"
+        '  File "C:\\Users\\Morel\\table.py", line 7 in paint\n'
     )
     target = tmp_path / "rapport.txt"
     opened.context.ask_save = lambda *_question: target

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import tomllib
 from pathlib import Path
@@ -10,6 +11,9 @@ import pytest
 from packaging.markers import default_environment
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
+from packaging.version import Version
+
+from secretariat.selftest import OLDEST_PYTHON, OLDEST_SQLITE
 
 ROOT = Path(__file__).resolve().parents[2]
 LOCK = ROOT / "packaging" / "windows.lock"
@@ -19,7 +23,7 @@ WINDOWS = {
     "platform_system": "Windows",
     "os_name": "nt",
     "python_version": "3.13",
-    "python_full_version": "3.13.2",
+    "python_full_version": "3.13.15",
 }
 # Of the development extra, what checks the source, builds the guide or starts a server: done on Linux only.
 LINUX_ONLY = {
@@ -70,6 +74,36 @@ def test_the_lock_for_windows_holds_all_that_the_project_asks_for() -> None:
         if name not in LINUX_ONLY | {"secretariat"}:
             assert requirement.specifier.contains(locked[name]), name
     assert {"pip", "pyinstaller", "psycopg-binary", "shiboken6", "tzdata"} <= set(locked)
+
+
+def test_the_locked_runtime_is_recent_and_its_hashes_are_enforced(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from runtime import check_hashes, read_lock
+
+    records = {}
+    for package, digest in read_lock().items():
+        name, version, build = package.split("=")
+        records[name] = {"name": name, "version": version, "build": build, "sha256": digest}
+    assert Version(records["python"]["version"]).release >= OLDEST_PYTHON
+    assert Version(records["libsqlite"]["version"]).release >= OLDEST_SQLITE
+    records["openssl"]["sha256"] = "0" * 64
+    (tmp_path / "conda-meta").mkdir()
+    for name, record in records.items():
+        (tmp_path / "conda-meta" / f"{name}.json").write_text(json.dumps(record))
+    with pytest.raises(SystemExit, match=r"lock: openssl=\S+$"):
+        check_hashes(tmp_path)
+
+
+def test_a_release_gets_the_client_id_of_the_repository(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.syspath_prepend(str(ROOT / "packaging"))
+    from client_id import ACCOUNTS, fill_in
+
+    source, client_id = ACCOUNTS.read_text("utf-8"), "0a1b2c3d-0000-4000-8000-00000000000f"
+    assert f'\nDEFAULT_CLIENT_ID = "{client_id}"\n' in fill_in(source, f"{client_id.upper()}\n")
+    with pytest.raises(ValueError, match="badly formed"):
+        fill_in(source, "secret")
 
 
 def test_the_vat_numbers_of_every_member_state_are_in_the_built_program(monkeypatch: pytest.MonkeyPatch) -> None:
