@@ -253,4 +253,4 @@ def _read(path: Path) -> bytes:
     try:
         return path.read_bytes()
     except OSError as error:
-        raise UserError(N_("“{name}” is no longer there: it was moved or deleted."), name=path.name) from error
+        raise UserError(N_("“{name}” was moved or deleted."), name=path.name) from error

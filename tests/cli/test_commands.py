@@ -300,9 +300,7 @@ def test_a_payment_that_exceeds_the_dues_names_the_option_that_keeps_the_rest(ru
     amount = str(Decimal(late["balance"]) + 10).replace(".", ",")
     refused = run("--db", demo, "dues", "pay", late["number"], amount)
     assert (refused.code, len(refused.err.splitlines())) == (1, 1)
-    assert refused.err.endswith(
-        "gardez le reste en avoir. Pour le garder\u00a0: --credit. Si c’est un don\u00a0: --gift.\n"
-    )
+    assert refused.err.endswith("gardez le reste en avoir. Ajoutez --credit pour un avoir, ou --gift pour un don.\n")
     assert run("--db", demo, "dues", "pay", late["number"], amount, "--credit").code == 0
 
 
@@ -459,12 +457,12 @@ def test_the_dues_of_a_chosen_year_follow_its_own_scale_and_say_whom_they_leave_
             ScaleLineRow(category_id=category, from_headcount=start, to_headcount=end, amount=Decimal(amount))
             for start, end in ((0, 9), (10, None))
         )
-        app.dues.save_scale(SaveScale(name=f"Barème {first}", effective_on=date(first, 1, 1), lines=lines))
+        app.dues.save_scale(SaveScale(name=f"Tarifs {first}", effective_on=date(first, 1, 1), lines=lines))
     app.close()
     ran = run("--db", file, "dues", "call", "--year", year)
-    assert ran.out == f"1 appel de cotisation {year}.\n"
+    assert ran.out == f"1 cotisation {year} demandée.\n"
     assert ran.err.splitlines() == [
-        "Non appelé\u00a0: Sans effectif (L’effectif n’est pas connu\u00a0: saisissez-le sur la fiche de l’adhérent.)"
+        "Cotisation non demandée : Sans effectif (L’effectif n’est pas connu. Saisissez-le sur la fiche de l’adhérent.)"
     ]
     row = json.loads(run("--db", file, "dues", "list", "--json").out)[0]
     last_of_february = date(year, 3, 1) - timedelta(days=1)

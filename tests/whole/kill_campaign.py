@@ -1,4 +1,4 @@
-"""Call the dues of a file; ``test_kill`` kills this script at a random moment."""
+"""Request the a file; ``test_kill`` kills this script at a random moment. dues"""
 
 from __future__ import annotations
 

@@ -151,7 +151,7 @@ def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:
         on, is_reversal = transaction.paid_on, isinstance(transaction, Reversal)
         payment_id = transaction.payment_id
         if isinstance(transaction, Refund) and (payment := unit.get(Payment, payment_id or 0)).cancelled_on:
-            message = N_("The rest of the payment {number} went back after this refund: undo that first.")
+            message = N_("The rest of payment {number} was reversed after this refund. Undo that first.")
             raise PaymentReversedError(message, number=payment.number)
         delete_transaction(unit, transaction)
         if is_reversal and payment_id is not None:
@@ -160,7 +160,7 @@ def _withdraw(unit: WriteUnit, transaction: Transaction) -> None:
         for reversal in unit.session.scalars(select(Reversal).filter_by(payment_id=transaction.id)).all():
             matched = select(BankLine.booked_on).join(BankMatch).where(BankMatch.transaction_id == reversal.id)
             if day := unit.session.scalar(matched):
-                message = N_("The line of {day} says that this payment came back: undo that one first.")
+                message = N_("The bank line of {day} shows that this payment bounced. Unmatch that line first.")
                 raise PaymentReversedError(message, day=format_short_date(day))
             delete_transaction(unit, reversal)
         reverse_payment(unit, transaction, _("Entered by mistake"), load_today(unit))
@@ -181,7 +181,7 @@ def undo_matches(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     acquire_bank_lock(unit)
     query = select(BankMatch).where(BankMatch.id.between(values["first_id"], values["last_id"]))
     if not (matches := unit.session.scalars(query).all()):
-        raise NothingToUndoError(N_("These lines wait again already."))
+        raise NothingToUndoError(N_("These lines are already unmatched."))
     revert_matches(unit, matches)
 
 
@@ -216,7 +216,7 @@ def iter_released_line_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice for each bank line that an action released, if bank statements are in use."""
     if (days := unit.session.info.get(_RELEASED)) and "bank" in load_enabled_features(unit.session):
         for day in days:
-            yield _("The bank line of {day} is to be decided again.", day=format_short_date(day))
+            yield _("The bank line of {day} needs matching again.", day=format_short_date(day))
 
 
 def check_matches_add_up(unit: WriteUnit) -> None:
@@ -243,6 +243,6 @@ def check_matches_add_up(unit: WriteUnit) -> None:
             own = transaction.amount if transaction.account_id == line.account_id else ZERO
             moved[line] += own - (other_side or ZERO) if transaction.booked_on else ZERO
         for line in (line for line, amount in moved.items() if amount != line.amount):
-            message = N_("This would no longer agree with the bank line of {day}: first have that line decided again.")
+            message = N_("This transaction is matched with the bank line of {day}. Unmatch that line first.")
             error = BankMatchConflictError(message, day=format_short_date(line.booked_on))
             raise add_switch_hint(unit.session, "bank", error)

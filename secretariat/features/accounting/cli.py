@@ -26,29 +26,27 @@ if TYPE_CHECKING:
 
 def add_commands(commands: Any) -> None:
     """Register the ``accounts`` subcommands."""
-    accounts = add_command_group(commands, "accounts", _("the file for the accountant, and the lock"))
+    accounts = add_command_group(commands, "accounts", _("export for the accountant and lock the accounts"))
     show_parser = add_command(
-        accounts, "show", show_accounts, _("the totals of a period, and what is missing"), has_json=True
+        accounts, "show", show_accounts, _("show a period’s totals and missing items"), has_json=True
     )
     journal_parser = add_command(accounts, "journal", show_journal, _("the entries of a period"), has_json=True)
-    file_parser = add_command(accounts, "file", export_accounts, _("make the file for the accountant"), has_json=True)
+    file_parser = add_command(accounts, "file", export_accounts, _("create the accountant’s file"), has_json=True)
     file_parser.add_argument("target", metavar="TARGET.zip")
     file_parser.add_argument(
         "--without",
         action="append",
         default=[],
         choices=[*(piece.value for piece in AccountingDocumentKind), "places"],  # older scripts name this list
-        help=_("leave this piece out"),
+        help=_("leave out this document"),
     )
     for parser in (show_parser, journal_parser, file_parser):
         parser.add_argument("--year", type=parse_year_argument, metavar="Y")
         parser.add_argument("--from", dest="first", metavar=_("DATE"), default="")
         parser.add_argument("--to", dest="last", metavar=_("DATE"), default="")
-    lock_parser = add_command(
-        accounts, "lock", lock_accounts, _("let nothing change any more up to a day"), has_json=True
-    )
+    lock_parser = add_command(accounts, "lock", lock_accounts, _("lock the accounts up to a date"), has_json=True)
     unlock_parser = add_command(
-        accounts, "unlock", unlock_accounts, _("open the accounts again from a day on"), has_json=True
+        accounts, "unlock", unlock_accounts, _("unlock the accounts from a date"), has_json=True
     )
     unlock_parser.add_argument("--reason", required=True, metavar="TEXT")
     for parser in (lock_parser, unlock_parser):
@@ -157,7 +155,7 @@ def _echo_lock_status(app: Application, arguments: Any) -> None:
     if arguments.json:
         echo_json({"locked_until": until})
     else:
-        echo(_("Accounts locked until {date}", date=format_short_date(until)) if until else _("Nothing is locked."))
+        echo(_("Accounts locked until {date}", date=format_short_date(until)) if until else _("No period is locked."))
 
 
 def _parse_period(app: Application, arguments: Any) -> AccountingPeriod | None:

@@ -24,7 +24,7 @@ class UnlockAccounts:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.collapse_spaces("reason")
-        check.require("reason", N_("Say why: the reason stays in the history."))
+        check.require("reason", N_("Enter a reason. It is kept in the history."))
         check.finish()
 
 
@@ -48,7 +48,5 @@ class SetAccountNumbers:
 def build_accounting_period(first_on: date, last_on: date) -> AccountingPeriod:
     """Build the period between two dates. Raises ``ValidationError`` if it ends before it starts."""
     if last_on < first_on:
-        raise ValidationError(
-            {"last_on": UserError(N_("The period ends before it begins: correct one of the two days."))}
-        )
+        raise ValidationError({"last_on": UserError(N_("The end date is before the start date. Correct one of them."))})
     return AccountingPeriod(first_on, last_on)

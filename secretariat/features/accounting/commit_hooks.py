@@ -158,7 +158,7 @@ def check_period_unlocked(unit: WriteUnit) -> None:
 
 def _build_locked_date_error(field: str, until: date) -> LockedDateError:
     """Build the error shown beside a field in which a locked date was typed."""
-    message = N_("The accounts are locked until {until}: type a day from {first} on.")
+    message = N_("The accounts are locked until {until}. Enter {first} or a later date.")
     error = UserError(message, until=format_short_date(until), first=format_short_date(until + DAY))
     return LockedDateError({field: error})
 
@@ -167,7 +167,7 @@ def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedErr
     if kind is Account:
         return PeriodLockedError(
             N_(
-                "The opening balance of “{name}” counts in a locked period. Note the difference as an income or an "
+                "The opening balance of “{name}” is in a locked period. Record the difference as income or an "
                 "expense, or unlock the accounts."
             ),
             name=row.name or _(AccountKind(row.kind).label),
@@ -175,7 +175,7 @@ def _build_lock_error(kind: type[Record], row: Any, on: date) -> PeriodLockedErr
     if kind is FinanceCategory:
         return PeriodLockedError(N_("This category is used in a locked period. Add a new category instead."))
     error = PeriodLockedError(
-        N_("This operation is of {date}, in a locked period. Note a correction with today’s date."),
+        N_("This transaction of {date} is in a locked period. Record a correction with today’s date."),
         date=format_date(on),
     )
     if kind is Transaction:

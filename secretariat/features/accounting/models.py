@@ -143,7 +143,7 @@ PERSONAL_DATA_SPECS = (
     ),
     PersonalDataSpec(
         BankLine,
-        N_("Lines of the bank"),
+        N_("Bank lines"),
         (
             kept_column(BankLine.booked_on, N_("Day")),
             kept_column(BankLine.amount, N_("Sum")),

@@ -51,12 +51,12 @@ class PeriodLockActions(BaseService):
             locks, today = load_and_hold_active_locks(unit.session, is_exclusive=True), self._today(unit)
             if until >= today:
                 raise InvalidLockDateError(
-                    N_("This period is not over: it can be locked from {date} on."),
+                    N_("This period is not over. You can lock it from {date}."),
                     date=format_short_date(until + timedelta(days=1)),
                 )
             if locks and until <= locks[-1].until:
                 raise InvalidLockDateError(
-                    N_("The accounts are locked already, until {date}."), date=format_short_date(locks[-1].until)
+                    N_("The accounts are already locked until {date}."), date=format_short_date(locks[-1].until)
                 )
             _restate_later_openings(unit, until)
             basis, person = load_accounting_basis(unit.session).value, self._store.person
@@ -125,7 +125,7 @@ class AccountingService(PeriodLockActions):
 
     def set_account_numbers(self, command: SetAccountNumbers) -> None:
         """Save the account numbers used by the accountant; they apply to all periods."""
-        with self._store.write(N_("Numbers of the accounts changed")) as unit:
+        with self._store.write(N_("Account numbers changed")) as unit:
             check_value_unchanged(command.over, queries.load_account_numbers(unit.session))
             rows = {row.account: row for row in unit.session.scalars(select(AccountNumber))}
             for account, number in command.numbers.items():
@@ -150,7 +150,7 @@ class AccountingService(PeriodLockActions):
             accounts = queries.load_period_accounts(unit.session, span, self._today(unit))
             if accounts.is_empty:
                 raise EmptyPeriodError(
-                    N_("Nothing happened {span}: choose another period."), span=format_accounting_period(span)
+                    N_("There are no transactions {span}. Choose another period."), span=format_accounting_period(span)
                 )
             with_statements = AccountingDocumentKind.LINES in pieces and "bank" in accounts.features
             originals = queries.load_original_statements(unit.session, span) if with_statements else ()
@@ -175,7 +175,7 @@ class AccountingService(PeriodLockActions):
         is_last = accounts.last_export is not None and accounts.last_export.digest == digest
         if not is_last and self._store.can_write(Permission.MONEY):
             with self._store.write(
-                N_("File for the accountant made, {span}"), span=format_accounting_period(span)
+                N_("Accountant’s file created, {span}"), span=format_accounting_period(span)
             ) as write:
                 if len(content) <= MAX_ATTACHMENT_SIZE:
                     store_attachment(write.session, content, file_name=target.name, media_type="application/zip")

@@ -64,15 +64,15 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
             title = _("The opening balance of “{account}” is missing", account=gap.account)
             return title, _("The account is counted as starting from zero")
         case ClosingIssueKind.NO_STATEMENT:
-            return _("No bank statement"), _("Nothing was checked against the bank")
+            return _("No bank statement"), _("The balances were not checked against a statement")
         case ClosingIssueKind.STATEMENT:
             title = _("Statement from {first} to {last}", first=first, last=last)
-            return title, _("{account}: without it, the balance is not verified", account=gap.account)
+            return title, _("{account}: the balance cannot be checked without this statement", account=gap.account)
         case ClosingIssueKind.DISAGREEING:
             title = _("Two statements disagree from {first} to {last}", first=first, last=last)
-            return title, _("{account}: a movement may be counted twice", account=gap.account)
+            return title, _("{account}: a transaction may be counted twice", account=gap.account)
         case ClosingIssueKind.LINES:
-            title = ngettext("{count} bank line not explained", "{count} bank lines not explained", count)
+            title = ngettext("{count} bank line to match", "{count} bank lines to match", count)
             return title, _("{amount}, not in the accounts yet", amount=amount)
         case ClosingIssueKind.BANK_DIFFERENCE:
             assert gap.amount is not None
@@ -90,16 +90,16 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
             title = _("“{account}” is below zero on {date}", account=gap.account, date=last)
             return title, _("{amount}: an income or a cash withdrawal is missing", amount=amount)
         case ClosingIssueKind.CHEQUES:
-            title = ngettext("{count} cheque not brought to the bank", "{count} cheques not brought to the bank", count)
-            return title, _("{amount}, noted as “to be banked”", amount=amount)
+            title = ngettext("{count} cheque not deposited", "{count} cheques not deposited", count)
+            return title, _("{amount}, counted as cheques to deposit", amount=amount)
         case ClosingIssueKind.KEPT:
-            title = ngettext("{count} cheque kept for later", "{count} cheques kept for later", count)
-            return title, _("{amount}, counted as received once brought to the bank", amount=amount)
+            title = ngettext("{count} deferred cheque", "{count} deferred cheques", count)
+            return title, _("{amount}, counted once deposited", amount=amount)
         case ClosingIssueKind.CREDITS:
             title = ngettext("{count} payment from an unknown payer", "{count} payments from unknown payers", count)
             return title, _("{amount}, not counted as income", amount=amount)
         case ClosingIssueKind.LEFT:
-            title = ngettext("{count} due of a member who left", "{count} dues of members who left", count)
+            title = ngettext("{count} due owed by a former member", "{count} dues owed by former members", count)
             return title, _("{amount}, still counted as owed", amount=amount)
 
 
@@ -116,9 +116,7 @@ def format_gift_declaration_reminder(accounts: PeriodAccounts) -> str:
     has_gifts = bool(accounts.net_amount(_GIFTS))
     if not (has_gifts and accounts.year and accounts.association.territory is Territory.METROPOLE):
         return ""
-    message = _(
-        "If tax receipts were given for gifts, their number and their total are to be declared online by {date}."
-    )
+    message = _("If tax receipts were issued for gifts, declare their number and total online by {date}.")
     return message.format(date=format_date(compute_tax_receipt_deadline(accounts.span.last_on)))
 
 

@@ -62,33 +62,35 @@ _HEADINGS = {
 
 def add_matching_commands(bank: Any) -> None:
     """Register the reconciliation subcommands under ``bank``."""
-    add_command(bank, "waiting", list_unmatched_lines, _("the lines to decide, with what each may be"), has_json=True)
     add_command(
-        bank, "accept", accept_certain_matches, _("accept all the lines that are certain, in one step"), has_json=True
+        bank, "waiting", list_unmatched_lines, _("list the unmatched lines and their suggestions"), has_json=True
     )
+    add_command(bank, "accept", accept_certain_matches, _("accept all automatic matches"), has_json=True)
     match_parser = add_command(
-        bank, "match", match_bank_line, _("say what a line is: a proposal, or these dues"), has_json=True
+        bank, "match", match_bank_line, _("match a line with a suggestion or with dues"), has_json=True
     )
-    class_parser = add_command(bank, "class", classify_bank_line, _("class a line that is no dues"), has_json=True)
-    ignore_parser = add_command(
-        bank, "ignore", ignore_bank_line, _("leave a line aside; it stays in the list"), has_json=True
+    class_parser = add_command(
+        bank, "class", classify_bank_line, _("categorise a line that is not a dues payment"), has_json=True
     )
-    reopen_parser = add_command(
-        bank, "reopen", reopen_bank_line, _("let a line that was explained be decided again"), has_json=True
-    )
+    ignore_parser = add_command(bank, "ignore", ignore_bank_line, _("ignore a line without deleting it"), has_json=True)
+    reopen_parser = add_command(bank, "reopen", reopen_bank_line, _("unmatch a line"), has_json=True)
     for parser in (match_parser, class_parser, ignore_parser, reopen_parser):
         parser.add_argument("line", type=parse_positive_int, metavar="N")
     exclusive_group = match_parser.add_mutually_exclusive_group()
     exclusive_group.add_argument(
-        "--proposal", type=parse_positive_int, default=1, metavar="N", help=_("another than the first one")
+        "--proposal",
+        type=parse_positive_int,
+        default=1,
+        metavar="N",
+        help=_("the suggestion to use (default: the first)"),
     )
-    exclusive_group.add_argument("--dues", nargs="+", metavar="COT-…", help=_("these dues, in this order"))
-    match_parser.add_argument("--rest", metavar=_("NAME"), help=_("what the dues leave over is this, not credit"))
+    exclusive_group.add_argument("--dues", nargs="+", metavar="COT-…", help=_("the dues to pay, in order"))
+    match_parser.add_argument("--rest", metavar=_("NAME"), help=_("the category of any excess (default: credit)"))
     heading_help = _("a category, another account, or fees, gift, grant, event, transfer or other")
     class_parser.add_argument("heading", metavar=_("NAME"), help=heading_help)
     class_parser.add_argument("--label", metavar="TEXT", default="")
     list_parser = add_command(
-        bank, "explained", list_matched_lines, _("the lines that were matched, classed or ignored"), has_json=True
+        bank, "explained", list_matched_lines, _("list the matched, categorised and ignored lines"), has_json=True
     )
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
@@ -139,7 +141,7 @@ def match_bank_line(context: CommandContext, arguments: Any) -> None:
     row = _find_unmatched_line(context.app, arguments.line)
     if not arguments.dues:
         if arguments.proposal > len(row.proposals):
-            raise NotFoundError(N_("This line has no such proposal: look at “bank waiting”, or name its dues."))
+            raise NotFoundError(N_("There is no such suggestion. See “bank waiting”, or name the dues."))
         *shares, last = row.proposals[arguments.proposal - 1].shares
         if arguments.rest and not (last.receivable_id or last.transaction_id or last.payment_id or last.is_called):
             last = _build_share(context.app, row, last.amount, arguments.rest)
@@ -209,7 +211,7 @@ def reopen_bank_line(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         echo_json({"line": arguments.line, "waiting": True})
     else:
-        echo(_("Bank line to be decided again"))
+        echo(_("Bank line unmatched"))
 
 
 def list_matched_lines(context: CommandContext, arguments: Any) -> None:
@@ -225,7 +227,7 @@ def list_matched_lines(context: CommandContext, arguments: Any) -> None:
         )
         return
     echo_table(
-        (_("No."), _("Date"), _("Text"), _("Amount"), _("Noted as")),
+        (_("No."), _("Date"), _("Text"), _("Amount"), _("Recorded as")),
         [
             (
                 row.id,
@@ -241,9 +243,7 @@ def list_matched_lines(context: CommandContext, arguments: Any) -> None:
 
 def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRow:
     if (line := next((row for row in _get_service(app).unmatched_lines() if row.id == line_id), None)) is None:
-        raise NotFoundError(
-            N_("No line that waits has the number {number}: look at “bank waiting”."), number=str(line_id)
-        )
+        raise NotFoundError(N_("No unmatched line has the number {number}. See “bank waiting”."), number=str(line_id))
     return line
 
 
@@ -256,7 +256,7 @@ def _record_match(context: CommandContext, arguments: Any, row: ReconciliationLi
 
 
 def _format_unmatched_count(count: int) -> str:
-    return ngettext("{count} line is still to be decided.", "{count} lines are still to be decided.", count)
+    return ngettext("{count} line is left to match.", "{count} lines are left to match.", count)
 
 
 def _serialize_line(row: ReconciliationLineRow) -> dict[str, object]:
@@ -291,16 +291,16 @@ def _serialize_proposal(proposal: BankMatchProposal, row: ReconciliationLineRow)
 
 def add_commands(commands: Any) -> None:
     """Register the ``bank`` subcommands, including those that match lines."""
-    bank = add_command_group(commands, "bank", _("what the bank says: statements and their lines"))
-    import_help = _("read statements: CSV, OFX, CFONB, CAMT, HelloAsso")
+    bank = add_command_group(commands, "bank", _("import and reconcile bank statements"))
+    import_help = _("import statements: CSV, OFX, CFONB, CAMT, HelloAsso")
     import_parser = add_command(bank, "import", import_statements, import_help, has_json=True)
     import_parser.add_argument("sources", metavar="SOURCE", nargs="+")
-    import_parser.add_argument("--dry-run", action="store_true", help=_("only say what is new"))
-    import_parser.add_argument("--new-account", action="store_true", help=_("the statement is of an account to add"))
-    import_parser.add_argument("--column", metavar="N", help=_("the column of the amounts, where it is not clear"))
+    import_parser.add_argument("--dry-run", action="store_true", help=_("show the new lines without importing them"))
+    import_parser.add_argument("--new-account", action="store_true", help=_("create an account for this statement"))
+    import_parser.add_argument("--column", metavar="N", help=_("the amount column, if it is not detected"))
     import_parser.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
     import_parser.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
-    duplicates_help = _("lines with the day and amount of known ones, but other names")
+    duplicates_help = _("how to treat lines that differ from known ones only by name")
     import_parser.add_argument("--twins", choices=("other", "same"), help=duplicates_help)
     add_map_option(
         import_parser, "day, text, amount, debit, credit, balance, fee, value_day, payer, reference, iban, email"
@@ -312,13 +312,13 @@ def add_commands(commands: Any) -> None:
         ("end", ("cut", "whole")),
     ):
         import_parser.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
-    state_help = _("whether the lines that have this state count: yes or no")
+    state_help = _("whether to import lines with this status: yes or no")
     import_parser.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=state_help)
     list_parser = add_command(bank, "list", list_bank_lines, _("the lines of the statements"), has_json=True)
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
     for parser in (import_parser, list_parser):
         parser.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
-    add_command(bank, "check", check_statements, _("whether a statement or a line is missing"), has_json=True)
+    add_command(bank, "check", check_statements, _("check for missing statements and lines"), has_json=True)
     add_matching_commands(bank)
 
 
@@ -372,7 +372,7 @@ def import_statements(context: CommandContext, arguments: Any) -> None:
 def _echo_import_result(result: BankImportResult) -> None:
     echo(f"{result.file_name} : {format_bank_import_result(result)}")
     if result.is_doubled:
-        echo(_("The file holds the same statement twice: it was read once."))
+        echo(_("The file contains the same statement twice. The duplicate was skipped."))
     for statement in result.statements:
         _echo_statement(statement)
     for finding in result.findings:
@@ -462,7 +462,7 @@ def _find_account_id(app: Application, name_or_number: str | None) -> int | None
     for row in _get_service(app).accounts(with_unused=True):
         if normalize(name_or_number) in (normalize(row.name), normalize(row.number)):
             return row.id
-    raise NotFoundError(N_("There is no account “{name}”: look at “bank check”."), name=name_or_number)
+    raise NotFoundError(N_("There is no account “{name}”. See “bank check”."), name=name_or_number)
 
 
 def _get_service(app: Application) -> BankService:

@@ -22,11 +22,11 @@ class MatchLine:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if not self.shares or not all(map(_is_share_complete, self.shares)):
-            check.add_error("shares", N_("Say for each amount whose it is, or what it is."))
+            check.add_error("shares", N_("Choose a member or a category for each amount."))
         elif any(
             share.kind is MatchKind.PAYMENT and share.amount <= 0 and not share.receivable_id for share in self.shares
         ):
-            check.add_error("shares", N_("Only money that came in pays dues."))
+            check.add_error("shares", N_("An outgoing amount cannot pay dues."))
         check.finish()
 
 

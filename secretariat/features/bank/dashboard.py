@@ -26,9 +26,9 @@ def iter_bank_todos(days: Sequence[date], today: date) -> Iterator[TodoItem]:
             owner=TodoOwner.TREASURER,
             icon="bank",
             tone="warn",
-            title=ngettext("{count} bank line not explained", "{count} bank lines not explained", len(days)),
-            detail=_("Until then, what is owed may be wrong"),
-            verb=_("Explain"),
+            title=ngettext("{count} bank line to match", "{count} bank lines to match", len(days)),
+            detail=_("Some payments may not be counted yet"),
+            verb=_("Reconcile"),
             route=BankLinesRoute(),
             when=_("since {day}", day=locale_formatting.format_short_day_month(days[0], today)),
         )

@@ -98,7 +98,7 @@ def _load_bank_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Statement of the bank"),
+            title=N_("Bank statement"),
             keywords=N_("statements import match matching HelloAsso"),
             icon="bank",
             route=BankLinesRoute(),

@@ -323,7 +323,7 @@ class StatementImporter:
         accounts_by_key: dict[tuple[str, str], Account] = {}
         for index, section in enumerate(file.sections):
             if section.last_on is not None and section.last_on > unit.now.date() + _MAX_FUTURE:
-                message = N_("“{file}” goes until {day}: check its days, and the date of this computer.")
+                message = N_("“{file}” has transactions up to {day}. Check its dates and this computer’s date.")
                 raise ImplausibleStatementError(message, file=file_name, day=format_short_date(section.last_on))
             if (section.number, section.currency) not in accounts_by_key:
                 accounts_by_key[section.number, section.currency] = self._resolve_account(index, section)
@@ -347,7 +347,7 @@ class StatementImporter:
         totals_after_closing = [0] * len(sections)
         for index, lines in chain(self._first_blocks, self._file.blocks):
             if self._accounts[index].currency == XPF.code and any(line.amount % 100 for line in lines):
-                message = N_("“{file}” has amounts with cents, and “{name}” is kept in francs: check the file.")
+                message = N_("“{file}” has amounts with cents, but “{name}” is in francs. Check the file.")
                 raise ImplausibleStatementError(message, file=self._file_name, name=self._accounts[index].display_name)
             progress.update(done, total, _("Reading the statement"))
             done += len(lines)
@@ -360,8 +360,8 @@ class StatementImporter:
             detector.pair_deferred()
             if conflict := detector.find_conflicting_order():
                 message = N_(
-                    "The order {order} of {day} came already in another export, with other amounts: it would "
-                    "count twice. Keep to one kind of export, or export only the days that are missing."
+                    "Order {order} of {day} was already imported with different amounts. Always use the same kind of "
+                    "export, or export only the missing days."
                 )
                 raise ImplausibleStatementError(
                     message, order=conflict.reference, day=format_short_date(conflict.booked_on)
@@ -446,7 +446,7 @@ class StatementImporter:
                 return matching_account
         if self._chosen_account is not None and len({other.number for other in self._file.sections}) == 1:
             if not self._is_currency_compatible(self._chosen_account, section):
-                message = N_("This statement is in {currency}, and “{name}” is not: add its account.")
+                message = N_("This statement is in {currency}, unlike “{name}”. Add an account for it.")
                 raise AmbiguousAccountError(message, currency=section.currency, name=self._chosen_account.display_name)
             return self._take_over(self._chosen_account, section)
         if (
@@ -459,21 +459,19 @@ class StatementImporter:
             names = _format_names([*self._existing_accounts, *self._unused_accounts])
             if section.number:
                 raise AmbiguousAccountError(
-                    N_("This statement is of another account, {number}. Add it, or say which one it is: {names}."),
+                    N_("This statement is for an unknown account ({number}). Add it, or choose from: {names}."),
                     number=section.number,
                     names=names,
                 )
             if len(self._existing_accounts) == 1 and not self._unused_accounts:
                 raise AmbiguousAccountError(
                     N_(
-                        "This file does not say its account, and does not go on from the statements of “{name}”. "
-                        "Is it of another account?"
+                        "This file names no account and does not follow the statements of “{name}”. Is it for another"
+                        " account?"
                     ),
                     name=names,
                 )
-            raise AmbiguousAccountError(
-                N_("This file does not say which account it is of. Choose one: {names}."), names=names
-            )
+            raise AmbiguousAccountError(N_("This file names no account. Choose from: {names}."), names=names)
         self._new_accounts.append(
             self._take_over(self._find_unused_account(section) or self._add_account(section), section)
         )
@@ -493,7 +491,7 @@ class StatementImporter:
             and not (self._is_addition_asked and account.name)
         ]
         if len(free) > 1:
-            message = N_("This file does not say which account it is of. Choose one: {names}.")
+            message = N_("This file names no account. Choose from: {names}.")
             raise AmbiguousAccountError(message, names=_format_names(free))
         return free[0] if free else None
 

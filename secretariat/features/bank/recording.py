@@ -78,12 +78,12 @@ class BankMatchRecorder:
         for condition in iter_id_filters(BankLine.id, [command.line_id for command in commands]):
             done = select(BankLine.booked_on, BankMatch.matched_by).join(BankMatch).where(condition)
             if (existing := unit.session.execute(done.limit(1)).first()) is not None:
-                message = N_("The line of {day} was explained meanwhile, by {name}: look at the list again.")
+                message = N_("{name} has just matched the line of {day}. Check the list.")
                 raise AlreadyMatchedError(message, day=format_short_date(existing[0]), name=existing[1])
             movements = map(BankMovement._make, unit.session.execute(select_bank_movements().where(condition)))
             self.lines |= {line.id: line for line in movements}
         if len(self.lines) != len(commands):
-            raise NotFoundError(N_("This line is no longer there, or was named twice: look at the list again."))
+            raise NotFoundError(N_("This line no longer exists or was chosen twice. Check the list."))
         shares = [share for command in commands for share in command.shares]
         self._call_newcomers({share.party_id: share.amount for share in shares if share.is_called})
         self._balances: dict[int, Decimal] = {}
@@ -113,12 +113,14 @@ class BankMatchRecorder:
 
     def _iter_links(self, line: BankMovement, shares: Sequence[BankLineShare]) -> Iterator[_Link]:
         if rest := line.amount - sum(share.amount for share in shares):
-            raise _refuse(N_("{rest} are left to share: the amounts must add up to the line."), rest=self._format(rest))
+            raise _refuse(
+                N_("{rest} is left to allocate. The total must equal the amount of the line."), rest=self._format(rest)
+            )
         if all(share.kind is MatchKind.IGNORED for share in shares):
             yield _Link(None, is_recorded=False)
             return
         if self._unit.get(Account, line.account_id).currency not in ("", self._currency.code):
-            raise _refuse(N_("This account is in another currency, so it stays out of the accounts. Ignore the line."))
+            raise _refuse(N_("This account is in another currency and is not part of your books. Ignore the line."))
         new = [share for share in shares if not share.transaction_id]
         personal = [share for share in new if share.kind is MatchKind.PAYMENT or _is_personal_income(share)]
         if personal:
@@ -170,7 +172,7 @@ class BankMatchRecorder:
         if share.receivable_id is not None:
             left = self._balances.get(share.receivable_id, ZERO)
             if not left or not 0 < share.amount / left <= 1:
-                raise _refuse(N_("Less than that is owed: it was paid or changed in the meantime."))
+                raise _refuse(N_("The amount owed has just been paid or changed. Check the amount."))
             self._balances[share.receivable_id] = left - share.amount
             return [SplitDraft(share.amount, share.receivable_id)]
         session, party_id = self._unit.session, share.party_id or 0
@@ -183,7 +185,7 @@ class BankMatchRecorder:
         split = split_payment(share.amount, charges)
         if split.rest and not may_keep_credit:
             name, owed = self._unit.get(Party, party_id).name, self._format(share.amount - split.rest)
-            raise _refuse(N_("{name} owes {owed} only: lower its share."), name=name, owed=owed)
+            raise _refuse(N_("{name} owes only {owed}. Lower this amount."), name=name, owed=owed)
         for due_id, part in split.parts.items():
             self._balances[due_id] -= part
         return [SplitDraft(part, due_id) for due_id, part in split.shares]
@@ -210,7 +212,7 @@ class BankMatchRecorder:
         payment, day = self._unit.get(Payment, share.payment_id or 0), self._get_booking_date(line)
         _check_counts(payment)
         if day < payment.paid_on:
-            raise _refuse(N_("The payment {number} was received after this line."), number=payment.number)
+            raise _refuse(N_("Payment {number} is dated after this line."), number=payment.number)
         if (reversal := self._unit.session.scalar(select(Reversal).filter_by(payment_id=payment.id))) is not None:
             yield from self._confirm(line, reversal, share.amount)
             return
@@ -234,11 +236,11 @@ class BankMatchRecorder:
         account_ids = set(unit.session.scalars(matched)) | {id_ for key, id_ in self._claimed if key == transaction.id}
         is_here = bool(other_side) or transaction.account_id == line.account_id
         if line.account_id in account_ids or (account_ids and not is_here):
-            raise AlreadyMatchedError(N_("{number} has its line already: look at the list again."), number=name)
+            raise AlreadyMatchedError(N_("{number} is already matched with another line. Check the list."), number=name)
         self._claimed.add((transaction.id, line.account_id))
         _check_counts(transaction)
         if transaction.slip_id is not None:
-            raise _refuse(N_("The payment {number} is on a slip: match the slip."), number=name)
+            raise _refuse(N_("Payment {number} is on a deposit slip. Match the slip instead."), number=name)
         self._check_amount(name, -sum(split.amount for split in other_side) or transaction.amount, amount)
         tick_transaction(unit, transaction, line.account_id, is_cleared=True)
         if not is_here and (transfer := move_to_account(unit, transaction, line.account_id, day)):
@@ -258,7 +260,7 @@ class BankMatchRecorder:
     def _check_amount(self, name: str, expected: Decimal, amount: Decimal) -> None:
         if amount != expected:
             raise _refuse(
-                N_("{number} is of another amount: {amount}."), number=name, amount=self._format(abs(expected))
+                N_("{number} has a different amount: {amount}."), number=name, amount=self._format(abs(expected))
             )
 
     def _format(self, amount: Decimal) -> str:
@@ -272,11 +274,9 @@ def _is_personal_income(share: BankLineShare) -> bool:
 
 def _check_counts(transaction: Transaction) -> None:
     if transaction.booked_on is None and transaction.cancelled_on is None:
-        raise _refuse(
-            N_("The cheque {number} is kept: first note that it went to the bank."), number=transaction.number
-        )
+        raise _refuse(N_("Cheque {number} is deferred. Record its deposit first."), number=transaction.number)
     if transaction.booked_on is None:
-        raise _refuse(N_("{number} was cancelled meanwhile: look at the list again."), number=transaction.number)
+        raise _refuse(N_("{number} has just been cancelled. Check the list."), number=transaction.number)
 
 
 def _detect_method(line: BankMovement) -> PaymentMethod:

@@ -80,14 +80,14 @@ class ReconciliationActions(BaseService):
         Raises ``AlreadyMatchedError``, or ``ValidationError`` if shares do not add up to their line or do not agree
         with their records.
         """
-        with self._store.write(N_("{count} lines of the bank accepted"), count=len(commands)) as unit:
+        with self._store.write(N_("{count} bank lines matched"), count=len(commands)) as unit:
             acquire_bank_lock(unit)
             recorder = BankMatchRecorder(unit, commands, self._today(unit))
             if len(commands) == 1:
                 line = recorder.lines[commands[0].line_id]
                 amount = format_money(line.amount, load_currency(unit.session))
                 unit.label(
-                    N_("Bank line of {day} explained: {amount}"), day=format_short_date(line.booked_on), amount=amount
+                    N_("Bank line of {day} matched: {amount}"), day=format_short_date(line.booked_on), amount=amount
                 )
             ids = recorder.apply()
             if recorder.has_taken_numbers:
@@ -99,7 +99,7 @@ class ReconciliationActions(BaseService):
 
         Raises ``LineNotMatchedError`` or ``PaymentReversedError``.
         """
-        with self._store.write(N_("Bank line to be decided again")) as unit:
+        with self._store.write(N_("Bank line unmatched")) as unit:
             acquire_bank_lock(unit)
             revert_matches(unit, _load_line_matches(unit, line_id))
 
@@ -115,7 +115,7 @@ class ReconciliationActions(BaseService):
 
 def _load_line_matches(unit: WriteUnit, line_id: int) -> Sequence[BankMatch]:
     if not (matches := unit.session.scalars(select(BankMatch).where(BankMatch.line_id == line_id)).all()):
-        raise LineNotMatchedError(N_("This line is still to be decided."))
+        raise LineNotMatchedError(N_("This line is not matched yet."))
     return matches
 
 
@@ -148,7 +148,7 @@ def delete_statement(unit: WriteUnit, statement: BankStatement) -> None:
                 new_owner.shared["prints"].get(str(line.id), line.fingerprint),
             )
         elif line.id in matched_ids:
-            message = N_("The line “{text}” of {day} is explained: first have it decided again.")
+            message = N_("The line “{text}” of {day} is matched. Unmatch it first.")
             raise LineStillMatchedError(message, text=line.text, day=format_short_date(line.booked_on))
         else:
             session.delete(line)
@@ -179,7 +179,9 @@ def check_no_shared_lines(unit: WriteUnit, changes: Sequence[RowChange]) -> None
     for later in unit.session.scalars(select(BankStatement).where(BankStatement.id.not_in(undone_ids))):
         id_ranges = (later.shared or {}).get("runs", ())
         if any(first <= block.last_id and block.first_id <= last for first, last in id_ranges for block in blocks):
-            message = N_("“{file}” holds some of these lines too. Remove the file in “Bank”, “Files”: they stay.")
+            message = N_(
+                "Some of these lines are also in “{file}”. To remove the file and keep them, use “Bank”, then “Files”."
+            )
             raise SharedLinesError(message, file=later.file_name)
 
 
@@ -216,7 +218,7 @@ class BankService(ReconciliationActions):
 
     def set_balance(self, statement_id: int, closing: Decimal) -> None:
         """Set the closing balance of a statement whose file had none."""
-        with self._store.write(N_("Balance of the statement typed")) as unit:
+        with self._store.write(N_("Statement balance saved")) as unit:
             statement = unit.get(BankStatement, statement_id)
             statement.closing, statement.closing_on = closing, statement.last_on
             give_opening_balance(unit, unit.get(Account, statement.account_id))

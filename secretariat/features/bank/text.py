@@ -33,15 +33,15 @@ from secretariat.features.bank.rules.matching_types import (
 from secretariat.formats.statements.statement_types import StatementQuestion
 
 QUESTIONS = {
-    "column": N_("Which column holds the amounts?"),
-    "sign": N_("Did this money come in, or was it spent?"),
-    "direction": N_("Did this money come in, or was it spent?"),
-    "days": N_("How are the days written?"),
-    "fees": N_("Are the fees counted in the amounts?"),
-    "state": N_("Did the money of these lines really move?"),
-    "bare": N_("Is this a balance, or money that moved?"),
-    "end": N_("The file seems to be cut off. Is its last line whole?"),
-    "twins": N_("Same day, same amount, but another name: is it the same movement?"),
+    "column": N_("Which column contains the amounts?"),
+    "sign": N_("Are these amounts income or expenses?"),
+    "direction": N_("Are these amounts income or expenses?"),
+    "days": N_("How are the dates written?"),
+    "fees": N_("Do the amounts include the fees?"),
+    "state": N_("Were these transactions completed?"),
+    "bare": N_("Is this line a balance or a transaction?"),
+    "end": N_("The file seems to be cut off. Is its last line complete?"),
+    "twins": N_("A transaction with the same date and amount exists under another name. Is it the same one?"),
 }
 """Questions asked during an import, by topic."""
 PER_FILE_QUESTIONS = frozenset(("bare", "direction", "end", "twins"))
@@ -69,14 +69,14 @@ def format_statement_issue(account_finding: AccountFinding) -> str:
     amount = format_bank_amount(finding.amount, account_finding.account.currency) if finding.amount is not None else ""
     if finding.kind is FindingKind.SUM:
         return _(
-            "The file from {first} to {last} is off by {amount}: lines are missing.",
+            "Lines are missing from the statement from {first} to {last}. The difference is {amount}.",
             first=first,
             last=last,
             amount=amount,
         )
     if account_finding.line is not None:
         return _(
-            "“{file}” has a line that “{other}” has not: {text}, {amount} on {day}. Remove the wrong file.",
+            "“{file}” has a line that is not in “{other}”: {text}, {amount} on {day}. Remove the wrong file.",
             file=account_finding.files[0],
             other=account_finding.files[1],
             text=account_finding.line.text,
@@ -86,7 +86,7 @@ def format_statement_issue(account_finding: AccountFinding) -> str:
     if finding.kind is FindingKind.DIFFERENT:
         return _("Two statements disagree from {first} to {last}", first=first, last=last) + "."
     if finding.first_on == finding.last_on:
-        message = _("Something is missing before {day}", day=first)
+        message = _("Transactions are missing before {day}", day=first)
     else:
         days = (finding.last_on - finding.first_on).days + 1
         message = ngettext(
@@ -114,8 +114,8 @@ def build_duplicates_question(pairs: Sequence[tuple[BankMovement, str]], currenc
         )
         for line, stored_text in pairs[:_MAX_DUPLICATES_SHOWN]
     )
-    other = ngettext("It is another movement: add it", "They are {count} other movements: add them", len(pairs))
-    same = ngettext("It is the same, worded otherwise", "They are the same {count}, worded otherwise", len(pairs))
+    other = ngettext("Add this transaction", "Add these {count} transactions", len(pairs))
+    same = ngettext("It is the same transaction", "They are the same {count} transactions", len(pairs))
     return StatementQuestion("twins", (("other", other), ("same", same)), examples)
 
 
@@ -124,15 +124,17 @@ def format_bank_import_result(result: BankImportResult) -> str:
     existing_count = result.line_count - result.added_count
     if not result.added_count:
         return ngettext(
-            "Nothing new: this line is there already.",
-            "Nothing new: these {count} lines are there already.",
+            "This line was already imported.",
+            "These {count} lines were already imported.",
             existing_count,
         )
     message = ngettext("{count} new line", "{count} new lines", result.added_count)
     if existing_count:
-        message += ngettext(", {count} was there already", ", {count} were there already", existing_count)
+        message += ngettext(", {count} already imported", ", {count} already imported", existing_count)
     if result.stale_on is not None:
-        warning = _("This file ends on {day}: if it is the wrong one, undo.", day=format_date(result.stale_on))
+        warning = _(
+            "This statement ends on {day}. If it is the wrong file, undo the import.", day=format_date(result.stale_on)
+        )
         return f"{message}. {warning}"
     return f"{message}."
 
@@ -189,20 +191,20 @@ def format_share_labels(share: BankLineShare) -> tuple[str, str]:
         direction = _("Money in") if share.amount > 0 else _("Expense")
         return name, "" if share.account_kind else share.name or direction
     if share.kind is MatchKind.SLIP:
-        return _("Slip {number}", number=share.number), _("Cheques brought to the bank")
+        return _("Slip {number}", number=share.number), _("Cheque deposits")
     if share.kind is MatchKind.IGNORED:
         return pgettext("bank line", "Ignored"), ""
     if share.kind is MatchKind.CREDIT:
         return share.name, _("Credit of {number} refunded", number=share.number)
     if share.kind is not MatchKind.PAYMENT:
-        message = _("{number} came back unpaid") if share.kind is MatchKind.BOUNCE else _("{number} refunded")
+        message = _("{number} bounced") if share.kind is MatchKind.BOUNCE else _("{number} refunded")
         return share.name, message.format(number=share.number)
     if share.label:
         return share.name, share.label
     if share.transaction_id is not None:
         return share.name, _("Payment {number}", number=share.number)
     if share.is_called:
-        return share.name, _("First dues, called now")
+        return share.name, _("First dues")
     return share.name, _("Dues {number}", number=share.number) if share.receivable_id else _("Kept as credit")
 
 
@@ -233,16 +235,16 @@ def format_match_confirmation(line: BankMovement, shares: Sequence[BankLineShare
     first, amount = shares[0], format_bank_amount(abs(line.amount), currency)
     if first.kind is MatchKind.BOUNCE:
         amount = format_bank_amount(-first.amount, currency)
-        return _("The payment of {name} came back: {amount} are owed again.", name=first.name, amount=amount)
+        return _("The payment from {name} bounced. {amount} is owed again.", name=first.name, amount=amount)
     if first.kind in (MatchKind.REFUND, MatchKind.CREDIT):
         return _("{amount} refunded to {name}", amount=amount, name=first.name) + "."
     if first.kind is MatchKind.IGNORED:
         return _("Line of {amount} ignored: it stays in the list.", amount=amount)
     names = format_list(list(dict.fromkeys(format_share_labels(share)[0] for share in shares)))
-    return _("{amount} noted: {names}.", amount=amount, names=names)
+    return _("{amount} recorded: {names}.", amount=amount, names=names)
 
 
 def format_accepted_lines(count: int, total: Decimal, currency: str) -> str:
     """Format the number and total of accepted bank lines, e.g. « 41 lignes acceptées, 13 914,22 € »."""
     amount = format_bank_amount(total, currency)
-    return ngettext("{count} line accepted, {amount}", "{count} lines accepted, {amount}", count, amount=amount)
+    return ngettext("{count} line matched, {amount}", "{count} lines matched, {amount}", count, amount=amount)

@@ -128,7 +128,7 @@ PAGES.add(
 def _list_accountant_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("File for the accountant"),
+            title=N_("Accountant’s file"),
             keywords=N_("accounts FEC journal entries lock unlock closing"),
             icon="lock",
             route=AccountingRoute(),

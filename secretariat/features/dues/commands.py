@@ -19,7 +19,7 @@ from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_br
 from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
 
-INVALID_PERCENT_MESSAGE = N_("Type a whole percentage from 1 to 100, for example 50.")
+INVALID_PERCENT_MESSAGE = N_("Enter a whole percentage from 1 to 100, for example 50.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,7 +49,7 @@ class SaveScale:
             check.add_error(f"lines.{index}", error.message, **error.values)
         for index, line in enumerate(self.lines):
             if line.amount < 0:
-                check.add_error(f"lines.{index}", N_("An amount of dues cannot be negative: type 0 for no dues."))
+                check.add_error(f"lines.{index}", N_("Dues cannot be negative. Enter 0 if they are free."))
         seen = set()
         for index, rule in enumerate(self.reductions):
             if not 0 < rule.percent <= 100:
@@ -57,7 +57,7 @@ class SaveScale:
             elif rule.parameter not in REDUCTION_PARAMETERS[rule.kind]:
                 check.add_error(f"reductions.{index}", N_("Choose one of the listed values."))
             elif (rule.kind, rule.parameter) in seen:
-                check.add_error(f"reductions.{index}", N_("This rule is there already: remove one of the two."))
+                check.add_error(f"reductions.{index}", N_("This rule already exists. Remove one of the two."))
             seen.add((rule.kind, rule.parameter))
         check.finish()
 
@@ -115,7 +115,7 @@ class DeleteScale:
     version: int
 
 
-REASON_REQUIRED = N_("Say why in a few words: the reason is kept in the history.")
+REASON_REQUIRED = N_("Enter a short reason. It is kept in the history.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -136,9 +136,9 @@ class CallDues:
         check.collapse_spaces("label")
         check.parse_choice("prorata", Prorata)
         if self.ends_on <= self.starts_on:
-            check.add_error("ends_on", N_("The year ends before it starts: correct one of the two days."))
+            check.add_error("ends_on", N_("The year ends before it starts. Correct one of the two dates."))
         if self.due_on < self.called_on:
-            check.add_error("due_on", N_("The due date comes before the call: choose a later day."))
+            check.add_error("due_on", N_("The due date is before the request date. Choose a later date."))
         check.finish()
 
 
@@ -191,11 +191,11 @@ class RecordPayment:
         check.parse("cheque_number", _normalize_cheque_number)
         check.parse_choice("method", PaymentMethod)
         if self.amount <= 0:
-            check.add_error("amount", N_("Type the amount received."))
+            check.add_error("amount", N_("Enter the amount received."))
         if self.party_id is None and not self.payer:
-            check.add_error("party_id", N_("Choose who pays."))
+            check.add_error("party_id", N_("Choose the member who paid."))
         if self.deposit_from is not None and self.method is not PaymentMethod.CHEQUE:
-            check.add_error("deposit_from", N_("Only a cheque is kept until another day."))
+            check.add_error("deposit_from", N_("Only a cheque can be deposited later."))
         check.finish()
 
 
@@ -234,7 +234,7 @@ class GiveCredit:
 
     def __post_init__(self) -> None:
         if self.amount <= 0:
-            raise ValidationError({"amount": UserError(N_("Type the amount."))})
+            raise ValidationError({"amount": UserError(N_("Enter the amount."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -274,7 +274,7 @@ class CancelPayment:
     def __post_init__(self) -> None:
         _check_reason(self)
         if self.fee < 0 or (self.fee and self.ending is not PaymentReversal.BOUNCED):
-            message = N_("Type what the bank charged for the unpaid payment, or leave this empty.")
+            message = N_("Enter what the bank charged for the unpaid payment, or leave this empty.")
             raise ValidationError({"fee": UserError(message)})
 
 
@@ -290,7 +290,7 @@ class RefundCredit:
 
     def __post_init__(self) -> None:
         if self.amount <= 0:
-            raise ValidationError({"amount": UserError(N_("Type the amount that was paid back, for example 280."))})
+            raise ValidationError({"amount": UserError(N_("Enter the amount that was paid back, for example 280."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -320,7 +320,7 @@ class AdjustDue:
         check.collapse_spaces("reason")
         check.require("reason", REASON_REQUIRED)
         if self.amount < 0:
-            check.add_error("amount", N_("An amount of dues cannot be negative: type 0 for no dues."))
+            check.add_error("amount", N_("Dues cannot be negative. Enter 0 if they are free."))
         check.finish()
 
 
@@ -342,9 +342,9 @@ class AddDueLines:
         check = FieldValidator(self)
         check.collapse_spaces("reason")
         if not self.amounts and self.vat_rate is None:
-            check.add_error("amounts", N_("Say what is added or taken off."))
+            check.add_error("amounts", N_("Enter the reason for the increase or reduction."))
         if any(amount <= 0 for amount in self.amounts.values()) or (self.vat_rate is not None and self.vat_rate <= 0):
-            check.add_error("amounts", N_("Type an amount above zero: a reduction is taken off by itself."))
+            check.add_error("amounts", N_("Enter an amount above zero, without a minus sign."))
         check.finish()
 
 
@@ -413,4 +413,6 @@ def _check_reason(request: CancelPayment | CancelDue) -> None:
 
 def _check_due_date(called_on: date, due_on: date) -> None:
     if due_on < called_on:
-        raise ValidationError({"due_on": UserError(N_("The due date comes before the call: choose a later day."))})
+        raise ValidationError(
+            {"due_on": UserError(N_("The due date is before the request date. Choose a later date."))}
+        )

@@ -121,7 +121,7 @@ def check_no_duplicate_due(unit: WriteUnit) -> None:
     for id_, name, reference in unit.session.execute(query.where(Due.id.between(min(restored_ids), max(restored_ids)))):
         if id_ in restored_ids:
             raise UserError(
-                N_("{name} was called again for that year, {reference}: first cancel that due."),
+                N_("{name} already has another due for that year ({reference}). Cancel it first."),
                 name=name,
                 reference=reference,
             )
@@ -146,13 +146,14 @@ def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
     rows = [row for row in detail.rows if row.change] if detail.is_open else []
     if len(rows) == 1 and (price := rows[0].price) is not None:
         yield _(
-            "The bracket changes: {price} instead of {called} for {year}. Correct the call in “Dues”, “Headcounts”.",
+            "The {year} dues change bracket: {price} instead of {called}. Correct them in Dues › Campaign › "
+            "Headcounts.",
             price=format_money(price, detail.currency),
             called=format_money(price - rows[0].change, detail.currency),
             year=campaigns[0].label,
         )
     elif rows:
-        yield _("{count} members change bracket: correct their calls in “Dues”, “Headcounts”.", count=len(rows))
+        yield _("{count} members change bracket. Correct their dues in Dues › Campaign › Headcounts.", count=len(rows))
 
 
 def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:
@@ -165,7 +166,7 @@ def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:
     query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)
     if numbers := unit.session.scalars(query).all():
         yield _(
-            "Cancelled, but still to be posted: {numbers}. Take the letter out in “Mail”.",
+            "A letter is still to be posted for a cancelled due ({numbers}). Remove it in “Mail”.",
             numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
         )
 

@@ -190,7 +190,7 @@ def iter_call_todos(
     """Yield to-do items for the campaign to open, the call letters to write and the members not called yet."""
     latest = max((campaign.year for campaign in detail.campaigns), default=None)
     if (campaign := detail.campaign) is not None and _needs_call_letters(campaign, mailings, today):
-        title = _("Send the calls for the {year} dues", year=campaign.label)
+        title = _("Send the {year} dues requests", year=campaign.label)
         yield TodoItem(
             key="calls",
             urgency=Urgency.TODAY,
@@ -198,7 +198,7 @@ def iter_call_todos(
             icon="send",
             tone="warn",
             title=title,
-            detail=_("Nobody was told yet"),
+            detail=_("No request has been sent yet"),
             verb=_("Write"),
             route=SendDuesCallRoute(campaign.year),
         )
@@ -209,9 +209,9 @@ def iter_call_todos(
             owner=TodoOwner.TREASURER,
             icon="user",
             tone="info",
-            title=ngettext("{count} member not called yet", "{count} members not called yet", detail.uncalled_count),
+            title=ngettext("{count} due not requested yet", "{count} dues not requested yet", detail.uncalled_count),
             detail=detail.campaign.label,
-            verb=_("Call"),
+            verb=_("Request dues"),
             route=CallMissingDuesRoute(),
         )
     if detail.has_members and (latest is None or latest < period.year):
@@ -221,7 +221,7 @@ def iter_call_todos(
             owner=TodoOwner.TREASURER,
             icon="euro",
             tone="warn",
-            title=_("Call the dues of {year}", year=period.label),
+            title=_("Request the {year} dues", year=period.label),
             detail=_(
                 "The membership year began on {day}",
                 day=format_short_day_month(period.starts_on),
@@ -238,7 +238,7 @@ def iter_call_todos(
                 owner=TodoOwner.TREASURER,
                 icon="euro",
                 tone="info",
-                title=_("Prepare the call of dues of next year"),
+                title=_("Prepare next year’s dues"),
                 detail=_("The year ends on {day}", day=format_short_day_month(period.ends_on)),
                 verb=_("Prepare"),
                 route=NewCampaignRoute(),
@@ -264,16 +264,14 @@ def _iter_headcount_todos(
     is_request_sent = any(mailing.kind == REQUEST and mailing.about_id == campaign.id for mailing in mailings)
     if to_correct.count:
         title = ngettext(
-            "{count} call to correct: the headcount changed",
-            "{count} calls to correct: the headcounts changed",
+            "{count} due to correct: the headcount changed",
+            "{count} dues to correct: the headcounts changed",
             to_correct.count,
         )
         detail = f"{format_signed_money(to_correct.amount, campaign_detail.currency)} · {campaign.label}"
     elif missing_count and campaign.is_open and campaign.due_on < today <= campaign.ends_on and not is_request_sent:
-        title = ngettext(
-            "{count} headcount was not given again", "{count} headcounts were not given again", missing_count
-        )
-        detail = _("The dues of {year} keep the former ones", year=campaign.label)
+        title = ngettext("{count} headcount was not confirmed", "{count} headcounts were not confirmed", missing_count)
+        detail = _("The {year} dues use the previous headcounts", year=campaign.label)
     else:
         return
     yield TodoItem(
@@ -298,9 +296,7 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
             owner=TodoOwner.TREASURER,
             icon="cheque",
             tone="warn",
-            title=ngettext(
-                "{count} cheque to bring to the bank", "{count} cheques to bring to the bank", len(waiting.ids)
-            ),
+            title=ngettext("{count} cheque to deposit", "{count} cheques to deposit", len(waiting.ids)),
             detail=format_money(waiting.total, waiting.currency),
             when=_("since {day}", day=format_short_day_month(waiting.since, today)),
             verb=_("Make the slip"),
@@ -314,7 +310,7 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
                 owner=TodoOwner.TREASURER,
                 icon="clock",
                 tone="warn" if cheque.spare else "info",
-                title=_("Kept cheque of {name}", name=cheque.name),
+                title=_("Deferred cheque from {name}", name=cheque.name),
                 detail=format_held_cheque(cheque, today, waiting.currency),
                 verb=_("See"),
                 route=NewPaymentRoute(),
@@ -325,7 +321,7 @@ def iter_cheque_todos(waiting: UndepositedCheques, today: date) -> Iterator[Todo
 def build_dues_figure(detail: CampaignDetail, *, has_calls: bool = True, credit: Decimal = ZERO) -> KeyFigure:
     """Build the card that shows how much of the current campaign is collected."""
     if detail.campaign is None:
-        sentence = _("No dues have been called yet") if has_calls else _("No rate has been entered yet")
+        sentence = _("No dues have been requested yet") if has_calls else _("No rate has been entered yet")
         chart = ShareChart(total=1, description=sentence)
         return KeyFigure(title=_("Dues"), figure=NOTHING, sentence=sentence, chart=chart, route=DuesRoute())
     figures, currency = detail.figures, detail.currency

@@ -339,14 +339,14 @@ def _list_palette_commands() -> list[PaletteCommand]:
             title=N_("Cheque deposit"), keywords=N_("slips bank pile"), icon="cheque", route=NewDepositSlipRoute()
         ),
         PaletteCommand(
-            title=N_("Call the dues of a year"),
+            title=N_("Request a year’s dues"),
             club_title=N_("New season"),
             keywords=N_("calls campaign invoices"),
             icon="mail",
             route=NewCampaignRoute(),
         ),
         PaletteCommand(
-            title=N_("Remind those who are late"),
+            title=N_("Remind late payers"),
             keywords=N_("reminders remind"),
             icon="send",
             route=SendRemindersRoute(),

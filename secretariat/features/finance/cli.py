@@ -41,7 +41,7 @@ Named = TypeVar("Named", AccountRow, FinanceCategoryRow)
 def add_commands(commands: Any) -> None:
     """Register the ``finance`` subcommands."""
     finance = add_command_group(commands, "finance", _("accounts, income, expenses and the financial report"))
-    accounts = add_command_group(finance, "account", _("the places where money is kept"))
+    accounts = add_command_group(finance, "account", _("manage the accounts: bank, savings, cash"))
     add_command(accounts, "list", print_accounts, _("list the accounts with their balances"), has_json=True)
     account = add_command(accounts, "add", add_account, _("add an account"), has_json=True)
     kinds = [kind.value for kind in AccountKind if kind is not AccountKind.CHEQUES]
@@ -209,7 +209,7 @@ def _parse_amount(app: Application, text: str) -> Decimal:
 
 def _parse_positive_amount(app: Application, text: str) -> Decimal:
     if (amount := _parse_amount(app, text)) <= 0:
-        raise UserError(N_("Type an amount above zero."))
+        raise UserError(N_("Enter an amount above zero."))
     return amount
 
 

@@ -54,7 +54,7 @@ class SaveAccount:
         check.require("name")
         check.parse_choice("kind", AccountKind)
         if self.opening_balance and self.opened_on is None:
-            check.add_error("opened_on", N_("Type the day of this balance."))
+            check.add_error("opened_on", N_("Enter the day of this balance."))
         _check_ledger_number(check, self.ledger_number, "5")
         check.finish()
 
@@ -82,7 +82,7 @@ class SaveFinanceCategory:
 def _check_ledger_number(check: FieldValidator, number: str, first_digit: str) -> None:
     if number and not re.fullmatch(first_digit + r"\d\d[0-9A-Z]{0,9}", number, re.ASCII):  # FEC-3
         check.add_error(
-            "ledger_number", N_("Type a number of at least three digits that begins with {digit}."), digit=first_digit
+            "ledger_number", N_("Enter a number of at least three digits that begins with {digit}."), digit=first_digit
         )
 
 
@@ -122,7 +122,7 @@ class SaveTransaction:
         check.collapse_all_spaces()
         check.parse_choice("method", PaymentMethod)
         if not self.amount:
-            check.add_error("amount", N_("Type the amount."))
+            check.add_error("amount", N_("Enter the amount."))
         if self.account_id is not None and any(split.account_id == self.account_id for split in self.splits):
             check.add_error("account_id", N_("Choose two different accounts."))
         check.finish()
@@ -152,9 +152,9 @@ class SaveReceivable:
         check.collapse_all_spaces()
         check.require("description")
         if not self.amount:
-            check.add_error("amount", N_("Type the amount."))
+            check.add_error("amount", N_("Enter the amount."))
         if self.party_id is None and not self.counterparty:
-            check.add_error("party_id", N_("Type the name of the person or organisation."))
+            check.add_error("party_id", N_("Enter the name of the person or organisation."))
         if self.due_on is not None and self.due_on < self.called_on:
             check.add_error("due_on", N_("The due date cannot be before the date."))
         check.finish()

@@ -26,7 +26,7 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Undo invoices by credit notes; being numbered, they are never deleted."""
     active_ids = [row.id for row in load_invoice_rows(unit.session, values["ids"]) if row.is_active]
     if not active_ids:
-        raise NothingToUndoError(N_("This invoice was cancelled already."))
+        raise NothingToUndoError(N_("This invoice was already cancelled."))
     reason, today = _("Issued by mistake"), load_today(unit)
     notes = [issue_credit_note(unit, unit.load(Invoice, invoice_id), reason, today).number for invoice_id in active_ids]
     unit.label(N_("Invoicing, by the credit note {notes}"), notes=" … ".join(sorted({notes[0], notes[-1]})))
@@ -35,7 +35,7 @@ def undo_invoices(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 def check_invoices_preserved(_unit: WriteUnit, changes: Sequence[RowChange]) -> None:
     """Reject an undo or redo that would delete or recreate an invoice or credit note."""
     if any(change.table == Invoice.__tablename__ and change.operation != "update" for change in changes):
-        raise NothingToUndoError(N_("A credit note is never erased: issue the invoice anew."))
+        raise NothingToUndoError(N_("A credit note cannot be deleted. Issue a new invoice."))
 
 
 def check_not_invoiced(unit: WriteUnit, receivable: Receivable) -> None:
@@ -43,7 +43,7 @@ def check_not_invoiced(unit: WriteUnit, receivable: Receivable) -> None:
     for row in load_invoice_rows(unit.session, receivable_ids=(receivable.id,)):
         if row.is_active:
             error = InvoiceImmutableError(
-                N_("{reference} has its invoice, {number}: first cancel that by a credit note."),
+                N_("Invoice {number} was issued for {reference}. Cancel it with a credit note first."),
                 reference=receivable.reference,
                 number=row.number,
             )

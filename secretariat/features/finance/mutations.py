@@ -236,8 +236,8 @@ def reverse_payment(
     slip = None if payment.slip_id is None else unit.get(DepositSlip, payment.slip_id)
     if ending is None and slip is not None and slip.is_cleared:
         message = N_(
-            "The bank has credited this cheque with the slip {number}: it is no mistake. Change its member, or say "
-            "that it came back unpaid."
+            "The bank has already credited this cheque (slip {number}). You can only change its member or mark it as "
+            "bounced."
         )
         raise CreditedChequeError(message, number=slip.number)
     payment.cancelled_on, payment.cancel_reason, payment.ending = today, reason, ending
@@ -275,7 +275,7 @@ def refund_credit(
     query = query.where(Credit.payment_id == payment_id, Transaction.booked_on.is_not(None))
     changes = session.execute(query.order_by(Transaction.booked_on.desc(), Transaction.id.desc())).all()
     if amount > (credit := sum((change for _day, change in changes), ZERO)):
-        message = N_("The payment {number} holds {credit} as credit: no more can be refunded.")
+        message = N_("The credit on payment {number} is {credit}. You cannot refund more.")
         raise ValidationError(
             {"amount": UserError(message, number=payment.number, credit=format_money(credit, currency))}
         )

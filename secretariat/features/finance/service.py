@@ -120,7 +120,7 @@ class FinanceService(BaseService):
             account = unit.get(Account, account_id)
             unit.label(N_("Account deleted: {name}"), name=account.display_name)
             _check_kind_remains(account, unit.session.scalars(select(Account)).all(), "name")
-            unit.delete(account, while_used=NotEditableError(N_("This account has transactions: close it instead.")))
+            unit.delete(account, while_used=NotEditableError(N_("This account has transactions. Close it instead.")))
 
     def save_category(self, command: SaveFinanceCategory) -> int:
         """Add or update a category and return its id. Raises ``ValidationError``."""
@@ -133,7 +133,15 @@ class FinanceService(BaseService):
                 FinanceCategory() if command.id is None else unit.edit(FinanceCategory, command.id, command.version)
             )
             if category.key is not None and category.kind is not command.kind:
-                raise ValidationError({"kind": UserError(N_("This category cannot change sides: add another one."))})
+                raise ValidationError(
+                    {
+                        "kind": UserError(
+                            N_(
+                                "An income category cannot become an expense category, or the reverse. Add another category."
+                            )
+                        )
+                    }
+                )
             taken = set(unit.session.scalars(select(FinanceCategory.ledger_number)))
             free_number = next(
                 number for number in map(str, count(_SUNDRY_NUMBERS[command.kind])) if number not in taken
@@ -149,7 +157,7 @@ class FinanceService(BaseService):
         with self._store.write("") as unit:
             category = unit.get(FinanceCategory, category_id)
             unit.label(N_("Category deleted: {name}"), name=category.display_name)
-            refusal = NotEditableError(N_("This category cannot be deleted: hide it instead."))
+            refusal = NotEditableError(N_("This category cannot be deleted. Hide it instead."))
             if category.key is not None:
                 raise refusal
             for budget in unit.session.scalars(select(Budget).where(Budget.category_id == category_id)).all():
@@ -281,7 +289,7 @@ class FinanceService(BaseService):
                     unit.delete(budget)
                 return
             if amount < 0:
-                raise UserError(N_("Type the budget without a minus sign, even for an expense."))
+                raise UserError(N_("Enter the budget without a minus sign, even for an expense."))
             budget = budget or Budget(category_id=category_id, year=year)
             budget.amount = check_amount(amount, load_currency(unit.session))
             unit.add(budget)
@@ -337,7 +345,7 @@ def record_transaction(unit: WriteUnit, command: SaveTransaction) -> Transaction
         message = N_("To put this cheque on a deposit slip, delete the transaction and enter it again.")
         raise ValidationError({"method": UserError(message)})
     if transaction.number and command.amount < 0:
-        raise ValidationError({"amount": UserError(N_("Type the amount received."))})
+        raise ValidationError({"amount": UserError(N_("Enter the amount received."))})
     account_id, booked_on = command.account_id or load_account_id_for(unit.session, command.method), command.paid_on
     is_same_cheque = is_cheque_received and command.id is not None and transaction.method is PaymentMethod.CHEQUE
     if is_same_cheque and transaction.number:  # correcting its label must not bring it back from the bank
@@ -405,23 +413,23 @@ def _load_editable_transaction(unit: WriteUnit, transaction_id: int, version: in
     transaction = unit.edit(Transaction, transaction_id, version)
     if transaction.slip_id is not None:
         raise NotEditableError(
-            N_("This cheque is on the deposit slip {number}: first undo that slip."),
+            N_("This cheque is on the deposit slip {number}. First undo that slip."),
             number=unit.get(Transaction, transaction.slip_id).number,
         )
     is_followed = unit.session.scalar(select(Transaction.id).where(Transaction.payment_id == transaction_id).limit(1))
     if is_followed or transaction.cancelled_on or transaction.kind not in EDITABLE_KINDS:
-        raise NotEditableError(N_("This transaction follows from a payment: change it in “Dues”, “Payments”."))
+        raise NotEditableError(N_("This transaction belongs to a payment. Change it in Dues › Payments."))
     return transaction
 
 
 def _load_own_receivable(unit: WriteUnit, receivable_id: int, version: int | None = None) -> Receivable:
     receivable = unit.edit(Receivable, receivable_id, version)
     if receivable.kind is not ReceivableKind.OTHER:
-        raise NotEditableError(N_("Change this amount where it comes from: the dues, the event or the subsidy."))
+        raise NotEditableError(N_("To change this amount, open its due, event or grant."))
     for invoice in load_invoice_rows(unit.session, receivable_ids=(receivable_id,)):
         if invoice.is_active:
             raise NotEditableError(
-                N_("{reference} has its invoice, {number}: first cancel that by a credit note."),
+                N_("Invoice {number} was issued for {reference}. Cancel it with a credit note first."),
                 reference=receivable.reference,
                 number=invoice.number,
             )
@@ -441,7 +449,7 @@ def _check_not_overpaid(unit: WriteUnit, command: SaveTransaction) -> None:
         limits = (ZERO, paid, ZERO if receivable.cancelled_on else amount)
         if not min(limits) <= paid + split.amount <= max(limits):
             left = format_money(abs(limits[-1] - paid), load_currency(session))
-            message = N_("{amount} are left to pay on {reference}: type no more than that.")
+            message = N_("Only {amount} is left to pay on {reference}. Lower the amount.")
             raise ValidationError({"amount": UserError(message, amount=left, reference=receivable.reference)})
 
 
@@ -466,7 +474,7 @@ def _check_date(day: date, today: date, field: str) -> None:
             {field: UserError(N_("This date is in the future. Record the payment once it has been made."))}
         )
     if day < add_months(today, -12 * _RETENTION_YEARS):
-        raise ValidationError({field: UserError(N_("This day is more than ten years ago: check the year."))})
+        raise ValidationError({field: UserError(N_("This day is more than ten years ago. Check the year."))})
 
 
 def _check_name_is_free(name: str, others: Iterable[Account | FinanceCategory]) -> None:
@@ -478,4 +486,4 @@ def _check_kind_remains(account: Account, accounts: Iterable[Account], field: st
     if account.kind in _REQUIRED_KINDS and not any(
         other.kind is account.kind for other in accounts if other is not account
     ):
-        raise ValidationError({field: UserError(N_("Payments need this account: it can only be renamed."))})
+        raise ValidationError({field: UserError(N_("This account is used for payments. It can only be renamed."))})

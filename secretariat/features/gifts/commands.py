@@ -37,7 +37,7 @@ class RecordGift:
         if self.party_id is not None and self.payer:
             check.add_error("payer", N_("Choose a member or type another name, not both."))
         if self.amount <= 0:
-            check.add_error("amount", N_("Type the amount received."))
+            check.add_error("amount", N_("Enter the amount received."))
         check.finish()
 
 
@@ -81,7 +81,7 @@ class SaveEntitlement:
         if self.quality is BeneficiaryQuality.PUBLIC_UTILITY:
             check.require("decree")
         if self.version is None and not self.is_confirmed:
-            check.add_error("is_confirmed", N_("Tick this box only if you are sure."))
+            check.add_error("is_confirmed", N_("Tick this box if the association may issue tax receipts."))
         check.finish()
 
 

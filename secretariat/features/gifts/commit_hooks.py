@@ -27,7 +27,7 @@ def undo_receipts(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     """Undo the issue of receipts by cancelling them; being numbered, they are never deleted."""
     query = select(TaxReceipt).where(TaxReceipt.id.in_(values["ids"]), TaxReceipt.cancelled_on.is_(None))
     if not (receipts := unit.session.scalars(query).all()):
-        raise NothingToUndoError(N_("This tax receipt was cancelled already."))
+        raise NothingToUndoError(N_("This tax receipt was already cancelled."))
     for receipt in receipts:
         receipt.cancelled_on, receipt.cancel_reason = load_today(unit), pgettext("tax receipt", "Issued by mistake")
 
@@ -45,7 +45,7 @@ def check_receipted_gifts_unchanged(unit: WriteUnit) -> None:
 def build_receipt_notices(unit: WriteUnit) -> Iterator[str]:
     """Yield a notice for each receipt of a payment that has just bounced or been refunded."""
     for number, _has_gone_back in _iter_untrue_receipts(unit):
-        yield _("The tax receipt {number} is no longer true. Cancel it in “Gifts”.", number=number)
+        yield _("Tax receipt {number} is no longer accurate. Cancel it in “Gifts”.", number=number)
 
 
 def _iter_untrue_receipts(unit: WriteUnit) -> Iterator[tuple[str, bool]]:

@@ -150,7 +150,7 @@ class GiftsService(LetterServiceBase):
         with self._store.write("") as unit:
             receipt = unit.get(TaxReceipt, command.id)
             if receipt.cancelled_on is not None:
-                raise TaxReceiptError(N_("This tax receipt was cancelled already."))
+                raise TaxReceiptError(N_("This tax receipt was already cancelled."))
             receipt.cancelled_on, receipt.cancel_reason = self._today(unit), command.reason
             unit.label(N_("Tax receipt {number} cancelled"), number=receipt.number)
 

@@ -60,7 +60,7 @@ def iter_todo_items(session: Session, today: date) -> Iterator[TodoItem]:
             icon="alert",
             tone="warn",
             title=_("Cancel the tax receipt {number}", number=row.number),
-            detail=_("The gift of {name} went back or was changed.", name=row.donor.name),
+            detail=_("The gift from {name} bounced, was refunded or was changed.", name=row.donor.name),
             verb=_("Open"),
             route=route,
         )

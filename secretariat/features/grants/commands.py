@@ -131,7 +131,7 @@ class SaveGrantInstalment:
     def __post_init__(self) -> None:
         check = _start_validation(self, "amount")
         _check_step_kind(check, self.kind, PAYMENT_STEPS)
-        check.require("amount", N_("Type the amount."))
+        check.require("amount", N_("Enter the amount."))
         check.finish()
 
 
@@ -202,7 +202,7 @@ def _start_validation(request: object, *amount_fields: str) -> FieldValidator:
     check.check_years()
     for field in amount_fields:
         if (amount := getattr(request, field)) is not None and amount <= 0:
-            check.add_error(field, N_("Type an amount above zero."))
+            check.add_error(field, N_("Enter an amount above zero."))
     return check
 
 

@@ -791,7 +791,7 @@ def _check_instalment(
         raise _build_field_error("amount", message, left=format_money(left, row.currency))
     open_on = load_first_unlocked_date(unit.session)
     if command.done_on and command.done_on != existing.done_on and command.done_on < open_on:
-        message = N_("The accounts are locked until {until}: type a day from {first} on.")
+        message = N_("The accounts are locked until {until}. Enter {first} or a later date.")
         until, first = (format_short_date(day) for day in (open_on - timedelta(days=1), open_on))
         raise _build_field_error("done_on", message, until=until, first=first)
 

@@ -54,9 +54,9 @@ def add_commands(commands: Any) -> None:
     credit_parser.add_argument("--cancel-debt", action="store_true", help=_("the amount is no longer owed"))
     print_parser = add_command(invoices, "print", print_invoice, _("write an invoice or a credit note as a PDF"))
     penalty_parser = add_command(
-        invoices, "penalty", show_late_penalty, _("work out what being late costs today; nothing is recorded")
+        invoices, "penalty", show_late_penalty, _("calculate the late-payment penalty to date, without recording it")
     )
-    penalty_parser.add_argument("--rate", required=True, metavar="R", help=_("the yearly rate, in hundredths"))
+    penalty_parser.add_argument("--rate", required=True, metavar="R", help=_("the yearly rate, in percent"))
     for parser in (print_parser, penalty_parser):
         parser.add_argument("--json", action="store_true")
     for parser in (credit_parser, print_parser, penalty_parser):
@@ -120,10 +120,10 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
     """Print the late penalty on an invoice's balance since its due date. Nothing is recorded."""
     app, invoice = context.app, _find_invoice(context.app, arguments.number)
     if not _RATE.fullmatch(arguments.rate):
-        raise UserError(N_("Type the rate as a number, for example 12.15."))
+        raise UserError(N_("Enter the rate as a number, for example 12.15."))
     (debt,) = _get_service(app).debts((invoice.receivable_id,))
     if not (invoice.is_active and debt.balance > 0 and (days := (app.today - invoice.due_on).days) > 0):
-        raise UserError(N_("Nothing is late of {number}."), number=invoice.number)
+        raise UserError(N_("Invoice {number} is not late."), number=invoice.number)
     currency_unit = get_currency(_get_service(app).invoices().currency)
     amount = compute_late_penalty(debt.balance, Decimal(arguments.rate.replace(",", ".")), days, currency_unit)
     if arguments.json:
@@ -156,7 +156,7 @@ def show_late_penalty(context: CommandContext, arguments: Any) -> None:
 def _find_invoice(app: Application, number: str) -> InvoiceRow:
     invoice = next((row for row in _get_service(app).invoices().rows if row.number == number.strip().upper()), None)
     if invoice is None:
-        raise NotFoundError(N_("No invoice has the number “{number}”: look at “invoices list”."), number=number)
+        raise NotFoundError(N_("No invoice has the number “{number}”. See “invoices list”."), number=number)
     return invoice
 
 

@@ -135,7 +135,7 @@ class InvoiceLetters(LetterCorrespondence):
         sign, is_taxed = -1 if invoice.cancels else 1, bool(invoice.taxation.rate)
         rows = [(text, "1", self._format_money(sign * amount)) for text, amount in invoice.lines]
         if is_taxed:
-            rows.append((_("Total without tax"), "", self._format_money(sign * invoice.net)))
+            rows.append((_("Total before tax"), "", self._format_money(sign * invoice.net)))
         rows.append((_(invoice.taxation.label), "", self._format_money(sign * invoice.tax) if is_taxed else ""))
         return LetterTable(
             titles=(_("Service"), _("Quantity"), _("Amount")),

@@ -35,7 +35,7 @@ def compute_net_amounts(
     rounding differences. Raises ``TaxMismatchError``.
     """
     if added_tax and not taxation.rate:
-        raise TaxMismatchError(N_("Tax was added to this due: choose its rate."))
+        raise TaxMismatchError(N_("Tax was added to this due. Choose its rate."))
     if added_tax and compute_vat(sum(amounts, ZERO), taxation.rate, currency) == added_tax:
         return tuple(amounts)
     gross = (sum(amounts, added_tax), *amounts[1:])

@@ -231,7 +231,7 @@ class InvoicesService(LetterServiceBase):
             invoice = unit.load(Invoice, command.id)
             if not load_invoice_rows(unit.session, (invoice.id,))[0].is_active:
                 raise InvoiceImmutableError(
-                    N_("{number} is cancelled already, or is itself a credit note."), number=invoice.number
+                    N_("{number} is already cancelled, or is itself a credit note."), number=invoice.number
                 )
             note = issue_credit_note(unit, invoice, command.reason, self._today(unit))
             if not command.is_still_owed:
@@ -332,9 +332,9 @@ def _check_seller(association: AssociationDetail, taxation: Taxation) -> None:
     if taxation.territory is not association.territory:
         raise ValidationError({"taxation": UserError(N_("Choose one of the listed values."))})
     if not _has_address(association):
-        raise CannotInvoiceError(N_("An invoice names the seat of the association: complete it in the settings."))
+        raise CannotInvoiceError(N_("An invoice must show the association’s address. Enter it in the settings."))
     if taxation.rate and not (association.siret or association.ridet):
-        raise CannotInvoiceError(N_("An invoice with tax names the SIRET or the RIDET: complete it in the settings."))
+        raise CannotInvoiceError(N_("An invoice with tax must show the SIRET or RIDET. Enter it in the settings."))
 
 
 def _issue_invoice(
@@ -346,13 +346,13 @@ def _issue_invoice(
     reader: MemberAddressee | None,
 ) -> Invoice:
     if not debt.is_invoiceable:
-        raise CannotInvoiceError(N_("Nothing is asked of {name}: there is nothing to invoice."), name=debt.name)
+        raise CannotInvoiceError(N_("{name} owes nothing. There is nothing to invoice."), name=debt.name)
     if reader is None:
-        message = N_("The address of {name} is missing. Issue this invoice alone, in the window, to type it.")
+        message = N_("The address of {name} is missing. Issue this invoice on its own to enter it.")
         raise CannotInvoiceError(message, name=debt.name)
     if not reader.address_lines:
         raise CannotInvoiceError(
-            N_("An invoice names the address of {name}: complete the record first."), name=debt.name
+            N_("The invoice must show the address of {name}. Complete the record first."), name=debt.name
         )
     today, (texts, amounts) = load_today(unit), _list_lines(unit.session, debt, due)
     try:

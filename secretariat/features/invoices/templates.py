@@ -8,10 +8,10 @@ from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
 PARTIES = Placeholder(
-    mark="[émetteur et client]", label=N_("Who invoices whom"), origin=N_("as on the day of the invoice")
+    mark="[émetteur et client]", label=N_("Issuer and customer"), origin=N_("details as of the invoice date")
 )
 INVOICE_LINES = Placeholder(
-    mark="[détail de la facture]", label=N_("What is invoiced"), origin=N_("as on the day of the invoice")
+    mark="[détail de la facture]", label=N_("Invoice details"), origin=N_("details as of the invoice date")
 )
 _INVOICE_FIELDS = {
     "invoice": MergeField(label=N_("Number of the invoice or credit note"), is_personal=True),

@@ -92,7 +92,7 @@ class InvoicesPage(ListPage[ListedInvoice]):
             invoice.number,
             (invoice.name, format_short_date(invoice.issued_on)),
             {
-                _("What is invoiced"): "\n".join(text for text, _amount in invoice.lines),
+                _("Invoice details"): "\n".join(text for text, _amount in invoice.lines),
                 _("Total"): f"{_format_total(row)} · {_(invoice.taxation.label)}",
                 _("Order number"): invoice.order_reference,
                 _("Invoice that is cancelled"): invoice.cancels,
@@ -110,7 +110,7 @@ class InvoicesPage(ListPage[ListedInvoice]):
             (_("Print…"), print_copy, True),
         ]
         if invoice.is_active and row.debt.paid:
-            title = _("Print {number} with what was paid…", number=invoice.number)
+            title = _("Print {number} with its payments…", number=invoice.number)
             actions.append((title, partial(print_copy, is_updated=True), True))
         if invoice.is_active:
             actions.append((_("Cancel the invoice by a credit note…"), partial(self._cancel, row), self.permission))
@@ -202,7 +202,7 @@ class InvoiceMenu:
             actions.append((_("Send {number}", number=row.number), partial(_send_invoices, context, (row.id,))))
             actions.append((_("Print {number}…", number=row.number), print_copy))
             if row.is_active and dues[0].paid:
-                title = _("Print {number} with what was paid…", number=row.number)
+                title = _("Print {number} with its payments…", number=row.number)
                 actions.append((title, partial(print_copy, is_updated=True)))
         title = _("Cancel the invoice by a credit note…")
         return [*actions, *((title, partial(self._cancel, row, book.currency)) for row in active)]
@@ -293,7 +293,7 @@ def build_invoice_form(offered: Sequence[InvoicedDebt], book: InvoiceBook, conte
         _("VAT") if book.territory is Territory.METROPOLE else _("TGC"),
         taxes,
         required=True,
-        help=_("Your accountant knows which. The amount that is owed stays the same: it holds the tax."),
+        help=_("If in doubt, ask your accountant. The amount owed does not change: it includes the tax."),
     )
     if len(debts) == 1:
         form.add("order_reference", _("Order number"), QLineEdit(), help=_("Optional"))
@@ -354,7 +354,7 @@ def build_credit_note_form(invoice: InvoiceRow, currency_code: str, drafts: Form
     )
     total = format_money(invoice.total, currency_code)
     sentence = _(
-        "{number}, {total} to {name}: the credit note cancels all of it.",
+        "The credit note cancels all of invoice {number} of {total}, issued to {name}.",
         number=invoice.number,
         total=total,
         name=invoice.name,

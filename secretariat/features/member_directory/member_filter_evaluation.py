@@ -150,7 +150,7 @@ def build_filter_fields(
         MemberFilterField("domain", _("Domain"), FilterFieldType.WORD, get("domains")),
         MemberFilterField("headcount", _("Headcount"), FilterFieldType.NUMBER, get("headcount")),
         MemberFilterField("balance", _("Balance"), FilterFieldType.NUMBER, get("balance")),
-        MemberFilterField("called", _("Dues called"), FilterFieldType.NUMBER, get("called")),
+        MemberFilterField("called", _("Dues requested from members"), FilterFieldType.NUMBER, get("called")),
         MemberFilterField("paid", _("Dues paid"), FilterFieldType.NUMBER, get("paid")),
         MemberFilterField("kind", _("Kind"), FilterFieldType.WORD, get("kind")),
         MemberFilterField("channel", _("Written to by"), FilterFieldType.WORD, get("channel")),

@@ -29,7 +29,7 @@ def confirm_signs(
         return lambda: _reverse_signs(events(), doubted)
     lines = next(iter(doubted.values()))
     sample = "\n".join(f"{line.booked_on:%d/%m/%Y} · {line.text} · {_format_cents(line.amount)}" for line in lines)
-    choices = (("in", _("Money that came in")), ("out", _("Money spent")))
+    choices = (("in", _("Money received")), ("out", _("Money spent")))
     raise AmbiguousStatementError(StatementQuestion("direction", choices, sample))
 
 

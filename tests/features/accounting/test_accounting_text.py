@@ -42,8 +42,7 @@ def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> No
     )
     assert gap.amount == Decimal(-650)
     assert (
-        flat(build_accounting_tables(accounts)[AccountingDocumentKind.LINES].detail)
-        == "2 lignes, dont 2 sans explication"
+        flat(build_accounting_tables(accounts)[AccountingDocumentKind.LINES].detail) == "2 lignes, dont 2 à rapprocher"
     )
 
 

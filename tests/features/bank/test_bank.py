@@ -63,7 +63,7 @@ def test_the_same_file_adds_nothing_twice_whatever_its_name_or_length(bank: Appl
     before = dump_tables(bank.store)
     again = take(bank, text, "copie (2).csv")
     assert (first.added_count, again.added_count) == (4, 0)
-    assert plain(format_bank_import_result(again)) == "Rien de nouveau : ces 4 lignes sont déjà là."
+    assert plain(format_bank_import_result(again)) == "Ces 4 lignes ont déjà été importées."
     doubled = take(bank, text + text)
     assert (doubled.is_doubled, doubled.added_count) == (True, 0)
     assert dump_tables(bank.store) == before

@@ -48,7 +48,7 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
     bank("import", file)
     sure, other, fees, rent, trial = bank("waiting")
     assert sure["proposals"][0]["certain"] == "reference"
-    assert "Référence lue" in run("--db", demo, "bank", "waiting").out
+    assert "Référence reconnue" in run("--db", demo, "bank", "waiting").out
     assert bank("accept") == {"accepted": [sure["id"]], "total": first["balance"], "waiting": 4}
     assert bank("match", other["id"], "--dues", second["reference"])["shares"][0]["number"] == second["reference"]
     assert "bank waiting" in run("--db", demo, "bank", "match", rent["id"]).err

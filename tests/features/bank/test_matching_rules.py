@@ -71,7 +71,7 @@ def test_the_number_of_a_call_is_certain_however_it_is_spaced(written: str) -> N
     proposal = first(line(f"VIR SEPA RECU ARDOISE CLOUD {written}"))
     assert (proposal.is_certain, format_match_proof(proposal), proposal.shares[0].receivable_id) == (
         True,
-        "Référence lue",
+        "Référence reconnue",
         11,
     )
 
@@ -116,7 +116,10 @@ def test_a_name_is_probable_whole_cut_short_or_that_of_a_contact(text: str, part
 def test_a_payer_who_was_matched_once_is_known_by_the_iban() -> None:
     proposal = first(line("VIR CASSIN", iban=IBAN), lessons=paid_before(2))
     assert (proposal.is_certain, proposal.proof, proposal.shares[0].party_id) == (True, MatchProof.PAYER, 2)
-    assert format_match_clue(proposal.clues[0], "EUR").replace("\u00a0", " ") == "a déjà payé pour lui le 4 juin 2026"
+    assert (
+        format_match_clue(proposal.clues[0], "EUR").replace("\u00a0", " ")
+        == "a déjà payé pour cet adhérent le 4 juin 2026"
+    )
 
 
 @pytest.mark.parametrize("text", ["DON", "STAND SALON", "FACTURE 118", "COTISATION 2028", "POUR ARDOISE CLOUD"])
@@ -327,7 +330,7 @@ def test_a_damaged_reference_is_proposed_and_not_certain(text: str, amount: int,
 def test_the_reason_quotes_the_invoice_number_that_was_read() -> None:
     """PUB-13."""
     proposal = first(line("VIR ORME FAC-2027-0009"), dues=[DUES[1]._replace(invoice="FAC-2027-0009")])
-    assert format_match_clue(proposal.clues[-1], "EUR") == "FAC-2027-0009 est dans le libellé"
+    assert format_match_clue(proposal.clues[-1], "EUR") == "FAC-2027-0009 figure dans le libellé"
 
 
 def test_dues_and_a_place_paid_together_settle_both() -> None:

@@ -99,9 +99,9 @@ def test_the_preview_counts_without_writing_and_lists_who_cannot_be_called(app: 
     assert [(left.name, str(left.problem)) for left in preview.left_out] == [
         (
             "École des mines",
-            "Le barème n’a pas de montant pour «\u00a0Écoles\u00a0»\u00a0: ajoutez une ligne pour cette catégorie.",
+            "La catégorie « Écoles » n’a pas de tarif. Ajoutez-le dans la grille.",
         ),
-        ("Sans Effectif", "L’effectif n’est pas connu\u00a0: saisissez-le sur la fiche de l’adhérent."),
+        ("Sans Effectif", "L’effectif n’est pas connu. Saisissez-le sur la fiche de l’adhérent."),
     ]
 
 
@@ -252,7 +252,7 @@ def test_nothing_is_called_after_a_year_that_is_still_to_come(app: Application) 
 
 def test_the_draft_of_a_chosen_year_has_the_scale_and_the_due_date_of_that_year(app: Application) -> None:
     prepare(app)
-    later = app.dues.save_scale(SaveScale(name="Barème 2029", effective_on=date(2029, 1, 1), lines=build_brackets()))
+    later = app.dues.save_scale(SaveScale(name="Tarifs 2029", effective_on=date(2029, 1, 1), lines=build_brackets()))
     older = save_scale(app)
     drafts = [app.dues.campaign_draft(year) for year in (2026, 2028, 2029)]
     assert [(draft.year, draft.scale_id, draft.due_on) for draft in drafts] == [

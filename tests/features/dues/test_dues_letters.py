@@ -78,7 +78,7 @@ def test_a_person_is_asked_for_her_own_dues_and_for_no_headcount(app: Applicatio
 def test_who_is_not_called_is_left_out_with_the_reason(app: Application, members: dict[str, int]) -> None:
     pay(app, members["Yann"], "120")
     letters = app.dues_letters.prepare_calls(2027)
-    assert aside(letters, members["Yann"]) == "rien ne reste à payer"
+    assert aside(letters, members["Yann"]) == "il ne reste rien à payer"
     assert aside(letters, members["Nuage"]) == "en retard depuis le 28 février 2027 : envoyez plutôt une relance"
     record_sent_letter(app, members["Awa"], kind="dues_call", about_table="campaign", about_id=letters.about_id)
     record_sent_letter(
@@ -92,7 +92,7 @@ def test_who_is_not_called_is_left_out_with_the_reason(app: Application, members
     )
     letters = app.dues_letters.prepare_calls(2027)
     assert aside(letters, members["Awa"]) == "appel envoyé le 2 avril 2027"
-    assert aside(letters, members["Écume"]) == "son appel n’est pas encore parti"
+    assert aside(letters, members["Écume"]) == "son appel de cotisation est en attente d’envoi"
     with pytest.raises(NotFoundError):
         app.dues_letters.prepare_calls(2031)
 
@@ -241,7 +241,7 @@ def test_two_seats_never_remind_the_same_members_at_once(app: Application, membe
         queue_mailing(app, mine, chosen, enclosures=())
     assert (
         aside(app.dues_letters.prepare_reminders(), members["Awa"])
-        == "la lettre du 1er juin 2027 n’est pas encore partie"
+        == "la lettre du 1er juin 2027 n’est pas encore envoyée"
     )
 
 
@@ -259,13 +259,13 @@ def test_a_receipt_tells_what_was_paid_how_and_when(app: Application, members: d
     pay(app, members["Écume"], "200", method=PaymentMethod.CASH)
     letters = app.dues_letters.prepare_receipts([row.id for row in app.dues.payments()])
     for text in read_letter_texts(letters, members["Awa"]):
-        assert "vos règlements, 160,00 € en tout, pour vos cotisations 2026 et 2027, et vous en remercions." in text
+        assert "vos paiements, 160,00 € en tout, pour vos cotisations 2026 et 2027, et vous en remercions." in text
         assert "PAI-2027-0001 03/03/2027 par chèque n° 0042 COT-2026-0003 60,00 €" in text
         assert "Vous avez versé 40,00 € d’avance : cette somme sera déduite de votre prochaine cotisation." in text
         assert "Il reste" not in text
         assert "Il n’est pas un reçu fiscal" in text
     for text in read_letter_texts(letters, members["Écume"]):
-        assert "Nous avons bien reçu votre règlement de 200,00 € pour la cotisation 2027 d’Écume" in text
+        assert "Nous avons bien reçu votre paiement de 200,00 € pour la cotisation 2027 d’Écume" in text
         assert "en espèces" in text
         assert "Il reste 400,00 € à régler." in text
 
@@ -294,7 +294,7 @@ def test_who_was_sent_a_receipt_is_left_out_until_he_pays_again(
     sent = of_all() if with_others else app.dues_letters.prepare_receipts([first])
     queue_mailing(app, sent, {awa: [Channel.EMAIL]}, enclosures=())
     for letters in (of_all(), app.dues_letters.prepare_receipts([first])):
-        assert aside(letters, awa) == "le même courrier reste à partir"
+        assert aside(letters, awa) == "le même courrier est en attente d’envoi"
         assert addressee(letters, awa).may_be_included
     assert aside(app.dues_letters.prepare_receipts([first], again=True), awa) == aside(of_all(), members["Écume"]) == ""
     pay(app, awa, "60")

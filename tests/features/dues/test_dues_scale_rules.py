@@ -75,7 +75,7 @@ def test_a_faulty_bracket_is_named(lines: tuple[ScaleLineRow, ...], index: int, 
     faults = find_bracket_errors(lines)
     assert str(faults[index]) == f"«\u00a0Entreprises\u00a0»\u00a0: {sentence}"
     with pytest.raises(ValidationError) as refused:
-        SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=lines)
+        SaveScale(name="Tarifs", effective_on=date(2027, 1, 1), lines=lines)
     assert f"lines.{index}" in refused.value.errors
 
 

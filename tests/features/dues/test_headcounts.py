@@ -157,7 +157,7 @@ def test_a_call_is_corrected_by_what_was_shown_or_not_at_all(app: Application, m
 def test_a_correction_is_undone_until_one_of_its_calls_is_paid(app: Application, members: dict[str, int]) -> None:
     app.dues.correct_calls(correction(app, note(app, members["Brume"], 30)))
     entry = app.history(limit=1)[0]
-    assert flat(entry.label) == "Appel d’Atelier Brume corrigé, +300,00 €"
+    assert flat(entry.label) == "Cotisation d’Atelier Brume corrigée, +300,00 €"
     pay(app, members["Brume"], 900)
     with pytest.raises(UserError):
         app.undo(entry.id)
@@ -215,10 +215,10 @@ def test_a_sheet_gives_who_is_certain_and_lists_the_others(
     answers = app.dues.read_headcount_file(file)
     assert answers.counts == {members["Brume"]: 30, members["Caillou"]: 10}
     assert answers.format_report().replace("\u00a0", " ") == (
-        "2 effectifs enregistrés. 6 sont laissés de côté. Plusieurs adhérents possibles : Jumelle. "
+        "2 effectifs enregistrés. 6 lignes ne sont pas importées. Plusieurs adhérents correspondent à : Jumelle. "
         "Introuvable parmi les adhérents : Inconnue. Le numéro d’adhérent ne correspond pas au nom : Nacelle. "
-        "Pas un nombre entier de salariés : Nacelle · beaucoup. Effectif non indiqué : Nacelle. "
-        "Donné deux fois, avec des effectifs différents : Doyenne."
+        "L’effectif n’est pas un nombre entier pour : Nacelle · beaucoup. Effectif non indiqué : Nacelle. "
+        "Deux effectifs différents sont indiqués pour : Doyenne."
     )
     assert [(row.name, row.declared) for row in answers.unknown] == [
         ("Jumelle", 4),
@@ -283,7 +283,7 @@ def test_the_letter_says_both_amounts_and_where_the_difference_goes(app: Applica
         assert "est donc de 900,00 €, au lieu de 600,00 €" in text
         assert "Il reste 300,00 € à régler, au plus tard le 1er juillet 2027." in text
     for text in read_letter_texts(letters, fewer):
-        assert "Il ne reste rien à régler. Vous avez versé 300,00 € de plus que ce qui est dû" in text
+        assert "Il ne reste rien à régler. Vous avez versé 300,00 € de plus que la somme due" in text
         assert "IBAN" not in text
     record_sent_letter(app, more, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
     assert [

@@ -46,7 +46,7 @@ FIRST = Reduction(kind=ReductionKind.FIRST_YEAR, percent=50)
 
 
 def scale(*rules: Reduction, year: int = 2027, lines: tuple[ScaleLineRow, ...] = build_brackets()) -> SaveScale:
-    return SaveScale(name=f"Barème {year}", effective_on=date(year, 1, 1), lines=lines, reductions=rules)
+    return SaveScale(name=f"Tarifs {year}", effective_on=date(year, 1, 1), lines=lines, reductions=rules)
 
 
 def know(app: Application, party_id: int, **facts: object) -> None:

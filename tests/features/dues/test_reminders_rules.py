@@ -56,7 +56,7 @@ def test_the_next_letter_comes_thirty_days_after_the_one_before() -> None:
 
 def test_a_letter_that_has_not_left_yet_is_not_written_again() -> None:
     waiting = [PastReminder(created_on=IN_TIME, sent_on=None)]
-    assert describe_reminder(date(2027, 6, 1), waiting) == "la lettre du 15 mars 2027 n’est pas encore partie"
+    assert describe_reminder(date(2027, 6, 1), waiting) == "la lettre du 15 mars 2027 n’est pas encore envoyée"
 
 
 def test_each_letter_is_firmer_and_the_formal_notice_follows_three_reminders() -> None:
@@ -64,7 +64,7 @@ def test_each_letter_is_firmer_and_the_formal_notice_follows_three_reminders() -
     three = sent(date(2027, 3, 15), date(2027, 4, 14), date(2027, 5, 14))
     assert (
         describe_reminder(date(2027, 6, 14), three)
-        == "a reçu toutes les relances\u00a0: la mise en demeure vient ensuite"
+        == "a reçu toutes les relances (prochaine étape : la mise en demeure)"
     )
     assert describe_reminder(date(2027, 6, 14), three, is_notice=True) == ""
     assert describe_reminder(date(2027, 6, 14), three[:2], is_notice=True) == "n’a pas encore reçu toutes les relances"
@@ -99,14 +99,14 @@ def test_reminders_of_earlier_dues_do_not_count() -> None:
 @pytest.mark.parametrize(
     ("others", "reason"),
     [
-        ({"since": None}, "rien n’est en retard"),
+        ({"since": None}, "aucun paiement en retard"),
         ({"left_on": date(2027, 1, 31)}, "a quitté l’association le 31 janvier 2027"),
-        ({"is_disputed": True}, "conteste ce qui est demandé"),
-        ({"promised_on": date(2027, 3, 20)}, "règlement promis pour le 20 mars 2027"),
+        ({"is_disputed": True}, "conteste la somme demandée"),
+        ({"promised_on": date(2027, 3, 20)}, "paiement promis pour le 20 mars 2027"),
         ({"promised_on": date(2027, 3, 14)}, ""),  # the day has passed
         ({"debited_on": date(2027, 3, 1)}, "un prélèvement est prévu le 1er mars 2027"),
         ({"debited_on": date(2027, 2, 28)}, ""),  # a statement would have told of it by now
-        ({"kept_until": date(2027, 3, 30)}, "chèque gardé jusqu’au 30 mars 2027"),
+        ({"kept_until": date(2027, 3, 30)}, "son chèque sera encaissé le 30 mars 2027"),
     ],
 )
 def test_others_are_left_out_with_the_reason(others: dict[str, Any], reason: str) -> None:

@@ -143,12 +143,12 @@ def test_each_reader_gets_an_invoice_and_a_credit_note_that_read_well(app: Appli
     )
     for name, party_id in members.items():
         for text in read_letter_texts(letters, party_id):
-            assert ("acquittée" in text, "Pour régler" in text) == (name == "Awa", name != "Awa")
+            assert ("acquittée" in text, "Comment payer" in text) == (name == "Awa", name != "Awa")
             assert ("40 €" in text) == (code == "EUR" and name not in ("Awa", "Yann"))
             assert ("€" in text, "TTC" in text) == (code == "EUR", False)
         for text in read_letter_texts(notes, party_id):
             assert "annule en totalité notre facture FAC-2027-000" in text
-            assert "Pour régler" not in text
+            assert "Comment payer" not in text
 
 
 def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, members: dict[str, int]) -> None:
@@ -164,8 +164,8 @@ def test_an_invoice_says_the_same_whatever_changes_afterwards(app: Application, 
     for earlier, text in zip(
         before, read_letter_texts(app.service(InvoicesService).prepare_invoices(ids), party_id), strict=True
     ):
-        assert ("acquittée" in text, "Pour régler" in text) == (True, False)
-        assert earlier[earlier.index("Émetteur") : earlier.index("Pour régler")] in text
+        assert ("acquittée" in text, "Comment payer" in text) == (True, False)
+        assert earlier[earlier.index("Émetteur") : earlier.index("Comment payer")] in text
     assert issue(app, party_id) == ids
     assert numbers(app) == ["FAC-2027-0001"]
 

@@ -39,10 +39,10 @@ from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_li
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 
 _RULES = (
-    N_("The entries follow from what the association recorded. Nobody has certified them."),
+    N_("The entries are based on the association’s records. They are not audited."),
     N_(
-        "A reduction, a cancellation, an unpaid cheque or a refund is dated of its own day. A cheque is at the bank "
-        "from the day of its slip. A bank line that is not explained makes no entry."
+        "A reduction, cancellation, bounced cheque or refund is booked on its own date. A cheque reaches the bank on "
+        "the date of its deposit slip. An unmatched bank line creates no entry."
     ),
     N_("Every balance is brought forward. The earlier results and the opening balances are in account 110 or 119."),
 )
@@ -171,14 +171,14 @@ class AccountantArchive:
                 columns=(PdfColumn(title=_("Line"), width=9.2), amount),
             ),
             SummarySection(
-                title=_("What is missing"),
+                title=_("Missing items"),
                 rows=[format_closing_issue(gap, code) for gap in accounts.gaps],
-                columns=(PdfColumn(title=_("Point to settle")), PdfColumn(title=_("What becomes of it"))),
-                texts=() if accounts.gaps else (_("Nothing that the program can see."),),
+                columns=(PdfColumn(title=_("Item to check")), PdfColumn(title=_("Effect on the accounts"))),
+                texts=() if accounts.gaps else (_("No missing item was detected."),),
             ),
             SummarySection(
                 title=_("In the file"),
-                columns=(PdfColumn(title=_("File"), width=4.6), PdfColumn(title=_("What it holds"), width=4.6), amount),
+                columns=(PdfColumn(title=_("File"), width=4.6), PdfColumn(title=_("Contents"), width=4.6), amount),
                 rows=content_rows,
             ),
             SummarySection(
@@ -191,13 +191,13 @@ class AccountantArchive:
             ),
         )
         return SectionedSummaryContent(
-            letterhead=self._head, title=_("File for the accountant"), notes=_build_header_notes(accounts), parts=parts
+            letterhead=self._head, title=_("Accountant’s file"), notes=_build_header_notes(accounts), parts=parts
         )
 
 
 def _build_header_notes(accounts: PeriodAccounts) -> tuple[str, ...]:
     period_note = _(
-        "Period {span}; drawn up on {date}.",
+        "Period {span}. Prepared on {date}.",
         span=format_accounting_period(accounts.span),
         date=format_date(accounts.today),
     )

@@ -93,7 +93,7 @@ def _build_journal_table(accounts: PeriodAccounts) -> AccountingTable:
             (pgettext("books", "Journal"), 1.4),
             (pgettext("books", "Voucher"), 3),
             (pgettext("books", "Account"), 1.6),
-            (_("Name of the account"), 3.4),
+            (_("Account name"), 3.4),
             (_("Member"), 4),
             (pgettext("books", "Wording"), 6),
             (pgettext("books", "Debit"), 2.4),
@@ -132,7 +132,7 @@ def _build_trial_balance_table(accounts: PeriodAccounts) -> AccountingTable:
         detail=ngettext("{count} account, with its balance", "{count} accounts, with their balances", len(sums)),
         headers=(
             (pgettext("books", "Account"), 1.6),
-            (_("Name of the account"), 5),
+            (_("Account name"), 5),
             (_("Brought forward"), 2.4),
             (pgettext("books", "Debit"), 2.4),
             (pgettext("books", "Credit"), 2.4),
@@ -151,7 +151,7 @@ def _build_payments_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.payments)
     return AccountingTable(
         title=pgettext("books", "Payments received"),
-        detail=ngettext("{count} line, by day and means", "{count} lines, by day and means", count),
+        detail=ngettext("{count} line, by date and payment method", "{count} lines, by date and payment method", count),
         headers=(
             (_("Date"), 2),
             (_("Receipt n°"), 2.8),
@@ -189,7 +189,9 @@ def _build_dues_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.dues)
     return AccountingTable(
         title=_("Dues by member"),
-        detail=ngettext("{count} line: called, settled, left", "{count} lines: called, settled, left", count),
+        detail=ngettext(
+            "{count} line: requested, paid, outstanding", "{count} lines: requested, paid, outstanding", count
+        ),
         headers=(
             (_("No."), 1),
             (_("Member"), 5),
@@ -255,14 +257,14 @@ def _build_invoices_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.invoices)
     return AccountingTable(
         title=_("Invoices and credit notes"),
-        detail=ngettext("{count} paper, by number", "{count} papers, by number", count),
+        detail=ngettext("{count} document, by number", "{count} documents, by number", count),
         headers=(
             (_("Date"), 2),
             (pgettext("books", "Voucher"), 2.8),
             (_("No."), 1),
             (_("Member"), 5),
             (pgettext("books", "Cancels"), 2.8),
-            (_("Without tax"), 2),
+            (_("Before tax"), 2),
             (pgettext("books", "Tax"), 2),
             (_("Total"), 2),
         ),
@@ -285,7 +287,7 @@ def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len({cheque.deposit_slip for cheque in accounts.cheques})
     has_unpaid = any(cheque.unpaid_on for cheque in accounts.cheques)
     return AccountingTable(
-        title=_("Cheques brought to the bank"),
+        title=_("Cheque deposits"),
         detail=ngettext("{count} slip, cheque by cheque", "{count} slips, cheque by cheque", count),
         headers=(
             (pgettext("books", "Voucher"), 2.6),
@@ -315,9 +317,9 @@ def _build_deposit_slips_table(accounts: PeriodAccounts) -> AccountingTable:
 
 def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
     count, waiting = len(accounts.lines), sum(line.is_waiting for line in accounts.lines)
-    detail = ngettext("{count} line, with what it is", "{count} lines, each with what it is", count)
+    detail = ngettext("{count} matched line", "{count} matched lines", count)
     if waiting:
-        detail = ngettext("{count} line, not explained", "{count} lines, {some} not explained", count, some=waiting)
+        detail = ngettext("{count} line, unmatched", "{count} lines, {some} unmatched", count, some=waiting)
     # separate column: the payout is also a line
     has_online = any(line.is_online for line in accounts.lines)
     return AccountingTable(
@@ -330,7 +332,7 @@ def _build_bank_lines_table(accounts: PeriodAccounts) -> AccountingTable:
             (pgettext("books", "Wording"), 7),
             (pgettext("payment", "Amount"), 2.2),
             *[(_("Paid online"), 2.2)] * has_online,
-            (_("Explained by"), 4),
+            (_("Matched with"), 4),
         ),
         rows=[
             (
@@ -352,7 +354,7 @@ def _build_receipts_table(accounts: PeriodAccounts) -> AccountingTable:
     count = len(accounts.receipts)
     return AccountingTable(
         title=_("Supporting documents"),
-        detail=ngettext("{count} file kept with a transaction", "{count} files kept with transactions", count),
+        detail=ngettext("{count} file attached to a transaction", "{count} files attached to transactions", count),
         headers=(
             (_("Date"), 2),
             (pgettext("books", "Voucher"), 2.6),
@@ -368,7 +370,7 @@ def _build_receipts_table(accounts: PeriodAccounts) -> AccountingTable:
 def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
     return AccountingTable(
         title=_("Volunteering, for the annex"),
-        detail=_("Hours given at the rate of their day; not in the journal"),
+        detail=_("Volunteer hours at the rate then in force (not in the journal)"),
         headers=(
             (_("Since"), 2),
             (_("Until"), 2),

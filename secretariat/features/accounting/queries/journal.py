@@ -42,7 +42,7 @@ _LABELS = {
     EntryCause.BANKED: N_("Cheque deposit: {subject}"),
     EntryCause.RETURNED: N_("Unpaid or given back: {subject}"),
     EntryCause.REFUNDED: N_("Credit refunded: {subject}"),
-    EntryCause.MOVED: N_("Payment used otherwise: {subject}"),
+    EntryCause.MOVED: N_("Payment reallocated: {subject}"),
 }
 
 

@@ -52,10 +52,7 @@ from secretariat.importing.matcher import match_columns
 _SAMPLE_CELLS = 3
 _USED = "used"  # the key of a column that must get no other field
 _KEY_BY_DIRECTION = {"": "amount", "out": "debit", "in": "credit"}
-_NO_STATEMENT = N_(
-    "No line of this list has both a date and an amount: it is no bank statement, or an empty one. "
-    "Download the statement once more, as CSV, OFX or CAMT."
-)
+_NO_STATEMENT = N_("This file contains no bank transactions. Download the statement again, as CSV, OFX or CAMT.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -152,7 +149,7 @@ class StatementColumnDetector:
             self._keys = self._read_pointed(answers)
         elif set(map(normalize_header, self._headers)) >= bank_keywords.LEDGER:
             raise UnreadableFileError(
-                N_("This is a ledger (FEC), not a statement: download the statement from your bank.")
+                N_("This is a ledger (FEC), not a statement. Download the statement from your bank.")
             )
         else:
             self._assign_dates()
@@ -252,7 +249,7 @@ class StatementColumnDetector:
             if (parsed := parse_date_cell(cell, candidate))
         )
         choices = (
-            (candidate, _("{text} is {date}", text=cell, date=format_date(parsed))) for candidate, parsed in meanings
+            (candidate, _("{text} means {date}", text=cell, date=format_date(parsed))) for candidate, parsed in meanings
         )
         raise AmbiguousStatementError(StatementQuestion("days", tuple(choices)))
 
@@ -359,10 +356,10 @@ class StatementColumnDetector:
         answer = "apart" if is_online else self._answers.get("fees", "")
         if answer not in ("apart", "within"):
             separate_text = _(
-                "{column}: taken from the account on top of the amount", column=self._describe_column(fees[0].position)
+                "{column}: fees charged on top of the amount", column=self._describe_column(fees[0].position)
             )
             raise AmbiguousStatementError(
-                StatementQuestion("fees", (("apart", separate_text), ("within", _("The amount counts them already"))))
+                StatementQuestion("fees", (("apart", separate_text), ("within", _("The amount includes the fees"))))
             )
         return moves, fees[0] if answer == "apart" else None
 
@@ -458,7 +455,7 @@ class StatementColumnDetector:
             return answer
         description = self._describe_column(position)
         came, spent = (
-            _("{column}: money that came in", column=description),
+            _("{column}: money received", column=description),
             _("{column}: money spent", column=description),
         )
         raise AmbiguousStatementError(StatementQuestion("sign", (("in", came), ("out", spent))))

@@ -26,7 +26,7 @@ STATEMENT_FIELDS = (
     ),
     ImportField(key="amount", title=N_("Amount"), headers=_list(words.AMOUNT), shape=is_amount),
     ImportField(key="debit", title=N_("Money spent"), headers=_list(words.OUT), shape=is_amount),
-    ImportField(key="credit", title=N_("Money that came in"), headers=_list(words.IN), shape=is_amount),
+    ImportField(key="credit", title=N_("Money received"), headers=_list(words.IN), shape=is_amount),
     ImportField(key="balance", title=N_("Account balance"), headers=_list(words.BALANCE), shape=is_amount),
     ImportField(key="fee", title=N_("Bank fees"), shape=is_amount),
     ImportField(key="value_day", title=N_("Value date"), shape=is_date_cell),

@@ -58,7 +58,7 @@ def stream_statement(
         pass
     if not any(section.count or section.refunded or section.closing is not None for section in collector.sections):
         raise UnreadableFileError(
-            N_("“{file}” holds no line that can be read: download the statement once more."), file=file_name
+            N_("“{file}” contains no readable line. Download the statement again."), file=file_name
         )
     yield {
         "layout": reader.layout,
@@ -166,7 +166,7 @@ class _SectionCollector:
             section = self.sections[index]
             if isinstance(event, ParsedTransaction):
                 if abs(event.amount) >= _MAX_AMOUNT:
-                    message = N_("The amount of “{text}” cannot be true: download the statement once more.")
+                    message = N_("The amount of “{text}” is not valid. Download the statement again.")
                     raise UnreadableFileError(message, text=event.text)
                 self._add(section, event)
                 before = self._days.get(index, event.booked_on)

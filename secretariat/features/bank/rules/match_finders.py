@@ -88,7 +88,7 @@ class DuesMatcher:
             if (cheque := next(filter(None, cheques), None)) is None:
                 yield proposal
             else:
-                message = N_("a cheque of {amount} is kept for it until {day}")
+                message = N_("a cheque of {amount} is already held until {day}")
                 clue = Clue(ClueTopic.AMOUNT, "against", message, {"amount": cheque.amount, "day": cheque.until})
                 yield proposal._replace(clues=(*proposal.clues[:3], clue), proof=None)
 
@@ -157,7 +157,7 @@ class DuesMatcher:
         amount, (party_id, year, owed, price, bracket, label) = parsed.line.amount, newcomer
         name, is_exact = self._members[party_id].name, amount == owed
         if owed is None:
-            message = N_("not called for {year}, for want of a headcount or a price: this will pay its call")
+            message = N_("{year} dues not requested (no headcount or rate): the amount will be kept as credit")
             clues = (*candidate.clues, Clue(ClueTopic.AMOUNT, "open", message, {"year": label or str(year)}))
             return BankMatchProposal(
                 (BankLineShare(MatchKind.PAYMENT, amount, party_id, name=name),),
@@ -167,7 +167,7 @@ class DuesMatcher:
         share = BankLineShare(
             MatchKind.PAYMENT, amount, party_id, name=name, left=max(owed - amount, ZERO), is_called=True
         )
-        message, values = N_("the scale asks {owed} for {year}"), {"owed": owed, "year": label or str(year)}
+        message, values = N_("the {year} rate is {owed}"), {"owed": owed, "year": label or str(year)}
         if price is not None:  # the due is corrected once the headcount is known
             message = N_("no headcount known: bracket {bracket} by the amount, {owed} owed for {year}")
             is_exact, values = False, values | {"bracket": bracket}
@@ -194,7 +194,7 @@ class DuesMatcher:
             proof = _find_proof(parsed, candidate, named) if named or _is_year_compatible(parsed, due.year) else None
             score = candidate.score - (_PARTIAL_PENALTY if rank and exact[0].id in quoted else rank)
             if due.called_on > parsed.line.booked_on:
-                early = Clue(ClueTopic.DATE, "against", N_("before the call of {day}"), {"day": due.called_on})
+                early = Clue(ClueTopic.DATE, "against", N_("before the dues request of {day}"), {"day": due.called_on})
                 clues, proof = (*clues[:3], early), None
             yield BankMatchProposal((self._build_due_share(due, amount),), score, clues, proof)
         dues = [due for due in dues if due.id in quoted or _is_called_in_time(due, parsed.line)]
@@ -213,17 +213,17 @@ class DuesMatcher:
                 shares.append(spare._replace(kind=MatchKind.CLASSED, counterpart=self._categories[parsed.hint[0]]))
             else:
                 shares.append(spare._replace(is_credit=True))
-            message = N_("{rest} more than what is owed") if dues else N_("this member owes nothing")
+            message = N_("{rest} more than the amount owed") if dues else N_("this member owes nothing")
             penalty = _NO_DUE_PENALTY if not dues else _HINT_PENALTY if parsed.hint else _EXCESS_PENALTY
             clue = Clue(ClueTopic.AMOUNT, "open" if dues else "against", message, {"rest": rest})
         elif not shares[-1].left:
             penalty, clue = 1, _build_sum_clue(shares)
         elif amount in dues[0].parts:
-            penalty, clue = 1, Clue(ClueTopic.AMOUNT, "for", N_("that of an instalment"))
+            penalty, clue = 1, Clue(ClueTopic.AMOUNT, "for", N_("equal to an instalment"))
         else:
             penalty, clue = (
                 _PARTIAL_PENALTY,
-                Clue(ClueTopic.AMOUNT, "open", N_("a part of the {owed} that are owed"), {"owed": owed}),
+                Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": owed}),
             )
         reference = _build_reference_clue(parsed, candidate, next(iter(candidate.quoted), None))
         yield BankMatchProposal(tuple(shares), candidate.score - penalty, (*candidate.clues, clue, reference))
@@ -268,13 +268,16 @@ def _is_called_in_time(due: MatchableDue, line: BankMovement) -> bool:
 
 def build_payment_date_clue(payment: MatchablePayment, line: BankMovement, open_on: date) -> Clue:
     """Build the clue giving a recorded payment's date and whether the bank's date will replace it."""
-    days, message = abs((line.booked_on - payment.paid_on).days), N_("the same amount was typed as received on {day}")
+    days, message = (
+        abs((line.booked_on - payment.paid_on).days),
+        N_("a payment of the same amount was entered for {day}"),
+    )
     if payment.ended_on is not None:
-        message = N_("typed as received on {day}, gone back on {ended}")
+        message = N_("payment received on {day}, then reversed on {ended}")
         return Clue(ClueTopic.DATE, "open", message, {"day": payment.paid_on, "ended": payment.ended_on})
     is_moved = line.booked_on < payment.paid_on or (days and payment.is_transfer)
     if is_moved and min(line.booked_on, payment.paid_on) >= open_on:
-        message = N_("typed as received on {day}: it takes the day of the bank")
+        message = N_("payment entered for {day}: the statement’s date will replace it")
     return Clue(ClueTopic.DATE, "for" if days <= USUAL_GAP_DAYS else "open", message, {"day": payment.paid_on})
 
 
@@ -316,7 +319,7 @@ def _is_year_compatible(parsed: ParsedBankLine, year: int) -> bool:
 
 
 def _build_exact_amount_clue(due: MatchableDue) -> Clue:
-    return Clue(ClueTopic.AMOUNT, "for", N_("exactly what is left of {year}"), {"year": due.label or str(due.year)})
+    return Clue(ClueTopic.AMOUNT, "for", N_("equal to the balance for {year}"), {"year": due.label or str(due.year)})
 
 
 def _build_sum_clue(shares: Sequence[BankLineShare]) -> Clue:
@@ -333,14 +336,14 @@ def _find_quoted_number(references: Sequence[str], due: MatchableDue) -> str:
 def _build_reference_clue(parsed: ParsedBankLine, candidate: MemberCandidate, quoted: MatchableDue | None) -> Clue:
     if quoted is not None:
         if number := _find_quoted_number(parsed.references, quoted):
-            return Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": number})
+            return Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": number})
         number = _find_quoted_number(parsed.damaged_references, quoted)
         return Clue(ClueTopic.REFERENCE, "open", N_("looks like “{name}”"), {"name": number})
     if candidate.quoted:
-        return Clue(ClueTopic.REFERENCE, "open", N_("that of another of its calls"))
+        return Clue(ClueTopic.REFERENCE, "open", N_("matches another due of this member"))
     if parsed.references:
-        return Clue(ClueTopic.REFERENCE, "against", N_("the text gives another one"))
-    return Clue(ClueTopic.REFERENCE, "open", N_("none in the text"))
+        return Clue(ClueTopic.REFERENCE, "against", N_("the description gives another reference"))
+    return Clue(ClueTopic.REFERENCE, "open", N_("not in the description"))
 
 
 _RECORDED_BONUS, _EXACT_BONUS, _PARTIAL_ADJUSTMENT = 2, 1, -14  # added to the member's score
@@ -385,13 +388,18 @@ def _propose_refunds(
                 shares.append(share._replace(amount=-part, payment_id=credit.payment_id))
                 rest -= part
         elif credit.amount == -line.amount:
-            clue = Clue(ClueTopic.AMOUNT, "for", N_("typed as refunded on {day}"), {"day": credit.refunded_on})
+            clue = Clue(ClueTopic.AMOUNT, "for", N_("refund entered for {day}"), {"day": credit.refunded_on})
             yield BankMatchProposal(
                 (share._replace(transaction_id=credit.refund_id),), score + _RECORDED_BONUS, (*clues, clue)
             )
     if not rest:
         is_exact = held == -line.amount
-        clue = Clue(ClueTopic.AMOUNT, "for" if is_exact else "open", N_("its credit is {amount}"), {"amount": held})
+        clue = Clue(
+            ClueTopic.AMOUNT,
+            "for" if is_exact else "open",
+            N_("this member has a credit of {amount}"),
+            {"amount": held},
+        )
         yield BankMatchProposal(
             tuple(shares), score + (_EXACT_BONUS if is_exact else _PARTIAL_ADJUSTMENT), (*clues, clue)
         )
@@ -428,7 +436,7 @@ class ReceivableMatcher:
         """Yield the receivables that a line may settle. A name and an amount are never certain."""
         amount = parsed.line.amount
         if (sold := self._by_ticket.get(parsed.ticket)) is not None and sold.left == amount:
-            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": parsed.ticket})
+            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": parsed.ticket})
             yield self._build([sold], _TICKET_SCORE, (clue,))._replace(proof=MatchProof.TICKET)
             return
         for candidate in candidates:
@@ -493,11 +501,11 @@ class ReceivableMatcher:
 
     def _build(self, chosen: Sequence[MatchableDue], score: int, clues: Sequence[Clue]) -> BankMatchProposal:
         shares = tuple(build_receivable_share(owed, owed.left, self._members[owed.party_id].name) for owed in chosen)
-        exact = Clue(ClueTopic.AMOUNT, "for", N_("exactly what is left to pay"))
+        exact = Clue(ClueTopic.AMOUNT, "for", N_("equal to the balance"))
         return BankMatchProposal(shares, score, (*clues, _build_sum_clue(shares) if shares[1:] else exact))
 
     def _build_part(self, owed: MatchableDue, amount: Decimal, score: int, clues: Sequence[Clue]) -> BankMatchProposal:
-        clue = Clue(ClueTopic.AMOUNT, "open", N_("a part of the {owed} that are owed"), {"owed": abs(owed.left)})
+        clue = Clue(ClueTopic.AMOUNT, "open", N_("part of the {owed} owed"), {"owed": abs(owed.left)})
         share = build_receivable_share(owed, amount, self._members[owed.party_id].name)
         return BankMatchProposal((share,), score, (*clues, clue))
 
@@ -534,8 +542,13 @@ class TypedMatcher:
                 score = _NAMED_TYPED_SCORE if names else _NEAR_TYPED_SCORE
             else:
                 score = _FAR_TYPED_SCORE
-            dated = Clue(ClueTopic.DATE, "for" if is_near else "open", N_("typed for {day}"), {"day": typed.booked_on})
-            moved = Clue(ClueTopic.TEXT, "open", N_("typed in another account: it moves to this one"))
+            dated = Clue(
+                ClueTopic.DATE,
+                "for" if is_near else "open",
+                N_("transaction entered for {day}"),
+                {"day": typed.booked_on},
+            )
+            moved = Clue(ClueTopic.TEXT, "open", N_("entered in another account: it will move to this one"))
             clues = (*map(build_name_clue, names), dated, *(() if is_here else (moved,)))
             proof = MatchProof.TYPED if score == _NAMED_TYPED_SCORE else None
             yield BankMatchProposal((build_typed_share(typed),), score - rank, clues, proof)

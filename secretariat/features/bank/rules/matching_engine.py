@@ -334,7 +334,12 @@ class _Matcher:
             and any(abs(amount - match.line.amount) <= leeway for match in past_matches)
             and not is_from_member
         )
-        clue = Clue(ClueTopic.TEXT, "for", N_("the same was classed so on {day}"), {"day": last.line.booked_on})
+        clue = Clue(
+            ClueTopic.TEXT,
+            "for",
+            N_("an identical line was given this category on {day}"),
+            {"day": last.line.booked_on},
+        )
         share, score = (
             self._build_income(amount, last.counterpart, candidates, last.label),
             _HINT_SCORE if is_from_member else _GOOD_SCORE,
@@ -363,10 +368,10 @@ class _Matcher:
                 is_cheques and f"bordereau {short} " in " ".join((*_strip_leading_zeros(parsed), ""))
             )
             clues = (
-                Clue(ClueTopic.AMOUNT, "for", N_("the total of the slip of {day}"), {"day": deposit_slip.deposited_on}),
-                Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": deposit_slip.number})
+                Clue(ClueTopic.AMOUNT, "for", N_("equal to the deposit of {day}"), {"day": deposit_slip.deposited_on}),
+                Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": deposit_slip.number})
                 if is_named
-                else Clue(ClueTopic.REFERENCE, "open", N_("none in the text")),
+                else Clue(ClueTopic.REFERENCE, "open", N_("not in the description")),
             )
             share = build_slip_share(deposit_slip)
             score = CERTAIN_SCORE if is_named else (_GOOD_SCORE if is_cheques else _WEAK_SCORE) - rank
@@ -379,7 +384,7 @@ class _Matcher:
         near = _find_payments_near(self._awaited.get(line.amount, []), line.booked_on, USUAL_GAP_DAYS, USUAL_GAP_DAYS)
         near = [payment for payment in near if payment.account_id in (None, line.account_id)]
         if near:
-            stranger = Clue(ClueTopic.NAME, "against", N_("the text names somebody else"))
+            stranger = Clue(ClueTopic.NAME, "against", N_("the description names someone else"))
             others = (stranger,) if parsed.payer_key and not is_cheques else ()
             for payment in near:
                 score = (
@@ -414,7 +419,7 @@ class _Matcher:
                     yield BankMatchProposal(shares, PROBABLE_SCORE + 2, (clue,))
         for slip in () if is_found else slips:
             rest = line.amount - slip.amount
-            clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the slip: say what it is"), {"rest": rest})
+            clue = Clue(ClueTopic.AMOUNT, "open", N_("{rest} more than the deposit (press R to split)"), {"rest": rest})
             other = build_category_share(rest, self._categories[CategoryKey.OTHER_INCOME])
             yield BankMatchProposal((slip, other), _WEAK_SCORE, (clue,))
 
@@ -424,7 +429,7 @@ class _Matcher:
         """Propose a HelloAsso fee or payout, cash paid in or drawn, or a transfer with another account."""
         line = parsed.line
         if line.is_online and line.amount < 0 and not line.email:
-            clue = Clue(ClueTopic.AMOUNT, "for", N_("kept of a payment before it was paid out"))
+            clue = Clue(ClueTopic.AMOUNT, "for", N_("fee deducted from a payment before payout"))
             yield BankMatchProposal(
                 (build_category_share(line.amount, self._categories[CategoryKey.BANK_FEES]),),
                 CERTAIN_SCORE,
@@ -439,12 +444,15 @@ class _Matcher:
             named = [account for account in online if parsed.mentions(account.name)]
             share = build_category_share(line.amount, (named or online or [_HELLOASSO])[0])
             if days := self._payouts.find_period(line):
-                message, values = N_("the payments from {first} to {last}"), {"first": days[0], "last": days[1]}
+                message, values = (
+                    N_("total of the payments from {first} to {last}"),
+                    {"first": days[0], "last": days[1]},
+                )
                 yield BankMatchProposal(
                     (share,), CERTAIN_SCORE, (Clue(ClueTopic.AMOUNT, "for", message, values),), MatchProof.PAYOUT
                 )
             else:
-                clue = Clue(ClueTopic.AMOUNT, "against", N_("no payments of HelloAsso add up to it: import them"))
+                clue = Clue(ClueTopic.AMOUNT, "against", N_("import the HelloAsso payments that make up this payout"))
                 yield BankMatchProposal((share,), CERTAIN_SCORE if parsed.hint else _HINT_SCORE, (clue,))
         elif not (parsed.hint or any(candidate.is_payer for candidate in candidates)):
             for account in others:
@@ -460,12 +468,12 @@ class _Matcher:
         line, is_bounce = parsed.line, bool(BOUNCE_PATTERN.search(parsed.folded))
         scored_payments: list[tuple[MatchablePayment, int, tuple[Clue, ...]]] = []
         for word in _strip_leading_zeros(parsed) if is_bounce else ():
-            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": word})
+            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": word})
             scored_payments += (
                 (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((word, -line.amount), ())
             )
         if parsed.ticket:
-            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": parsed.ticket})
+            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the description"), {"number": parsed.ticket})
             scored_payments += (
                 (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((parsed.ticket, -line.amount), ())
             )
@@ -493,7 +501,7 @@ class _Matcher:
         cheques = {word.lstrip("0") for word in parsed.words if word.isdecimal() and len(word) == _CHEQUE_DIGITS}
         for payment, score, clues in scored_payments:
             if is_bounce and cheques and payment.cheque_number and payment.cheque_number.lstrip("0") not in cheques:
-                message = N_("its cheque is no. {number}")
+                message = N_("the recorded cheque is no. {number}")
                 other = Clue(ClueTopic.REFERENCE, "against", message, {"number": payment.cheque_number})
                 score, clues = score - _OTHER_CHEQUE_PENALTY, (*clues[:2], other)
             if payment.paid_on <= max(line.booked_on, self._open_on):
@@ -517,14 +525,16 @@ def _build_reversal_proposal(
         kind, payment.refunded - payment.amount, payment_id=payment.id, name=payment.name, number=payment.number
     )
     if lost := line.amount - share.amount:
-        message = N_("{amount} of it had been refunded: noted as an expense, to be asked back")
+        message = N_("{amount} already refunded will be recorded as an expense, to be reclaimed")
         clue = Clue(ClueTopic.AMOUNT, "open", message, {"amount": payment.refunded})
         return BankMatchProposal(
             (share, build_category_share(lost, categories[CategoryKey.OTHER_EXPENSES], payment.number)),
             score,
             (*clues, clue),
         )
-    message = N_("what is left of the payment of {day}") if payment.refunded else N_("that of the payment of {day}")
+    message = (
+        N_("equal to the rest of the payment of {day}") if payment.refunded else N_("equal to the payment of {day}")
+    )
     return BankMatchProposal(
         (share,), score, (*clues, Clue(ClueTopic.AMOUNT, "for", message, {"day": payment.paid_on}))
     )

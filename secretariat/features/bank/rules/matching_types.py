@@ -223,7 +223,7 @@ CERTAIN_SCORE, PROBABLE_SCORE = 95, 80
 """Minimum scores, out of 100, for a proposal to be accepted in bulk and to be labelled probable."""
 NAMED_SCORE = 60
 """Minimum score of a proposal supported by more than the amount: at least a partial name."""
-PAID_TWICE_MESSAGE = N_("an earlier line seems to pay the same")
+PAID_TWICE_MESSAGE = N_("an earlier line seems to be the same payment")
 
 
 class ClueTopic(TextChoices):
@@ -240,15 +240,15 @@ class ClueTopic(TextChoices):
 class MatchProof(TextChoices):
     """List the reasons why a proposal can be certain."""
 
-    REFERENCE = "reference", N_("Reference read")
-    PAYER = "payer", N_("Payer known")
+    REFERENCE = "reference", N_("Reference found")
+    PAYER = "payer", N_("Known payer")
     EMAIL = "email", N_("E-mail and amount")
     NUMBER = "number", N_("Number and amount")
     HABIT = "habit", N_("As in {month}")
     TICKET = "ticket", N_("Registration found")
-    TYPED = "typed", N_("Typed already")
-    PAYOUT = "payout", N_("Sum of HelloAsso")
-    FEE = "fee", N_("Fee of a payment")
+    TYPED = "typed", N_("Already entered")
+    PAYOUT = "payout", N_("HelloAsso payout")
+    FEE = "fee", N_("Payment fee")
 
 
 class Clue(NamedTuple):
@@ -342,7 +342,7 @@ def attribute_to_payer(share: BankLineShare, proposals: Sequence[BankMatchPropos
 
 def build_name_clue(name: str) -> Clue:
     """Build the clue that a bank line's text contains the payer's name."""
-    return Clue(ClueTopic.NAME, "for", N_("“{name}” is in the text"), {"name": name})
+    return Clue(ClueTopic.NAME, "for", N_("“{name}” is in the description"), {"name": name})
 
 
 def build_category_share(amount: Decimal, counterpart: Counterpart, label: str = "") -> BankLineShare:

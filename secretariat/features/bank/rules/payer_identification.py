@@ -25,8 +25,8 @@ _IDENTIFIER_SCORE, _USUAL_PAYER_SCORE, _QUOTED_SCORE, _GROUP_SCORE, _MISQUOTED_S
 _CONFIRMATION_BONUS, _BENEFICIARY_BONUS = 3, 7
 _MAX_MEMBERS = 12  # per payer or per group
 _NAME_MESSAGES = {
-    FULL_NAME_SCORE: N_("“{name}” is in the text"),
-    TRUNCATED_NAME_SCORE: N_("“{name}”, cut short by the bank"),
+    FULL_NAME_SCORE: N_("“{name}” is in the description"),
+    TRUNCATED_NAME_SCORE: N_("“{name}”, shortened by the bank"),
     CONTACT_NAME_SCORE: N_("{name} is one of its contacts"),
     PARTIAL_NAME_SCORE: N_("looks like “{name}”"),
 }
@@ -58,7 +58,9 @@ class MemberCandidate:
         if self.is_chosen:
             clues.append(Clue(ClueTopic.PAYER, "for", N_("chosen by you")))
         elif self.paid_on is not None:
-            clues.append(Clue(ClueTopic.PAYER, "for", N_("paid for it before, on {day}"), {"day": self.paid_on}))
+            clues.append(
+                Clue(ClueTopic.PAYER, "for", N_("already paid for this member on {day}"), {"day": self.paid_on})
+            )
         elif self.is_identified:
             clues.append(Clue(ClueTopic.PAYER, "for", N_("is in the member’s record")))
         elif self.relative:
@@ -73,7 +75,7 @@ class MemberCandidate:
                     {"name": name},
                 )
             )
-        return tuple(clues) or (Clue(ClueTopic.PAYER, "against", N_("never seen for this member")),)
+        return tuple(clues) or (Clue(ClueTopic.PAYER, "against", N_("has never paid for this member")),)
 
 
 class PayerIndex:

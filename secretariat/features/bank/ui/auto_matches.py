@@ -54,11 +54,11 @@ class CertainMatchesPane(Panel):
         super().__init__("window", margins=(24, 12, 24, 12), spacing=10)
         self.unticked: set[int] = set()
         self.model = RowTableModel(build_certain_match_columns(self._is_ticked), parent=self)
-        self.table = _Table(self.model, self._is_ticked, row_height=48, name=_("Lines that are certain"))
+        self.table = _Table(self.model, self._is_ticked, row_height=48, name=_("Automatic matches"))
         self.title, self._kinds = ElidedLabel("", "title"), ElidedLabel("", "small")
         self.accept = button("", "primary", icon="check", on=self._accept)
         self._hints = build_key_hints(
-            ("Space", _("untick: the line goes to “To decide”")), ("Ctrl+Z", _("undo them all"))
+            ("Space", _("untick to match the line separately")), ("Ctrl+Z", _("undo them all"))
         )
         self.accept_box = wrap_layout(row(KeyCap("Return"), self.accept))
         self._head_row = row((column(self.title, self._kinds, spacing=0), 1), self.accept_box)
@@ -93,7 +93,7 @@ class CertainMatchesPane(Panel):
         rows = self._get_ticked_rows()
         self.title.setText(format_certain_count(len(rows)))
         self._kinds.setText(format_match_kind_counts(rows))
-        self.accept.setText(ngettext("Accept {count} line", "Accept the {count}", len(rows)))
+        self.accept.setText(ngettext("Accept {count} line", "Accept {count} lines", len(rows)))
         self.accept.setEnabled(bool(rows))
 
     def _on_ticked(self, lines: Sequence[ReconciliationLineRow], is_ticked: bool) -> None:

@@ -149,13 +149,13 @@ class ProposalCard(CardPanel):
 def _format_title(shares: Sequence[BankLineShare]) -> str:
     first, members = shares[0], {share.party_id for share in shares if share.party_id}
     if len(members) > 1 and not any(share.label for share in shares):
-        return ngettext("Paid for {count} member", "Paid at once for {count} members", len(members))
+        return ngettext("Payment for {count} member", "One payment for {count} members", len(members))
     if first.kind is MatchKind.BOUNCE:
-        return _("The payment of {name} came back", name=first.name)
+        return _("The payment from {name} bounced", name=first.name)
     if first.kind in (MatchKind.REFUND, MatchKind.CREDIT) and first.transaction_id is None:
         return _("Refund to {name}", name=first.name)
     if all(share.transaction_id for share in shares):
-        return _("Typed already: nothing is recorded twice")
+        return _("Already entered (no duplicate will be created)")
     return " + ".join(dict.fromkeys(format_share_labels(share)[0] for share in shares))
 
 
@@ -194,14 +194,14 @@ class _ShareEditor(QWidget):
             self._options[_OWED if record.receivable_id else _TYPED].append((index, text))
         options: list[tuple[object, str]] = [(_DUES, _("Payment of dues"))] if self._sign > 0 else []
         owed = _("Place, invoice or subsidy") if self._sign > 0 else _("Bill or expense claim")
-        options += (item for item in ((_OWED, owed), (_TYPED, _("Typed already"))) if self._options[item[0]][1:])
+        options += (item for item in ((_OWED, owed), (_TYPED, _("Already entered"))) if self._options[item[0]][1:])
         options += enumerate(text for _item, text in self._counterparts)
-        self.kind = with_accessible_name(ComboField(options), _("What it is"), width=190)
-        self.record = with_accessible_name(ComboField(), _("Which one"))
+        self.kind = with_accessible_name(ComboField(options), _("Nature"), width=190)
+        self.record = with_accessible_name(ComboField(), _("Related item"))
         self.event_field = with_accessible_name(ComboField([(None, _("No event")), *choices.events]), _("Event"))
         self.member, self.description = (
             with_accessible_name(PayerEdit(), _("Member")),
-            make_placeholder_edit(_("In a few words")),
+            make_placeholder_edit(_("Short description")),
         )
         self.member.set_payers(payers)
         self.member.set_value(share.party_id)
@@ -268,7 +268,7 @@ class _ShareEditor(QWidget):
             if self.kind.value() in self._options:
                 field = self.record
                 if (index := self.record.value()) is None:
-                    raise UserError(N_("Choose what this part pays."))
+                    raise UserError(N_("Choose the amount owed or the transaction for this part."))
                 return self._records[index]._replace(amount=amount * self._sign)
             field = self.member
             party_id = None if self.member.isHidden() else self.member.checked_value()
@@ -280,7 +280,7 @@ class _ShareEditor(QWidget):
                 event_id = None if self.event_field.isHidden() else self.event_field.value()
                 return share._replace(party_id=party_id, name=name, event_id=event_id)
             if party_id is None:
-                raise UserError(N_("Choose who pays."))
+                raise UserError(N_("Choose the member who paid."))
         except UserError:
             field.setFocus()
             raise
@@ -304,7 +304,7 @@ class LineSplitCard(CardPanel):
         payers: Sequence[PayerRow],
         choices: MatchChoices,
     ) -> None:
-        super().__init__(_("Share otherwise"), spacing=8)
+        super().__init__(_("Split the amount"), spacing=8)
         self.setProperty("chosen", True)
         self._line, self._payers, self._choices = line, payers, choices
         self._total = abs(line.line.amount)
@@ -358,7 +358,7 @@ class LineSplitCard(CardPanel):
 
     def _show_remainder(self) -> None:
         self.rest.setText(
-            _("Left to share: {amount}", amount=format_bank_amount(self._compute_remainder(), self._line.currency))
+            _("Left to allocate: {amount}", amount=format_bank_amount(self._compute_remainder(), self._line.currency))
         )
         theme.set_prop(self.rest, tone="warn" if self._compute_remainder() else "ok")
         self.problem.set_result("bad", "")
@@ -423,7 +423,7 @@ class LineMatchPane(Panel):
         self._rank: int | None = None
         self._visible_cards: Sequence[QWidget] = ()
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
-        self.setAccessibleName(_("Line of the bank"))
+        self.setAccessibleName(_("Bank line"))
         self.title = label("", "sub")
         self._text, self._subtitle = label("", "strong", wrap=True), label("", "small", wrap=True)
         self._amount, self.problem, self._cards = label("", "fig"), ResultStrip("bad"), column(spacing=10)
@@ -441,14 +441,14 @@ class LineMatchPane(Panel):
                 ("↑ ↓", _("line")),
                 ("1–5", _("choose")),
                 ("Return", _("match")),
-                ("N", _("no dues")),
+                ("N", _("categorise")),
                 ("I", _("ignore")),
                 ("Ctrl+Z", _("undo")),
             ),
             build_key_hints(
                 *zip(
                     self._keys,
-                    (*(_(text) for text, _icon in _QUICK_CATEGORIES.values()), _("Something else")),
+                    (*(_(text) for text, _icon in _QUICK_CATEGORIES.values()), _("Another choice")),
                     strict=True,
                 )
             ),
@@ -464,12 +464,12 @@ class LineMatchPane(Panel):
         self.member = with_accessible_name(PayerEdit(), _("Another member"))
         self.member.setPlaceholderText(_("Another member: name or number"))
         self.member.value_changed.connect(self._on_member_chosen)
-        self.description = make_placeholder_edit(_("What it is: rent, insurance…"))
+        self.description = make_placeholder_edit(_("Description (rent, insurance…)"))
         self.description.returnPressed.connect(self._categorise_as_other)
         self.description.textEdited.connect(self._suggest_counterpart)
         self.counterpart = with_accessible_name(ComboField(), _("Category"), width=220)
         self._other = wrap_layout(
-            row((self.description, 1), self.counterpart, button(_("Class it"), on=self._categorise_as_other))
+            row((self.description, 1), self.counterpart, button(_("Categorise"), on=self._categorise_as_other))
         )
         self.category_buttons = {
             key: button(_(text), icon=icon, on=partial(self._categorise, key), compact=True)
@@ -479,15 +479,15 @@ class LineMatchPane(Panel):
         card = CardPanel(spacing=8, margins=(16, 10, 16, 12))
         card.add(
             row(
-                label(_("Something else"), "strong"),
+                label(_("Another choice"), "strong"),
                 None,
-                button(_("Share otherwise"), "link", icon="split", on=self._open_split_editor, compact=True),
+                button(_("Split the amount"), "link", icon="split", on=self._open_split_editor, compact=True),
                 KeyCap("R"),
                 button(_("Ignore"), "link", on=self._ignore, compact=True),
                 KeyCap("I"),
             ),
             row((self.member, 1), KeyCap("/")),
-            row(label(_("No dues:"), "small"), *buttons, None, spacing=6),
+            row(label(_("Categorise as:"), "small"), *buttons, None, spacing=6),
             self._other,
         )
         return card
@@ -560,18 +560,18 @@ class LineMatchPane(Panel):
             card.chosen.connect(partial(self._select_proposal, index))
             cards.append(card)
         if self.row.is_locked:
-            cards.append(ResultStrip("neutral", _("This line is in a locked period: it no longer changes.")))
+            cards.append(ResultStrip("neutral", _("This line is in a locked period. It cannot be changed.")))
         elif self.row.counts_on is not None:
             message = _(
-                "This line is of a locked period: what it is counts on {day}.", day=format_date(self.row.counts_on)
+                "This line is in a locked period. It will be recorded on {day}.", day=format_date(self.row.counts_on)
             )
             cards.insert(len(cards) if self.row.shares else 0, ResultStrip("neutral", message))
         if rank is None and self._is_editable:
-            message = _("Nothing tells enough what this line is: choose with its key, or say something else below.")
+            message = _("This line has no sure match. Choose a suggestion, a member or a category.")
             if proposals and proposals[0].lacks_payments:
                 message = _(
-                    "Import the payments of HelloAsso first (Ctrl+I): without them, whoever paid there is still "
-                    "shown as owing. To go on without them, press 1."
+                    "Import the HelloAsso payments first (Ctrl+I), or those dues will stay unpaid. To continue "
+                    "without them, press 1."
                 )
             cards.insert(0, ResultStrip("warn", message))
         self._set_cards(*cards)
@@ -598,7 +598,7 @@ class LineMatchPane(Panel):
     def _build_matched_card(self, line: ReconciliationLineRow) -> CardPanel:
         assert line.matched_on is not None
         card = CardPanel(
-            _("Noted on {day} by {name}", day=format_date(line.matched_on), name=line.matched_by), spacing=8
+            _("Recorded on {day} by {name}", day=format_date(line.matched_on), name=line.matched_by), spacing=8
         )
         card.add(*(build_share_row(share, line.currency) for share in line.shares))
         buttons = (
@@ -606,7 +606,7 @@ class LineMatchPane(Panel):
             if line.is_locked
             else [
                 button(
-                    _("Decide again"),
+                    _("Unmatch"),
                     icon="undo",
                     on=partial(self.unmatch_requested.emit, line),
                     needs=Permission.MONEY,
@@ -614,8 +614,8 @@ class LineMatchPane(Panel):
             ]
         )
         if line.is_remembered and line.shares[0].kind in (MatchKind.PAYMENT, MatchKind.CLASSED):
-            tip = _("The next lines of this payer, or with this text, are no longer proposed like this one.")
-            text = _("No longer propose this for the same payer")
+            tip = _("This match will no longer be suggested for this payer or description.")
+            text = _("Stop suggesting this for this payer")
             buttons.append(
                 button(text, "link", on=partial(self.forget_requested.emit, line), tip=tip, needs=Permission.MONEY)
             )
@@ -713,7 +713,7 @@ class LineMatchPane(Panel):
 
         def on_loaded(proposals: Sequence[BankMatchProposal]) -> None:
             if self.row is not None and self.row.id == line.id:
-                empty_message = _("This member made no payment of this amount that could come back: class the line.")
+                empty_message = _("This member has no payment of this amount. Choose a category for the line.")
                 self.problem.set_result("warn", "" if proposals else empty_message)
                 self._show_proposals(proposals or line.proposals, 0 if proposals else None)
                 self.editing_finished.emit()

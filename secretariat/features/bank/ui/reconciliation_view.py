@@ -204,7 +204,9 @@ class BankImportPanel(Panel):
         else:
             self._context.notify(str(error), kind="warning")
             return
-        remembered_notice = _("“{file}”: the answer is kept for the next files of this bank.", file=file.name)
+        remembered_notice = _(
+            "Your answer for “{file}” will also apply to this bank’s next statements.", file=file.name
+        )
         is_remembered = (
             isinstance(error, UnansweredImportQuestionError) and error.question.about not in PER_FILE_QUESTIONS
         )
@@ -255,20 +257,23 @@ class BankView(Page):
         self.account_pane = AccountPane(self._handle_key, is_read_only=not context.can_write(Permission.MONEY))
         self.certain = CertainMatchesPane()
         self.line, self.import_panel = LineMatchPane(context), BankImportPanel(context)
-        self.next_button = button(_("File for the accountant"), on=self._go_to_next_step)
+        self.next_button = button(_("Accountant’s file"), on=self._go_to_next_step)
         self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok")
         self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
         import_button = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.import_panel.choose_file)
-        about = _("Any file that the bank gives (CSV, OFX, CFONB, CAMT), or the payments of HelloAsso.")
+        about = _(
+            "Download it from your bank’s website (CSV, OFX, CFONB or CAMT). HelloAsso payment exports are "
+            "accepted too."
+        )
         self.sample = button(_("Try with a sample statement"), on=self.import_panel.import_sample)
-        by_hand = button(_("Choose the columns myself…"), "quiet", on=self.import_panel.choose_file_and_columns)
+        by_hand = button(_("Choose the columns…"), "quiet", on=self.import_panel.choose_file_and_columns)
         self.empty = EmptyState(
-            "bank", _("Drop the statement of the bank here"), about, [import_button, self.sample, by_hand]
+            "bank", _("Drop your bank statement here"), about, [import_button, self.sample, by_hand]
         )
         self.sample.hide()
         self.chips, self._summary = ChipBar(), label("", "small", wrap=True)
         for key, text in (
-            ("certain", pgettext("bank lines", "Certain")),
+            ("certain", pgettext("bank lines", "Recognised")),
             ("open", _("To decide")),
             ("all", _("Statement")),
         ):
@@ -301,9 +306,7 @@ class BankView(Page):
         left.removal_requested.connect(self._remove_statement)
         left.account_selected.connect(self._choose_account)
         left.balance_entered.connect(
-            lambda id_, amount: self._run_action(
-                lambda: bank.set_balance(id_, amount), _("Balance of the statement typed")
-            )
+            lambda id_, amount: self._run_action(lambda: bank.set_balance(id_, amount), _("Statement balance saved"))
         )
         self.certain.accepted.connect(self._accept)
         self.certain.ticks_changed.connect(self._fill_table)
@@ -311,7 +314,7 @@ class BankView(Page):
         self.line.step_requested.connect(left.table.step)
         self.line.editing_finished.connect(self.take_focus)
         self.line.unmatch_requested.connect(
-            lambda match_row: self._run_action(lambda: bank.unmatch(match_row.id), _("Bank line to be decided again"))
+            lambda match_row: self._run_action(lambda: bank.unmatch(match_row.id), _("Bank line unmatched"))
         )
         self.line.forget_requested.connect(
             lambda match_row: self._run_action(
@@ -422,11 +425,13 @@ class BankView(Page):
         part = "all" if self._is_listing else "certain" if entry and not entry.row else "open"
         self.chips.chip(part).setChecked(True)
         if entry is None:
-            done = _("Lines of another account wait.") if self.detail.waiting_count else _("Every line is explained.")
+            done = (
+                _("Another account has lines to match.") if self.detail.waiting_count else _("All lines are matched.")
+            )
             title = _("Choose a line") if account.unmatched else done
             self.done.set_texts(title, message)
             self.next_button.setText(
-                _("See these lines") if self._find_other_pending_accounts() else _("File for the accountant")
+                _("See these lines") if self._find_other_pending_accounts() else _("Accountant’s file")
             )
             self._right.setCurrentIndex(0)
         elif entry.row is None:

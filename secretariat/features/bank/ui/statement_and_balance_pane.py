@@ -62,8 +62,8 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
     if last is not None and last.unread_count:
         warnings.append(
             ngettext(
-                "{count} line of “{file}” could not be read: download it once more.",
-                "{count} lines of “{file}” could not be read: download it once more.",
+                "{count} line of “{file}” could not be read. Download it again.",
+                "{count} lines of “{file}” could not be read. Download it again.",
                 last.unread_count,
                 file=last.file_name,
             )
@@ -72,14 +72,14 @@ def describe_balance_check(detail: BankAccountDetail) -> tuple[str, str]:
         return "warn", " ".join(warnings)
     if detail.account.is_online:
         if detail.paid_out_on is None:
-            return "warn", _("Its transfer is on no statement of the bank yet.")
-        return "ok", _("Its transfer is on the statement of the bank.")
+            return "warn", _("This payout is not on a bank statement yet.")
+        return "ok", _("This payout is on the bank statement.")
     if last is None or last.closing is None:
-        return "warn", _("The file tells no balance: type it, and what is missing will be told.")
+        return "warn", _("The file gives no balance. Enter it to check for missing transactions.")
     if not detail.has_two_balances:
-        return "", _("The balance is noted: the next statement will tell whether anything is missing.")
+        return "", _("The balance is saved. It will be used to check the next statement.")
     since = format_date(detail.statements[0].first_on)
-    return "ok", _("Nothing is missing since {day}, and the balance is that of the bank.", day=since)
+    return "ok", _("No transaction is missing since {day}. The balance agrees with the bank.", day=since)
 
 
 class _BankLineTable(RowTableView):
@@ -132,13 +132,13 @@ class AccountPane(Panel):
         )
         self._accounts, self._figures = column(), row(spacing=16)
         self.model = RowTableModel(build_bank_line_columns(), group=lambda entry: entry.group, parent=self)
-        self.table = _BankLineTable(self.model, row_height=44, name=_("Lines of the bank"))
+        self.table = _BankLineTable(self.model, row_height=44, name=_("Bank lines"))
         self.table.handle_key = handle_key
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.table.horizontalHeader().hide()
         self._status_icon, self.status_label = ThemedIcon("check", "ok_fill"), label("", "small", wrap=True)
         self.balance = with_accessible_name(MoneyEdit(), _("Balance at the end of the statement"), width=130)
-        self.balance.setPlaceholderText(_("Balance to type"))
+        self.balance.setPlaceholderText(_("Balance to enter"))
         self.balance.returnPressed.connect(self._on_balance_entered)
         head = row((column(self.title, self._subtitle, spacing=0), 1), self.files, self.import_button)
         foot = row((self._status_icon, Qt.AlignmentFlag.AlignVCenter), (self.status_label, 1), self.balance, spacing=6)
@@ -245,7 +245,7 @@ def _build_summary_figures(detail: BankAccountDetail, last: StatementRow) -> lis
         opening = last.closing - last.total
     before, after = (
         (
-            _("Balance of {day}", day=format_day_month(day)),
+            _("Balance on {day}", day=format_day_month(day)),
             "—" if amount is None else format_bank_amount(amount, detail.currency),
         )
         for day, amount in ((last.first_on - timedelta(days=1), opening), (closing_on, last.closing))

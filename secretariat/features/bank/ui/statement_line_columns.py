@@ -53,7 +53,10 @@ def build_bank_list_entries(
     parts = (
         (_("To decide"), [row for row in detail.unmatched if row.id not in sure]),
         (pgettext("bank lines", "Ignored"), ignored[::-1]),
-        (_("Matched last"), [row for row in reversed(detail.matched) if row.shares[0].kind is not MatchKind.IGNORED]),
+        (
+            _("Recently matched"),
+            [row for row in reversed(detail.matched) if row.shares[0].kind is not MatchKind.IGNORED],
+        ),
     )
     line_entries = [
         BankListEntry(
@@ -73,17 +76,17 @@ def build_bank_list_entries(
         return line_entries
     summary = BankListEntry(
         id=CERTAIN_ID,
-        group=(0, pgettext("bank lines", "Certain")),
+        group=(0, pgettext("bank lines", "Recognised")),
         currency=detail.currency,
         texts=(format_certain_count(len(sure)), _("to accept at once")),
-        state=(_("Certain"), "ok", "done"),
+        state=(_("Recognised"), "ok", "done"),
         amount=sum((row.line.amount for row in sure.values()), Decimal(0)),
     )
     return [summary, *line_entries]
 
 
 def format_certain_count(count: int) -> str:
-    return ngettext("{count} line that is certain", "{count} lines that are certain", count)
+    return ngettext("{count} recognised line", "{count} recognised lines", count)
 
 
 def format_match_kind_counts(rows: Sequence[ReconciliationLineRow]) -> str:
@@ -93,16 +96,16 @@ def format_match_kind_counts(rows: Sequence[ReconciliationLineRow]) -> str:
     )
     dues, deposit_slips, others = (counts[kind] for kind in (MatchKind.PAYMENT, MatchKind.SLIP, MatchKind.CLASSED))
     labels = (
-        (dues, ngettext("{count} payment of dues", "{count} payments of dues", dues)),
-        (deposit_slips, ngettext("{count} slip of cheques", "{count} slips of cheques", deposit_slips)),
-        (others, ngettext("{count} other movement", "{count} other movements", others)),
+        (dues, ngettext("{count} dues payment", "{count} dues payments", dues)),
+        (deposit_slips, ngettext("{count} cheque deposit", "{count} cheque deposits", deposit_slips)),
+        (others, ngettext("{count} other transaction", "{count} other transactions", others)),
     )
     kinds = ", ".join(text for count, text in labels if count)
     if not (postponed_dates := [row.counts_on for row in rows if row.counts_on]):
         return kinds
     late = ngettext(
-        "{count} of a locked period will count on {day}",
-        "{count} of a locked period will count on {day}",
+        "{count} line in a locked period will be dated {day}",
+        "{count} lines in a locked period will be dated {day}",
         len(postponed_dates),
         day=format_short_date(postponed_dates[0]),
     )
@@ -120,7 +123,7 @@ def split_line_for_display(row: ReconciliationLineRow) -> tuple[str, str]:
 def get_confidence_pill(proposal: BankMatchProposal) -> BankPillState:
     """Return the pill ``(text, tone, icon)`` for a proposal's confidence."""
     if proposal.is_certain:
-        return _("Certain"), "ok", "done"
+        return _("Recognised"), "ok", "done"
     return (_("Probable"), "info", "wait") if proposal.score >= PROBABLE_SCORE else (_("To check"), "warn", "part")
 
 
@@ -135,12 +138,12 @@ def _get_status_pill(row: ReconciliationLineRow) -> BankPillState:
         and not first.shares[0].transaction_id
         and first.score < PROBABLE_SCORE
     ):
-        return _("To class"), "neutral", "none"
+        return _("To categorise"), "neutral", "none"
     if first.shares[0].kind is MatchKind.BOUNCE:
         return pgettext("cheque", "Unpaid"), "bad", "act"
     if any(clue.message == PAID_TWICE_MESSAGE for clue in first.clues):
-        return _("Twice"), "bad", "act"
-    return (_("To share"), "warn", "part") if len(first.shares) > 1 else get_confidence_pill(first)
+        return _("Duplicate?"), "bad", "act"
+    return (_("To split"), "warn", "part") if len(first.shares) > 1 else get_confidence_pill(first)
 
 
 def _format_day_month(day: date | None) -> str:
@@ -161,7 +164,7 @@ def build_bank_line_columns() -> tuple[TableColumn, ...]:
         ),
         TableColumn(
             key="text",
-            title=lambda: _("Line of the bank"),
+            title=lambda: _("Bank line"),
             text=lambda entry: entry.texts[0],
             kind="two_lines",
             second=lambda entry: entry.texts[1],
@@ -205,7 +208,7 @@ def build_certain_match_columns(is_ticked: Callable[[ReconciliationLineRow], boo
         ),
         TableColumn(
             key="text",
-            title=lambda: _("Line of the bank"),
+            title=lambda: _("Bank line"),
             text=lambda row: split_line_for_display(row)[0],
             kind="two_lines",
             second=lambda row: split_line_for_display(row)[1],
@@ -215,7 +218,7 @@ def build_certain_match_columns(is_ticked: Callable[[ReconciliationLineRow], boo
         ),
         TableColumn(
             key="noted",
-            title=lambda: _("Will be noted"),
+            title=lambda: _("Suggested match"),
             kind="two_lines",
             width=170,
             stretch=1,
@@ -224,7 +227,7 @@ def build_certain_match_columns(is_ticked: Callable[[ReconciliationLineRow], boo
         ),
         TableColumn(
             key="proof",
-            title=lambda: _("Because"),
+            title=lambda: _("Matched by"),
             text=lambda row: format_match_proof(row.proposals[0]),
             kind="icon_text",
             sign=lambda _row: "check",

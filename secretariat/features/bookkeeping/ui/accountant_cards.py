@@ -54,12 +54,12 @@ def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route]:
         ClosingIssueKind.NO_OPENING: ("euro", pgettext("books", "Enter"), AccountListRoute()),
         ClosingIssueKind.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
         ClosingIssueKind.STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
-        ClosingIssueKind.DISAGREEING: ("alert", _("See to it"), BankLinesRoute()),
-        ClosingIssueKind.LINES: ("link", _("Explain"), BankLinesRoute()),
+        ClosingIssueKind.DISAGREEING: ("alert", _("Resolve"), BankLinesRoute()),
+        ClosingIssueKind.LINES: ("link", _("Reconcile"), BankLinesRoute()),
         ClosingIssueKind.BANK_DIFFERENCE: ("alert", see, TransactionsRoute()),
         ClosingIssueKind.UNSEEN: ("alert", see, TransactionsRoute()),
         ClosingIssueKind.NEGATIVE_CASH: ("alert", see, TransactionsRoute()),
-        ClosingIssueKind.CHEQUES: ("cheque", _("Bring to the bank"), NewDepositSlipRoute()),
+        ClosingIssueKind.CHEQUES: ("cheque", _("Deposit"), NewDepositSlipRoute()),
         ClosingIssueKind.KEPT: ("clock", see, NewPaymentRoute()),
         ClosingIssueKind.CREDITS: ("euro", see, PaymentsRoute()),
         ClosingIssueKind.LEFT: ("door", see, LateDuesRoute()),
@@ -97,7 +97,7 @@ class ClosingIssuesCard(CardPanel):
         missing = ngettext("{count} item is missing", "{count} items are missing", len(gaps))
         self.title.setText(missing if gaps else _("Nothing is missing"))
         self.note.setText(
-            _("Nothing is blocked: what remains is pointed out to the accountant.")
+            _("You can still create the file. These items will be reported to the accountant.")
             if gaps
             else _("According to what is recorded in the program.")
         )
@@ -145,7 +145,11 @@ class ExportDocumentRow(QWidget):
         )
         lacks_siren = piece is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
         if lacks_siren or kind == "FEC":
-            first = _("No FEC without the SIREN") if lacks_siren else get_export_file_name(accounts, piece, table)
+            first = (
+                _("Enter the SIREN to get the FEC file")
+                if lacks_siren
+                else get_export_file_name(accounts, piece, table)
+            )
             detail = f"{first} · {detail}"
         set_shown(self.complete, lacks_siren)
         self.title.setText(table.title)
@@ -162,8 +166,8 @@ class ExportDocumentsCard(CardPanel):
     def __init__(self, on_export: Callable[[], object]) -> None:
         super().__init__(margins=_MARGINS, spacing=10)
         self.text, self.pill = _build_wrapped_label("", "small"), Pill()
-        tip = shortcut_hint(_("Make the file"), "Ctrl+E")
-        self.export_button = button(_("Make the file"), "primary", icon="download", on=on_export, tip=tip)
+        tip = shortcut_hint(_("Create the file"), "Ctrl+E")
+        self.export_button = button(_("Create the file"), "primary", icon="download", on=on_export, tip=tip)
         self.choose = button(_("See the documents"), "link", compact=True, on=self.show_documents)
         self.lines = {piece: ExportDocumentRow() for piece in AccountingDocumentKind}
         self._list = wrap_layout(column(*self.lines.values(), spacing=4))
@@ -195,7 +199,7 @@ class ExportDocumentsCard(CardPanel):
             self.pill.set_state(_("To be sent again"), "warn", "act")
         else:
             self.pill.set_state(_("Made on {date}", date=format_short_date(export.made_on)), "ok", "done")
-        self.export_button.setText(_("Make the file again") if export else _("Make the file"))
+        self.export_button.setText(_("Create the file again") if export else _("Create the file"))
         if accounts.wants_fec and not accounts.has_fec and self._list.isHidden():  # its row asks for the SIRET
             self._list.show()
             self.choose.hide()
@@ -227,15 +231,13 @@ class PeriodLockCard(CardPanel):
         last_on, locking, until = accounts.span.last_on, accounts.locking, accounts.locked_until
         first = format_lock_status(accounts) if locking else ""
         if not locking and until is not None and until >= accounts.span.first_on:
-            first = _("The accounts are locked already, until {date}.", date=format_short_date(until))
+            first = _("The accounts are already locked until {date}.", date=format_short_date(until))
         effect = (
-            _("The accounts no longer change until {date}.", date=format_short_date(locking.until))
+            _("Transactions up to {date} can no longer be changed.", date=format_short_date(locking.until))
             if locking
-            else _("Afterwards, the accounts no longer change until {date}.", date=format_short_date(last_on))
+            else _("Transactions up to {date} will no longer be editable.", date=format_short_date(last_on))
         )
-        later = _(
-            "An unpaid cheque or a mistake is noted on the day it is found, and the accountant’s figures stay true."
-        )
+        later = _("A bounced cheque or a mistake found later is recorded after that date.")
         self.text.setText(f"{first} {effect} {later}".strip())
         if locking:
             self.pill.set_state(pgettext("books", "Locked"), "ok", "done")
@@ -244,7 +246,7 @@ class PeriodLockCard(CardPanel):
         self.lock.setText(
             _("Lock until {date}", date=format_short_date(last_on))
             if accounts.is_over
-            else _("Lock from {date} on", date=format_short_date(last_on + DAY))
+            else _("Can be locked from {date}", date=format_short_date(last_on + DAY))
         )
         self.lock.setEnabled(accounts.is_over)
         set_shown(self.lock, locking is None)

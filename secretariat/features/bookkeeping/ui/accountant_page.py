@@ -122,12 +122,14 @@ def _format_years(span: AccountingPeriod) -> str:
 def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
     """Ask for a reason, then unlock the displayed period and all later ones."""
     form, first_on = FormWidget(), accounts.span.first_on
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("It stays in the history."))
+    form.add(
+        "reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("The reason is kept in the history.")
+    )
     FormDialog(
         page,
         form,
         title=_("Unlock the accounts from {date} on", date=format_short_date(first_on)),
-        subtitle=_("The figures may change again: the accountant’s file will have to be sent anew."),
+        subtitle=_("If you change the accounts, you will have to send the accountant a new file."),
         verb=_("Unlock"),
         make=lambda values: UnlockAccounts(first_on=first_on, **values),
         send=page.context.opened.accounting.unlock,
@@ -145,7 +147,7 @@ def open_account_numbers_dialog(page: Page, accounts: PeriodAccounts) -> None:
     FormDialog(
         page,
         form,
-        title=_("Numbers of the accounts"),
+        title=_("Account numbers"),
         subtitle=_(
             "Change them only if your accountant asks you to. Each account and category has its own number too."
         ),
@@ -170,7 +172,7 @@ class AccountingExportView(Page):
         self._is_exporting = False
         self.period = PeriodField(self)
         self.more = icon_button("more", _("More actions"), on=self._show_more_menu)
-        self.header = PageHeader(_("File for the accountant"), "", self.period, self.more)
+        self.header = PageHeader(_("Accountant’s file"), "", self.period, self.more)
         self._head = Panel("surface", margins=(24, 10, 24, 10))
         self._head.add(self.header)
         self.gaps, self.pieces = ClosingIssuesCard(), ExportDocumentsCard(self.export_rows)
@@ -221,9 +223,9 @@ class AccountingExportView(Page):
         )
         self.period.show_accounts(accounts)
         self.empty.set_texts(
-            _("Nothing happened in {year}", year=accounts.year)
+            _("No transactions in {year}", year=accounts.year)
             if accounts.year
-            else _("Nothing happened in this period"),
+            else _("No transactions in this period"),
             _("Choose another period above."),
         )
         self.empty.set_actions([])
@@ -248,7 +250,7 @@ class AccountingExportView(Page):
         if accounts is None or accounts.is_empty or self._is_exporting:
             return
         target = self.context.ask_save(
-            self, _("Make the file"), build_archive_name(accounts), ((_("ZIP archive"), "*.zip"),)
+            self, _("Create the file"), build_archive_name(accounts), ((_("ZIP archive"), "*.zip"),)
         )
         if target is not None:
             self._is_exporting = True
@@ -265,7 +267,9 @@ class AccountingExportView(Page):
         self._is_exporting = False
 
     def _on_exported(self, accounts: PeriodAccounts, target: Path, result: AccountantExportResult) -> None:
-        message = _("“{name}” made, the same as before", name=target.name) if result.is_same else ""
+        message = (
+            _("“{name}” created. It is identical to the previous one.", name=target.name) if result.is_same else ""
+        )
         self.context.notify(
             message or _("“{name}” made", name=target.name),
             written=target,
@@ -283,9 +287,7 @@ class AccountingExportView(Page):
             try:
                 content = read_user_file(archive, MAX_ATTACHMENT_SIZE)
             except OSError as error:
-                raise UserError(
-                    N_("“{name}” is no longer there: it was moved or deleted."), name=archive.name
-                ) from error
+                raise UserError(N_("“{name}” was moved or deleted."), name=archive.name) from error
             check_attachment_size(content, archive.name)
             attachment = Attachment(name=archive.name, content=content, kind="application/zip")
             draft = register_temp_path(ensure_private_temp_folder("drafts") / f"{archive.stem}.eml")
@@ -318,9 +320,9 @@ class AccountingExportView(Page):
         """Ask for confirmation, then lock the displayed period. Enter answers « Pas maintenant »."""
         accounts, accounting = self.accounts, self.context.opened.accounting
         assert accounts is not None
-        message = _("The amounts and dates up to that day can no longer change. You can unlock them, with a reason.")
+        message = _("Transactions in this period will no longer be editable. You can unlock it by giving a reason.")
         if count := len(accounts.gaps):
-            message += " " + ngettext("{count} point is not settled.", "{count} points are not settled.", count)
+            message += " " + ngettext("{count} item is left to check.", "{count} items are left to check.", count)
         question = _("Lock the accounts until {date}?", date=format_short_date(accounts.span.last_on))
         if self.context.ask(self, question, message, verb=pgettext("books", "Lock"), safe=_("Not now")):
             self.pieces.export_button.setFocus()
@@ -333,7 +335,7 @@ class AccountingExportView(Page):
             is_locked = accounts.locked_until is not None and accounts.locked_until >= accounts.span.first_on
             unlock = menu.addAction(_("Unlock…"), partial(open_unlock_dialog, self, accounts))
             unlock.setEnabled(is_locked)
-            menu.addAction(_("Numbers of the accounts") + "…", partial(open_account_numbers_dialog, self, accounts))
+            menu.addAction(_("Account numbers") + "…", partial(open_account_numbers_dialog, self, accounts))
             for export in {file.digest: file for file in accounts.files}.values():
                 label = _("Save the file of {date} again…", date=format_short_date(export.made_on))
                 menu.addAction(label, partial(self._save_previous_export, build_archive_name(accounts), export.digest))
@@ -342,8 +344,8 @@ class AccountingExportView(Page):
     def _save_previous_export(self, name: str, digest: str) -> None:
         """Save an earlier export exactly as the accountant received it, even if the accounts have changed."""
         context = self.context
-        if (target := context.ask_save(self, _("Make the file"), name, ((_("ZIP archive"), "*.zip"),))) is not None:
-            message = _("“{name}” made, the same as before", name=target.name)
+        if (target := context.ask_save(self, _("Create the file"), name, ((_("ZIP archive"), "*.zip"),))) is not None:
+            message = _("“{name}” created. It is identical to the previous one.", name=target.name)
             act(
                 context,
                 lambda _progress: context.opened.accounting.write_stored_archive(digest, target),

@@ -128,7 +128,7 @@ class AccountsList(BookList[AccountRow]):
         opening = MoneyEdit(row.opening_balance if row and row.opened_on else None, currency=self.host.book.currency)
         form.add("opening_balance", _("Opening balance"), opening, 6)
         opened_on = form.add_date(
-            "opened_on", _("On the morning of"), row.opened_on if row else None, tense=DateTense.PAST, span=6
+            "opened_on", _("Date of the balances"), row.opened_on if row else None, tense=DateTense.PAST, span=6
         )
         number = _add_ledger_number(form, row.ledger_number if row else "")
         self.open_form(
@@ -155,25 +155,25 @@ def open_opening_balances_form(beside: BookList[BookLine], first_on: date) -> No
     """Ask what each account held at the start, and what a savings account held if there is none yet."""
     book, finance = beside.host.book, beside.context.opened.finance
     form = RecordForm(beside.context, "opening_balances", None)
-    opened_on = form.add_date("opened_on", _("On the morning of"), first_on, required=True, tense=DateTense.PAST)
+    opened_on = form.add_date("opened_on", _("Date of the balances"), first_on, required=True, tense=DateTense.PAST)
     accounts = [row for row in book.accounts if not row.is_closed and row.kind is not AccountKind.CHEQUES]
     commands = {f"balance_{row.id}": _build_account_command(row) for row in accounts if row.opened_on is None}
     if book.find_account(AccountKind.SAVINGS) is None:
         commands["savings"] = SaveAccount(name=_(AccountKind.SAVINGS.label), kind=AccountKind.SAVINGS)
     for key, command in commands.items():
-        hint = "" if command.id else _("Leave empty if you have none.")
+        hint = "" if command.id else _("Leave empty if you do not have this account.")
         form.add(key, command.name, MoneyEdit(currency=book.currency), help=hint)
 
     def build_commands() -> tuple[SaveAccount, ...]:
         if all(form.value(key) is None for key in commands):
-            raise ValidationError({next(iter(commands)): UserError(N_("Type the amount."))})
+            raise ValidationError({next(iter(commands)): UserError(N_("Enter the amount."))})
         return tuple(
             replace(command, opening_balance=form.value(key), opened_on=opened_on())
             for key, command in commands.items()
             if form.value(key) is not None and (command.id or form.value(key))
         )
 
-    hint = _("Take the amounts from your statements, on the day from which you enter your transactions here.")
+    hint = _("Choose the date on which your books start, then enter the balances on that morning.")
     beside.pane.edit_beside(form, _("Opening balances"), build_commands, finance.save_accounts, hint=hint)
 
 
@@ -204,7 +204,7 @@ class FinanceCategoriesList(BookList[FinanceCategoryRow]):
 
     def list_actions(self, row: FinanceCategoryRow) -> list[MenuItem]:
         route = TransactionsRoute(TransactionFilter(category_id=row.id))
-        text = _("Offer it again") if row.is_hidden else _("Hide from the lists")
+        text = _("Unhide") if row.is_hidden else _("Hide from the lists")
         return [
             self.get_edit_action(row),
             (text, partial(self._toggle_hidden, row), self.permission),

@@ -228,7 +228,7 @@ class FinancialReportPage(Page):
         self.results.add(row(self.all_button, None), None)
         self.balances.add(12, self.basis_text, row(self.basis_button, None), None)
         head = Panel("surface", margins=(20, 12, 16, 12))
-        excel = button("Excel", icon="table", on=self.export_rows, tip=_("The figures for a spreadsheet"))
+        excel = button("Excel", icon="table", on=self.export_rows, tip=_("Export to Excel"))
         pdf = button("PDF", icon="file", on=self.print_rows)
         title = label(_("Financial report"), "title")
         head.add(row(title, self.years, (self.dates, 1), pdf, excel, self.attach_button, spacing=10))
@@ -293,7 +293,7 @@ class FinancialReportPage(Page):
             elif assembly.file_name:
                 self.attach_button.setText(_("Update for the AGM of {day}", day=day))
             else:
-                self.attach_button.setText(_("Join to the AGM of {day}", day=day))
+                self.attach_button.setText(_("Attach to the AGM of {day}", day=day))
             set_prop(self.attach_button, kind="link" if assembly.is_up_to_date else "primary")
             set_icon(self.attach_button, "link")
 
@@ -371,7 +371,7 @@ class FinancialReportPage(Page):
             lambda target, _progress: service.write_report_pdf(report, target),
             title=title,
             file_name=f"{title}.pdf",
-            progress_title=_("Writing the report"),
+            progress_title=_("Creating the report"),
         )
 
     def _save_workbook(self, report: FinancialReport) -> None:
@@ -382,7 +382,7 @@ class FinancialReportPage(Page):
                 context,
                 target,
                 lambda _progress: service.write_report_workbook(report, target),
-                title=_("Writing the report"),
+                title=_("Creating the report"),
                 owner=self,
                 format_message=lambda _nothing: _("“{name}” saved", name=target.name),
             )

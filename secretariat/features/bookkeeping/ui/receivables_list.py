@@ -151,12 +151,12 @@ class ReceivablesList(BookList[ReceivableRow]):
         if row is not None and row.kind is ReceivableKind.OTHER:
             self.start(CategoryKind.INCOME if row.amount > 0 else CategoryKind.EXPENSE, row)
         else:
-            message = _("Change this amount where it comes from: the dues, the event or the subsidy.")
+            message = _("To change this amount, open its due, event or grant.")
             self.context.notify(message, kind="refused")
 
     def delete(self, app: Application, row: ReceivableRow) -> None:
         if row.kind is ReceivableKind.VAT:
-            raise UserError(N_("The VAT follows from your invoices: it cannot be deleted."))
+            raise UserError(N_("VAT is calculated from your invoices. It cannot be deleted."))
         app.finance.cancel_receivable(row.id)
 
 

@@ -141,8 +141,8 @@ class BookForm(RecordForm):
         """Add an amount; the main one is required and above zero."""
         self.add(key, label, MoneyEdit(amount, currency=self.book.currency), span)
         if is_main:
-            self.set_required(key, True, _("Type the amount."))
-            self.set_check(key, lambda value: None if value > 0 else ("error", _("Type an amount above zero.")))
+            self.set_required(key, True, _("Enter the amount."))
+            self.set_check(key, lambda value: None if value > 0 else ("error", _("Enter an amount above zero.")))
 
     def add_person(self, label: str, party_id: int | None, name: str) -> CounterpartyEdit:
         edit = CounterpartyEdit(self.setting.choices.payers, self.book.owed)
@@ -267,7 +267,7 @@ class TransactionForm(BookForm):
             self._add_person(_("Received from"))
         self._offers = ComboField(self._list_offers([settled] if settled else []))
         self._offers.set_value(settled.id if settled else None)
-        self.add("receivable_id", _("This amount pays"), self._offers)
+        self.add("receivable_id", _("Amount owed that it pays"), self._offers)
         self.add_text("description", pgettext("book", "Label"), description, suggestions=self.setting.labels)
         of_kind = {category.id for category in self.book.categories if category.kind is kind}
         category_id = defaults.category_id if defaults.category_id in of_kind else None
@@ -337,7 +337,7 @@ class TransactionForm(BookForm):
             amount = format_money(abs(debt.balance), self.book.currency)
             return join_details(amount, debt.label, debt.name, debt.reference if debt.description else "")
 
-        return [(None, _("Something else")), *((debt.id, describe(debt)) for debt in owed)]
+        return [(None, _("Another choice")), *((debt.id, describe(debt)) for debt in owed)]
 
     def _find_offers(self) -> list[ReceivableRow]:
         """List what the named person owes or is owed; without a name, what has exactly the amount, dues apart."""
@@ -383,7 +383,7 @@ class TransactionForm(BookForm):
         self.fields["category_id"].title.setText(title if rest != (self.value("amount") or ZERO) else _("Category"))
         is_cheque = self._get_account_kind() is AccountKind.CHEQUES
         self.show_field("cheque_number", is_cheque)
-        self.set_required("party_id", is_cheque, _("Type the name on the cheque, for the deposit slip."))
+        self.set_required("party_id", is_cheque, _("Enter the name on the cheque, for the deposit slip."))
         for index, (category_key, amount_key) in enumerate(self._extra_keys):
             for key, other_key in ((category_key, amount_key), (amount_key, category_key)):
                 self.show_field(key, index < self._extra_count)
@@ -496,7 +496,7 @@ class ReceivableForm(BookForm):
         self.add_amount("amount", _("Amount"), abs(edited.amount) if edited else None, 6)
         label = _("Owed by") if kind is CategoryKind.INCOME else _("Owed to")
         self._person = self.add_person(label, *((edited.party_id, edited.name) if edited else (None, "")))
-        self.set_required("party_id", True, _("Type a name."))
+        self.set_required("party_id", True, _("Enter a name."))
         self.add_text("description", pgettext("book", "Label"), edited.description if edited else "")
         self.set_required("description", True)
         self.add_category("category_id", _("Category"), kind, edited.category_id if edited else None)

@@ -175,7 +175,7 @@ class TransactionsList(BookList[BookLine]):
         return [
             (
                 "unticked",
-                _("Not ticked"),
+                _("Not cleared"),
                 lambda line: line.transaction.is_on_statement and not line.transaction.is_cleared,
             )
         ]
@@ -199,7 +199,7 @@ class TransactionsList(BookList[BookLine]):
                 kind="amount",
                 width=116,
             )
-        ticks = replace(checkbox_column(self._get_tick), title=lambda: pgettext("statement", "Ticked"), width=72)
+        ticks = replace(checkbox_column(self._get_tick), title=lambda: pgettext("statement", "Cleared"), width=72)
         columns.append(replace(ticks, tip=lambda _line: _("Seen on the statement")))
 
     def _format_side(self, key: str, line: BookLine) -> str:
@@ -235,9 +235,9 @@ class TransactionsList(BookList[BookLine]):
         amounts = {"income": self.format_amount(income), "expenses": self.format_amount(expenses)}
         count = ngettext("{count} line", "{count} lines", len(rows))
         if self.filter.figure is BookFigure.BALANCE:
-            return join_details(count, _("Balance at the end: {amount}", amount=self.format_amount(income - expenses)))
+            return join_details(count, _("Closing balance: {amount}", amount=self.format_amount(income - expenses)))
         if (cleared := self._listing.cleared_balance) is not None:
-            ticked = _("Ticked balance: {amount}", amount=self.format_amount(cleared))
+            ticked = _("Cleared balance: {amount}", amount=self.format_amount(cleared))
             return join_details(ticked, _("In: {income} · Out: {expenses}", **amounts), count)
         if income and expenses:
             difference = _("Difference: {amount}", amount=self.format_amount(income - expenses))

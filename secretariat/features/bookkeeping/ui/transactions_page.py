@@ -156,7 +156,7 @@ class TransactionsPage(Page):
         self._show_balances()
         if (bank := book.find_account(AccountKind.BANK)) is not None:
             amount = format_money(book.cleared_balance, book.currency)
-            self.cleared_balance.setText(_("Ticked balance ({account}): {amount}", account=bank.name, amount=amount))
+            self.cleared_balance.setText(_("Cleared balance ({account}): {amount}", account=bank.name, amount=amount))
         for shown in (self.transactions, self.receivables, self.accounts, self.categories):
             shown.show_book()
         count = len(book.conversion_notes)
@@ -164,7 +164,7 @@ class TransactionsPage(Page):
         needs_opening = self.context.can_write(Permission.MONEY) and all(
             account.opened_on is None for account in book.accounts
         )
-        invitation = _("To get the right balances, say what your accounts held at the start.")
+        invitation = _("To get correct balances, enter your accounts' opening balances.")
         self.opening_strip.set_result("info", invitation if needs_opening else "")
 
     def _show_balances(self) -> None:

@@ -236,7 +236,7 @@ class ChartersPage(Page):
             chips,
             hint=_("Search for a name"),
             name=_("Charters"),
-            nothing=_("Nobody here"),
+            nothing=_("Nobody matches this filter"),
             is_ticked=is_ticked,
         )
         self.non_member_button = button(

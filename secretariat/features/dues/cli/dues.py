@@ -46,18 +46,18 @@ class NoScaleError(UserError):
 
 def add_commands(commands: Any) -> None:
     """Register ``debts`` and the ``dues`` subcommands."""
-    debts = add_command(commands, "debts", list_debts, _("who owes what, of every year together"), has_json=True)
+    debts = add_command(commands, "debts", list_debts, _("list the amounts owed, for all years"), has_json=True)
     debts.add_argument("--on", metavar=_("DATE"), default="")
 
-    dues = add_command_group(commands, "dues", _("dues called and received"))
-    list_parser = add_command(dues, "list", list_dues, _("what is called, paid, due and late"), has_json=True)
+    dues = add_command_group(commands, "dues", _("manage dues"))
+    list_parser = add_command(dues, "list", list_dues, _("list the dues requested, paid and late"), has_json=True)
     list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
     rates_parser = add_command(dues, "rates", set_rates, _("show the rates, or add and change some"), has_json=True)
     rates_parser.add_argument("rates", nargs="*", metavar=_("NAME=AMOUNT[/household]"))
     rates_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
 
-    call_parser = add_command(dues, "call", call_dues, _("call the dues of a year from all active members"))
+    call_parser = add_command(dues, "call", call_dues, _("request a year’s dues from all active members"))
     call_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
     call_parser.add_argument("--due", metavar=_("DATE"))
 
@@ -67,12 +67,14 @@ def add_commands(commands: Any) -> None:
     pay_parser.add_argument("--on", metavar=_("DATE"), default="")
     pay_parser.add_argument("--method", choices=[str(method) for method in PaymentMethod], default="transfer")
     pay_parser.add_argument("--reference", default="", metavar="TEXT")
-    pay_parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("it is the cheque of this number"))
+    pay_parser.add_argument("--cheque", default="", metavar=_("NUMBER"), help=_("the cheque number"))
     pay_parser.add_argument("--bank", default="", metavar="TEXT")
-    pay_parser.add_argument("--credit", action="store_true", help=_("keep what exceeds the dues as credit"))
-    pay_parser.add_argument("--gift", action="store_true", help=_("what exceeds the amount owed is a gift"))
-    pay_parser.add_argument("--category", default="", metavar=_("NAME"), help=_("or an income of this category"))
-    pay_parser.add_argument("--whole", action="store_true", help=_("the whole amount is that gift or income"))
+    pay_parser.add_argument("--credit", action="store_true", help=_("keep any excess as credit"))
+    pay_parser.add_argument("--gift", action="store_true", help=_("record any excess as a gift"))
+    pay_parser.add_argument(
+        "--category", default="", metavar=_("NAME"), help=_("record any excess in this income category")
+    )
+    pay_parser.add_argument("--whole", action="store_true", help=_("record the whole amount as that gift or income"))
     pay_parser.add_argument("--account", default="", metavar=_("NAME"))
     pay_parser.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
     pay_parser.add_argument(
@@ -83,11 +85,11 @@ def add_commands(commands: Any) -> None:
         metavar=_("MEMBER"),
         help=_("pay the dues of this member instead"),
     )
-    pay_parser.add_argument("--unknown", action="store_true", help=_("MEMBER is the name of somebody who is none"))
-    pay_parser.add_argument("--bank-from", metavar=_("DATE"), default="", help=_("keep the cheque until this day"))
-    pay_parser.add_argument("--operation", metavar="TEXT", help=_("a number under which it is recorded only once"))
+    pay_parser.add_argument("--unknown", action="store_true", help=_("MEMBER is the name of a non-member"))
+    pay_parser.add_argument("--bank-from", metavar=_("DATE"), default="", help=_("hold the cheque until this date"))
+    pay_parser.add_argument("--operation", metavar="TEXT", help=_("an identifier that prevents recording it twice"))
 
-    change_parser = add_command(dues, "change", change_due, _("add an amount to a due, or take one off"))
+    change_parser = add_command(dues, "change", change_due, _("increase or reduce a due"))
     change_parser.add_argument("reference", metavar=_("REFERENCE"))
     for kind in AdjustmentKind:
         change_parser.add_argument(
@@ -95,9 +97,7 @@ def add_commands(commands: Any) -> None:
         )
     change_parser.add_argument("--reason", default="", metavar="TEXT")
 
-    instalments_parser = add_command(
-        dues, "instalments", agree_instalments, _("let a due be paid in parts, each by its day")
-    )
+    instalments_parser = add_command(dues, "instalments", agree_instalments, _("set up instalments for a due"))
     instalments_parser.add_argument("reference", metavar=_("REFERENCE"))
     instalments_parser.add_argument("parts", nargs="*", metavar=_("DATE=AMOUNT"))
 
@@ -152,7 +152,7 @@ def list_dues(context: CommandContext, arguments: Any) -> None:
         (
             _("Reference"),
             _("Member"),
-            _("Amount") if is_automatic else _("Called"),
+            _("Amount") if is_automatic else _("Requested"),
             _("Received"),
             _("Balance"),
             _("Due date"),
@@ -176,7 +176,7 @@ def list_dues(context: CommandContext, arguments: Any) -> None:
         _(
             N_("Expected {called}, received {collected}, late {late}.")
             if is_automatic
-            else N_("Called {called}, received {collected}, late {late}."),
+            else N_("Requested {called}, received {collected}, late {late}."),
             called=format_amount(figures.called.amount),
             collected=format_amount(figures.collected.amount),
             late=format_amount(figures.late.amount),
@@ -223,7 +223,7 @@ def call_dues(context: CommandContext, arguments: Any) -> None:
         return
     draft = dues.campaign_draft(arguments.year)
     if draft.scale_id is None:
-        raise NoScaleError(N_("Record a scale first (Dues ▸ Scale): dues are computed from it."))
+        raise NoScaleError(N_("Save a scale first, in Dues › Scale."))
     command = copy_fields(
         CallDues,
         draft,
@@ -231,9 +231,13 @@ def call_dues(context: CommandContext, arguments: Any) -> None:
     )
     preview = dues.preview_campaign(command)
     dues.call_dues(command, ConsoleProgress())
-    echo(ngettext("{count} call of dues {year}.", "{count} calls of dues {year}.", preview.count, year=draft.label))
+    echo(
+        ngettext(
+            "{count} due requested for {year}.", "{count} dues requested for {year}.", preview.count, year=draft.label
+        )
+    )
     for skipped in preview.left_out:
-        echo_error(_("Not called: {name} ({reason})", name=skipped.name, reason=skipped.problem))
+        echo_error(_("Not requested: {name} ({reason})", name=skipped.name, reason=skipped.problem))
 
 
 def record_payment(context: CommandContext, arguments: Any) -> None:
@@ -274,7 +278,9 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
     try:
         payment_id = app.dues.record_payment(command)
     except OverpaidError as error:
-        raise OverpaidError(N_("{refusal} To keep it: --credit. If it is a gift: --gift."), refusal=error) from error
+        raise OverpaidError(
+            N_("{refusal} Add --credit to keep it as credit, or --gift for a gift."), refusal=error
+        ) from error
     except DuplicatePaymentError as error:
         raise DuplicatePaymentError(N_("{refusal} If this is another one: --again."), refusal=error) from error
     for debtor_id in debtors or filter(None, [party_id]):
@@ -291,7 +297,7 @@ def record_payment(context: CommandContext, arguments: Any) -> None:
     if any(not part.is_due for part in payment.parts):
         echo(_("Allocated to {references}", references=", ".join(describe_payment_parts(payment, currency_unit.code))))
     elif arguments.unknown:
-        echo(_("Payment recorded; “payments share” gives it to the dues that it is for."))
+        echo(_("Payment recorded. Use “payments share” to allocate it to dues."))
 
 
 def change_due(context: CommandContext, arguments: Any) -> None:
@@ -332,7 +338,7 @@ def find_due_by_reference(app: Application, reference: str) -> DueRow:
     """Return the due with this reference, or raise a not-found error."""
     due = app.dues.find_due(reference)
     if due is None:
-        raise NotFoundError(N_("No due has the reference “{reference}”: look at “dues list”."), reference=reference)
+        raise NotFoundError(N_("No due has the reference “{reference}”. See “dues list”."), reference=reference)
     return due
 
 
@@ -340,7 +346,7 @@ def _echo_due(app: Application, reference: str) -> None:
     row, currency_code = find_due_by_reference(app, reference), app.association.detail().currency
     echo(
         _(
-            "{reference}: {called} called, {balance} left, due on {date}.",
+            "{reference}: {called} requested, {balance} left, due on {date}.",
             reference=reference,
             called=format_money(row.called, currency_code),
             balance=format_money(row.balance, currency_code),
@@ -351,11 +357,11 @@ def _echo_due(app: Application, reference: str) -> None:
 
 def add_letter_commands(commands: Any) -> None:
     """Register the ``calls``, ``reminders`` and ``receipts`` commands."""
-    calls = add_command(commands, "calls", write_calls, _("write the calls for the dues of a year"), has_json=True)
+    calls = add_command(commands, "calls", write_calls, _("create the dues requests of a year"), has_json=True)
     reminders = add_command(commands, "reminders", write_reminders, _("remind those who are late"), has_json=True)
     reminders.add_argument("--other", action="store_true", help=_("for places and sales instead of dues"))
-    reminders.add_argument("--notice", action="store_true", help=_("give formal notice to who had the reminders"))
-    receipts = add_command(commands, "receipts", write_receipts, _("write receipts of payments"), has_json=True)
+    reminders.add_argument("--notice", action="store_true", help=_("send formal notices to members who were reminded"))
+    receipts = add_command(commands, "receipts", write_receipts, _("create payment receipts"), has_json=True)
     receipts.add_argument("--certificate", action="store_true", help=_("certify that the dues of the year are paid"))
     for parser in (calls, receipts):
         parser.add_argument("--year", type=parse_year_argument, metavar="Y")
@@ -363,7 +369,7 @@ def add_letter_commands(commands: Any) -> None:
         parser.add_argument("target", metavar="TARGET.pdf", nargs="?", default="")
         parser.add_argument("--member", action="append", default=[], metavar=_("NUMBER"), help=_("only this member"))
         parser.add_argument("--dry-run", action="store_true", help=_("list the recipients without sending anything"))
-        parser.add_argument("--send", action="store_true", help=_("give the e-mails to the outbox, print the others"))
+        parser.add_argument("--send", action="store_true", help=_("queue the e-mails and print the other letters"))
 
 
 def write_calls(context: CommandContext, arguments: Any) -> None:
@@ -409,12 +415,12 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
         numbers = {holders.get(number, number) for number in numbers}
     requested = [addressee for addressee in letters.addressees if not numbers or addressee.number in numbers]
     if unknown := numbers - {addressee.number for addressee in requested}:
-        raise NotFoundError(N_("There is nothing to write to the member “{number}” about."), number=min(unknown))
+        raise NotFoundError(N_("There is no letter to send to member “{number}”."), number=min(unknown))
     recipients = [addressee for addressee in requested if addressee.exclusion_reason is None]
     if not arguments.dry_run:
         if requested and not recipients:
             raise UserError(
-                N_("Not written to: {name} ({reason})"),
+                N_("No letter for {name} ({reason})"),
                 name=requested[0].name,
                 reason=_format_exclusion_reason(requested[0]),
             )
@@ -442,7 +448,7 @@ def _print_or_send(context: CommandContext, letters: Correspondence, arguments: 
     for addressee in requested:
         if addressee.exclusion_reason is not None:
             echo_error(
-                _("Not written to: {name} ({reason})", name=addressee.name, reason=_format_exclusion_reason(addressee))
+                _("No letter for {name} ({reason})", name=addressee.name, reason=_format_exclusion_reason(addressee))
             )
 
 

@@ -39,19 +39,13 @@ _JSON_KEYS = (
 
 def add_commands(commands: Any) -> None:
     """Register the ``payments`` subcommands."""
-    payments = add_command_group(commands, "payments", _("money received, and where it went"))
-    add_command(payments, "list", list_payments, _("the payments, the latest first"), has_json=True)
-    share_parser = add_command(
-        payments, "share", allocate_payment, _("give what a payment has left to dues, of any member")
-    )
-    assign_parser = add_command(payments, "assign", assign_payment, _("put a payment under the member whose it is"))
-    bank_parser = add_command(
-        payments, "bank", record_cheque_deposit, _("note that a cheque went to the bank without a slip of ours")
-    )
+    payments = add_command_group(commands, "payments", _("manage payments received"))
+    add_command(payments, "list", list_payments, _("list the payments, newest first"), has_json=True)
+    share_parser = add_command(payments, "share", allocate_payment, _("allocate the rest of a payment to dues"))
+    assign_parser = add_command(payments, "assign", assign_payment, _("move a payment to another member"))
+    bank_parser = add_command(payments, "bank", record_cheque_deposit, _("mark a cheque as deposited, without a slip"))
     cancel_parser = add_command(payments, "cancel", cancel_payment, _("cancel a payment: its dues are owed again"))
-    refund_parser = add_command(
-        payments, "refund", refund_credit, _("note that credit of a payment was paid back by transfer")
-    )
+    refund_parser = add_command(payments, "refund", refund_credit, _("record the refund of a credit by transfer"))
     give_parser = add_command(payments, "give", give_credit, _("turn the credit of a payment into a gift"))
     for parser in (share_parser, assign_parser, bank_parser, cancel_parser, refund_parser, give_parser):
         parser.add_argument("number", metavar="PAI-…")
@@ -147,7 +141,7 @@ def give_credit(context: CommandContext, arguments: Any) -> None:
     """Turn all of a payment's credit into a gift."""
     app, row = context.app, find_payment_by_number(context.app, arguments.number)
     if not row.credit:
-        raise NotFoundError(N_("Nothing is left of the payment {number}."), number=row.number)
+        raise NotFoundError(N_("Payment {number} is already fully used."), number=row.number)
     given_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
     app.dues.give_credit(GiveCredit(id=row.id, version=row.version, amount=row.credit, given_on=given_on))
     _echo_payment(app, arguments)
@@ -161,7 +155,7 @@ def find_payment_by_number(app: Application, number: str) -> PaymentRow:
     """Return the payment with this number, or raise a not-found error."""
     payment = next((row for row in app.dues.payments() if row.number == number), None)
     if payment is None:
-        raise NotFoundError(N_("No payment has the number “{number}”: look at “payments list”."), number=number)
+        raise NotFoundError(N_("No payment has the number “{number}”. See “payments list”."), number=number)
     return payment
 
 
@@ -174,7 +168,7 @@ def _echo_payment(app: Application, arguments: Any, message: str = "") -> None:
     echo(
         message
         or _(
-            "{number} went to {references}; {credit} kept as credit.",
+            "{number} is allocated to {references}. Credit left: {credit}.",
             number=row.number,
             references=_format_parts(row, currency_code) or "—",
             credit=format_money(row.credit, currency_code),
@@ -184,24 +178,22 @@ def _echo_payment(app: Application, arguments: Any, message: str = "") -> None:
 
 def add_deposit_slip_commands(commands: Any) -> None:
     """Register the ``slips`` subcommands."""
-    deposit_slips = add_command_group(commands, "slips", _("the slips that bring cheques to the bank"))
-    add_command(deposit_slips, "list", list_deposit_slips, _("the slips, the latest first"), has_json=True)
+    deposit_slips = add_command_group(commands, "slips", _("manage cheque deposit slips"))
+    add_command(deposit_slips, "list", list_deposit_slips, _("list the slips, newest first"), has_json=True)
     make_parser = add_command(
         deposit_slips,
         "make",
         create_deposit_slip,
-        _("put cheques on a slip: all that wait, unless named"),
+        _("create a deposit slip (default: all pending cheques)"),
         has_json=True,
     )
     make_parser.add_argument("numbers", nargs="*", metavar="PAI-…")
     make_parser.add_argument("--on", metavar=_("DATE"), default="")
     make_parser.add_argument("--account", metavar=_("NAME"), default="")
     print_parser = add_command(
-        deposit_slips, "print", print_deposit_slip, _("write the two copies of a slip"), has_json=True
+        deposit_slips, "print", print_deposit_slip, _("print both copies of a slip"), has_json=True
     )
-    undo_parser = add_command(
-        deposit_slips, "undo", cancel_deposit_slip, _("let the cheques of a slip wait again"), has_json=True
-    )
+    undo_parser = add_command(deposit_slips, "undo", cancel_deposit_slip, _("cancel a deposit slip"), has_json=True)
     for parser in (print_parser, undo_parser):
         parser.add_argument("number", metavar="REM-…")
     print_parser.add_argument("target", metavar="TARGET.pdf")
@@ -229,8 +221,8 @@ def list_deposit_slips(context: CommandContext, arguments: Any) -> None:
     if waiting.ids:
         echo(
             ngettext(
-                "{count} cheque waits for a slip: {total}.",
-                "{count} cheques wait for a slip: {total}.",
+                "{count} cheque to deposit: {total}.",
+                "{count} cheques to deposit: {total}.",
                 len(waiting.ids),
                 total=format_money(waiting.total, waiting.currency),
             )
@@ -252,7 +244,7 @@ def create_deposit_slip(context: CommandContext, arguments: Any) -> None:
     else:
         echo(
             _(
-                "Slip {number} of {total} made",
+                "Slip {number} of {total} created",
                 number=deposit_slip.number,
                 total=format_money(deposit_slip.total, waiting.currency),
             )
@@ -274,13 +266,13 @@ def cancel_deposit_slip(context: CommandContext, arguments: Any) -> None:
             {"number": arguments.number, "cancelled_on": _find_deposit_slip(context.app, arguments.number).cancelled_on}
         )
     else:
-        echo(_("Slip {number} undone", number=arguments.number))
+        echo(_("Slip {number} cancelled", number=arguments.number))
 
 
 def _find_deposit_slip(app: Application, number: str) -> DepositSlipRow:
     deposit_slip = next((row for row in app.dues.deposit_slips() if row.number == number), None)
     if deposit_slip is None:
-        raise NotFoundError(N_("No slip has the number “{number}”: look at “slips list”."), number=number)
+        raise NotFoundError(N_("No slip has the number “{number}”. See “slips list”."), number=number)
     return deposit_slip
 
 

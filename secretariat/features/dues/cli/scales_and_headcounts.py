@@ -34,9 +34,11 @@ _HEADCOUNT_PATTERN = re.compile(r"(.+)=([0-9]{1,7})")
 def add_commands(commands: Any) -> None:
     """Register the ``scales`` and ``headcounts`` subcommands."""
     scales = add_command_group(commands, "scales", _("the amounts of dues, by category and headcount"))
-    add_command(scales, "list", list_scales, _("the scales, the latest first"), has_json=True)
+    add_command(scales, "list", list_scales, _("list the scales, newest first"), has_json=True)
     add_parser = add_command(scales, "add", add_scale, _("copy the latest scale with other amounts"), has_json=True)
-    print_parser = add_command(scales, "print", print_scale, _("write the page for the general meeting"), has_json=True)
+    print_parser = add_command(
+        scales, "print", print_scale, _("print the scale for the general meeting"), has_json=True
+    )
     for parser in (add_parser, print_parser):
         parser.add_argument("name", metavar=_("NAME"))
     add_parser.add_argument("day", metavar=_("DATE"), help=_("In force from"))
@@ -47,23 +49,23 @@ def add_commands(commands: Any) -> None:
         help=_("all the amounts of a category, each from its headcount on"),
     )
     add_parser.add_argument("--prorata", choices=[prorata.value for prorata in Prorata])
-    add_parser.add_argument("--dry-run", action="store_true", help=_("only say what it would bring"))
+    add_parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving"))
     print_parser.add_argument("target", metavar="TARGET.pdf")
 
-    counts = add_command_group(commands, "headcounts", _("the headcounts declared, and the calls that they change"))
-    add_command(counts, "list", list_headcounts, _("who declared what, and what it changes"), has_json=True)
+    counts = add_command_group(commands, "headcounts", _("manage declared headcounts and correct the dues"))
+    add_command(
+        counts, "list", list_headcounts, _("list the declared headcounts and their effect on dues"), has_json=True
+    )
     note_parser = add_command(
-        counts, "note", record_headcounts, _("note headcounts; no call changes yet"), has_json=True
+        counts, "note", record_headcounts, _("record headcounts without changing the dues"), has_json=True
     )
     note_parser.add_argument("answers", nargs="+", metavar=_("MEMBER=NUMBER"))
     import_parser = add_command(
-        counts, "import", import_headcounts, _("note those of a sheet of answers"), has_json=True
+        counts, "import", import_headcounts, _("import headcounts from a spreadsheet"), has_json=True
     )
     import_parser.add_argument("source", metavar="SOURCE")
     add_map_option(import_parser, "name, number, headcount")
-    add_command(
-        counts, "correct", correct_dues, _("correct the calls whose bracket changes, in one step"), has_json=True
-    )
+    add_command(counts, "correct", correct_dues, _("correct all dues whose bracket changes"), has_json=True)
 
 
 def list_scales(context: CommandContext, arguments: Any) -> None:
@@ -153,7 +155,7 @@ def _parse_scale_lines(detail: ScaleDetail, specs: Iterable[str]) -> list[ScaleL
             None,
         )
         if match is None or category is None:
-            message = N_("“{text}” names no category with its amount. The categories are: {names}.")
+            message = N_("“{text}” must give a category and its amount. The categories are: {names}.")
             raise NotFoundError(message, text=spec, names=", ".join(candidate.name for candidate in detail.categories))
         amount, first = parse_amount(match[3], get_currency(detail.currency)), int(match[2] or 0)
         lines.append(ScaleLineRow(category_id=category.id, category=category.name, from_headcount=first, amount=amount))
@@ -180,7 +182,7 @@ def print_scale(context: CommandContext, arguments: Any) -> None:
         None,
     )
     if row is None:
-        raise NotFoundError(N_("No scale is called “{name}”: look at “scales list”."), name=arguments.name)
+        raise NotFoundError(N_("No scale is called “{name}”. See “scales list”."), name=arguments.name)
     simulation = app.dues.simulate_scale(copy_fields(SimulateScale, row))
     head, scale = build_letterhead(app.association.detail(), app.association.logo()), copy_fields(SaveScale, row)
     write_table_document(
@@ -200,7 +202,9 @@ def record_headcounts(context: CommandContext, arguments: Any) -> None:
     counts = {}
     for spec in arguments.answers:
         if (match := _HEADCOUNT_PATTERN.fullmatch(spec)) is None:
-            raise UserError(N_("“{text}”: type the member’s number and its headcount, for example 0042=19."), text=spec)
+            raise UserError(
+                N_("“{text}”. Enter the member’s number and its headcount, for example 0042=19."), text=spec
+            )
         counts[find_member_id(context.app, match[1])] = int(match[2])
     _save_and_echo(context, RecordHeadcounts(counts=counts), arguments)
 
@@ -231,7 +235,7 @@ def correct_dues(context: CommandContext, arguments: Any) -> None:
     """Correct, in one step, the dues whose bracket changes with the declared headcounts."""
     detail = context.app.dues.headcount_detail()
     if not detail.to_correct:
-        raise UserError(N_("No call to correct"))
+        raise UserError(N_("No dues to correct"))
     context.app.dues.correct_calls(
         AdjustDuesToHeadcounts(changes={row.due_id: row.change for row in detail.to_correct})
     )
@@ -251,7 +255,7 @@ def _echo_headcounts(rows: Sequence[DueHeadcountRow], currency_code: str, argume
             pgettext("headcount", "Known"),
             pgettext("headcount", "Declared"),
             _("Difference"),
-            _("Its call"),
+            _("Dues requested"),
         ),
         [
             (

@@ -31,7 +31,7 @@ def build_dues_table(dues: Sequence[DueRow], currency: str) -> LetterTable:
         titles=(
             pgettext("one year", "Dues") if dues[0].is_due else _("For"),
             _("Reference"),
-            _("Owed since") if all(due.is_automatic or not due.is_due for due in dues) else _("Called on"),
+            _("Owed since") if all(due.is_automatic or not due.is_due for due in dues) else _("Requested on"),
             _("Amount"),
             _("Received"),
             _("Left to pay"),
@@ -105,7 +105,7 @@ def build_payment_instructions(association: AssociationDetail, owed: Decimal, re
         *transfer,
         (_("Reference to quote"), reference),
         (_("Amount"), amount),
-        (_("Order of the cheque"), holder),
+        (_("Cheque payable to"), holder),
     )
     is_euro = association.currency == "EUR"
     return PaymentInstructions(

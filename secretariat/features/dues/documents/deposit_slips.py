@@ -124,7 +124,7 @@ def build_deposit_slip_document(
         facts=(
             _("Account holder: {name}", name=association.account_holder or association.name),
             _("Account to credit: {account}", account=join_details(account_name, number)),
-            _("Day of the deposit: {day}", day=format_date(deposit_slip.deposited_on)),
+            _("Deposit date: {day}", day=format_date(deposit_slip.deposited_on)),
         ),
         copies=(DepositSlipCopy(name=_("Copy for the bank"), columns=columns, rows=rows), own_copy),
         total=ngettext(

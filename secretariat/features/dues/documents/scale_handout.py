@@ -38,7 +38,7 @@ def build_scale_handout(
     """
     titles, *lines, total = build_forecast_table(forecast, currency.code)
     income_table = LetterTable(
-        title=_("What it would bring"),
+        title=_("Expected income"),
         titles=titles,
         rows=tuple(lines),
         total=total,
@@ -59,7 +59,7 @@ def build_scale_handout(
                 None,
                 (
                     " · ".join(filter(None, (_("In force from {day}", day=format_date(scale.effective_on)), vote))),
-                    _("Who joins during the year pays: {how}", how=_(PRORATA_LABELS[scale.prorata]).lower()),
+                    _("Dues for members who join during the year: {how}", how=_(PRORATA_LABELS[scale.prorata]).lower()),
                 ),
             )
         ),
@@ -93,8 +93,8 @@ def _format_undated_notes(forecast: Forecast) -> Iterator[str]:
         rule.is_applied and rule.kind is ReductionKind.YOUNG for rule in forecast.tariff.reductions
     ):
         yield ngettext(
-            "The founding day of {count} member is not known: it is counted as not young.",
-            "The founding days of {count} members are not known: they are counted as not young.",
+            "The founding date of {count} member is missing, so it gets no start-up reduction.",
+            "The founding dates of {count} members are missing, so they get no start-up reduction.",
             forecast.undated,
         )
 
@@ -140,7 +140,7 @@ def _build_reduction_tables(forecast: Forecast, currency: Currency) -> Iterator[
         if rule.is_applied
     )
     if rows:
-        titles = (_("The strongest applies, never two at once"), _("Members"), forecast.tariff.label)
+        titles = (_("Only the largest reduction applies"), _("Members"), forecast.tariff.label)
         yield LetterTable(title=_("Reductions"), titles=titles, rows=rows, figures=frozenset({1, 2}))
 
 

@@ -106,18 +106,18 @@ def parse_headcount_answers(
             unknown.append(row)
             left_out[_explain_refusal(count, named, party_ids)].append(label)
     if not by_party and not unknown:
-        raise NoHeadcountsError(N_("No line of this file gives a headcount: check that it is the right file."))
+        raise NoHeadcountsError(N_("This file contains no headcount. Check that it is the right file."))
     counts = {}
     for party_id, rows in by_party.items():
         if len({row.declared for row in rows}) == 1:
             counts[party_id] = rows[0].declared or 0
         else:
             unknown += rows
-            left_out[N_("Given twice, with different headcounts: {names}.")].append(rows[0].name)
+            left_out[N_("Two different headcounts are given for: {names}.")].append(rows[0].name)
     warnings = [*table.warnings]
     if left_out:
         total = sum(map(len, left_out.values()))
-        warnings.append(ngettext("{count} is left out.", "{count} are left out.", total))
+        warnings.append(ngettext("{count} line is not imported.", "{count} lines are not imported.", total))
         warnings += [_(reason, names=format_list(names)) for reason, names in left_out.items()]
     return HeadcountAnswers(
         counts=counts, unknown=tuple(sorted(unknown, key=lambda row: -row.id)), warnings=tuple(warnings)
@@ -127,11 +127,11 @@ def parse_headcount_answers(
 def _explain_refusal(count: int | None, named: set[int], matching: set[int]) -> str:
     """Return why a line is left out, given the members that fit its name and those that also fit its number."""
     if count is None:
-        return N_("No whole number of jobs: {names}.")
+        return N_("The headcount is not a whole number for: {names}.")
     if matching:
-        return N_("Several members fit: {names}.")
+        return N_("Several members match: {names}.")
     if named:
-        return N_("The member number does not go with the name: {names}.")
+        return N_("The member number does not match the name: {names}.")
     return N_("Not found among the members: {names}.")
 
 

@@ -281,7 +281,7 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
     """Load the initial data of the payment form for a member; fail if the member no longer exists."""
     party = session.get(Party, party_id)
     if party is None:
-        raise NotFoundError(N_("This member no longer exists: it was deleted elsewhere."))
+        raise NotFoundError(N_("This member has been deleted in the meantime."))
     charges = load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
     ids = [charge.id for charge in charges]
     name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))

@@ -128,7 +128,7 @@ def format_due_status(row: DueRow) -> str:
         DuesStatus.DUE: pgettext("dues", "To come"),
         DuesStatus.LATE: pgettext("dues", "Late"),
         DuesStatus.EXEMPT: pgettext("dues", "Exempt"),
-        DuesStatus.NOT_CALLED: pgettext("dues", "Not called"),
+        DuesStatus.NOT_CALLED: pgettext("dues", "Not requested"),
     }[row.standing]
 
 

@@ -158,13 +158,11 @@ def split_payment(amount: Decimal, dues: Iterable[Charge], chosen: Mapping[int, 
         if part <= 0:
             continue
         if due_id not in open_dues or part > open_dues[due_id].balance:
-            raise OverAllocationError(
-                N_("One of the dues chosen owes less than that: it was paid or changed in the meantime.")
-            )
+            raise OverAllocationError(N_("One of the chosen dues has just been paid or changed. Check the amounts."))
         parts[due_id] = part
     rest = amount - sum(parts.values(), ZERO)
     if rest < 0:
-        raise OverAllocationError(N_("The dues chosen add up to more than the payment: lower one of them."))
+        raise OverAllocationError(N_("The allocated total exceeds the payment. Lower one of the amounts."))
     return PaymentSplit(parts=parts, rest=rest)
 
 
@@ -214,8 +212,10 @@ def compute_dues_status(
         return build_result(DuesStatus.EXEMPT, (N_("exempt from dues"), {}))
     last = called[-1].year_label if called else settled_year
     if last is not None:
-        return build_result(DuesStatus.NOT_CALLED, (N_("dues paid for {year}, none called since"), {"year": str(last)}))
-    return build_result(DuesStatus.NOT_CALLED, (N_("no dues called"), {}))
+        return build_result(
+            DuesStatus.NOT_CALLED, (N_("dues paid for {year}, none requested since"), {"year": str(last)})
+        )
+    return build_result(DuesStatus.NOT_CALLED, (N_("no dues requested"), {}))
 
 
 def compute_single_due_status(amount: Decimal, paid: Decimal, due_on: date, on: date) -> DuesStatus:

@@ -21,16 +21,16 @@ _SUSPICIOUS_RATIO = 5
 class HeadcountOutcome(TextChoices):
     """Effect of a member's declared headcount on the dues called."""
 
-    UNKNOWN = "unknown", N_("To be recognised")  # an imported line not yet matched with a member
+    UNKNOWN = "unknown", N_("To identify")  # an imported line not yet matched with a member
     AMEND = "amend", N_("To be corrected")
     COMPLEMENT = "complement", N_("Complement")
     CREDIT = "credit", N_("Overpaid")
     INVOICED = "invoiced", N_("Invoiced already")
     BY_HAND = "by_hand", N_("Changed by hand")
-    NEXT_CALL = "next_call", N_("For the next call")
+    NEXT_CALL = "next_call", N_("For next year")
     CORRECTED = "corrected", N_("Corrected")
     SAME = "same", N_("Same dues")
-    SILENT = "silent", N_("Not given again")
+    SILENT = "silent", N_("Not confirmed")
 
 
 BULK_CORRECTABLE = frozenset({HeadcountOutcome.AMEND, HeadcountOutcome.COMPLEMENT, HeadcountOutcome.CREDIT})

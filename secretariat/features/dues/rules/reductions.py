@@ -85,11 +85,11 @@ def format_reduction_rule(kind: ReductionKind, count: int) -> str:
         case ReductionKind.YOUNG:
             return ngettext("Founded less than {count} year ago", "Founded less than {count} years ago", count)
         case ReductionKind.GROUP:
-            return _("Company no. {count} of a group, and the next", count=count)
+            return _("Group, from company no. {count}", count=count)
         case ReductionKind.FIRST_YEAR:
             return _("First year of membership")
         case ReductionKind.AHEAD:
-            return _("{count} years paid beforehand", count=count)
+            return _("{count} years paid in advance", count=count)
 
 
 def apply_discount(amount: Decimal, percentage: int | None) -> Decimal:

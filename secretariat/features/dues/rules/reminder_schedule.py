@@ -57,23 +57,23 @@ class ReminderHoldReason(TextChoices):
         hold._value_, hold.label, hold.brief = value, label, brief
         return hold
 
-    NOT_LATE = "not_late", N_("nothing is late")
+    NOT_LATE = "not_late", N_("no payment is late")
     LEFT = "left", N_("left the association on {date}"), N_("No longer a member")
-    DISPUTED = "disputed", N_("contests what is asked"), N_("Disputed")
+    DISPUTED = "disputed", N_("disputes the amount"), N_("Disputed")
     PROMISED = "promised", N_("promised to pay by {date}"), N_("Promised for {day}")
-    DEBIT = "debit", N_("a direct debit is planned for {date}"), N_("Debited on {day}")
-    CHEQUE = "cheque", N_("gave a cheque that is kept until {date}"), N_("Cheque kept until {day}")
+    DEBIT = "debit", N_("a direct debit is planned for {date}"), N_("Debit on {day}")
+    CHEQUE = "cheque", N_("gave a cheque to deposit on {date}"), N_("Cheque for {day}")
     AT_BANK = (
         "at_bank",
-        N_("seems to have paid: a bank line of {date} is still to be decided"),
-        N_("At the bank on {day}"),
+        N_("seems to have paid (bank line of {date} to match)"),
+        N_("On statement, {day}"),
     )
-    UNSENT = "unsent", N_("the letter of {date} has not left yet"), N_("Letter still to leave")
+    UNSENT = "unsent", N_("the letter of {date} has not been sent yet"), N_("Letter not sent yet")
     REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
     RECENT = "recent", N_("late since {date} only")
     NOTICE_GIVEN = "notice_given", N_("was given formal notice on {date}"), N_("Given notice on {day}")
     REMINDERS_FIRST = "reminders_first", N_("has not had all the reminders yet")
-    NOTICE_NEXT = "notice_next", N_("had all the reminders: the formal notice comes next"), N_("Formal notice")
+    NOTICE_NEXT = "notice_next", N_("has had all the reminders (next step: formal notice)"), N_("Formal notice")
     NEXT = "next", N_("next letter from {date}"), N_("Next letter on {day}")
     NO_ADDRESS = "no_address", N_("has no postal address"), N_("No address")
 

@@ -79,7 +79,7 @@ def find_scale_line(lines: Iterable[ScaleLineRow], headcount: int | None, catego
     candidates = list(lines)
     if not candidates:
         raise MissingScaleLineError(
-            N_("The scale has no amount for “{category}”: add a line for this category."), category=category
+            N_("The category “{category}” has no rate. Add it to the scale."), category=category
         )
     if len(candidates) == 1 and candidates[0].is_flat:
         return candidates[0]
@@ -88,9 +88,7 @@ def find_scale_line(lines: Iterable[ScaleLineRow], headcount: int | None, catego
     for line in candidates:
         if line.from_headcount <= headcount and (line.to_headcount is None or headcount <= line.to_headcount):
             return line
-    raise MissingScaleLineError(
-        N_("The scale has no amount for “{category}”: add a line for this category."), category=category
-    )
+    raise MissingScaleLineError(N_("The category “{category}” has no rate. Add it to the scale."), category=category)
 
 
 def group_lines_by_category(lines: Iterable[ScaleLineRow]) -> Mapping[int, tuple[ScaleLineRow, ...]]:
@@ -124,7 +122,7 @@ def _find_category_errors(lines: Sequence[ScaleLineRow], indices: Sequence[int])
     if previous is None or previous.to_headcount is None:
         return {}
     unbounded = InvalidBracketError(
-        N_("“{category}”: nothing is said above {last} employees. Leave the upper bound of {bracket} empty."),
+        N_("“{category}” has no rate above {last} employees. Leave the maximum of {bracket} empty."),
         category=previous.category,
         last=previous.to_headcount,
         bracket=format_bracket(previous.bracket),
@@ -157,7 +155,7 @@ def _find_line_error(line: ScaleLineRow, previous: ScaleLineRow | None, expected
         )
     if line.from_headcount > expected:
         return BracketStartError(
-            N_("“{category}”: nothing is said between {previous} and {bracket}. Start the second one at {expected}."),
+            N_("“{category}” has no rate between {previous} and {bracket}. Start the second one at {expected}."),
             category=line.category,
             previous=format_bracket(previous.bracket),
             bracket=bracket,

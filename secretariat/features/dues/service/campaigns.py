@@ -107,7 +107,7 @@ class CampaignActions(BaseService):
         Honorary members and those with a zero amount get no due; :meth:`preview_campaign` lists the members who cannot
         be called. Raises ``YearAlreadyCalledError`` or ``NobodyToCallError``.
         """
-        with self._store.write(N_("Dues {year} called"), year=command.label or str(command.year)) as unit:
+        with self._store.write(N_("Dues {year} requested"), year=command.label or str(command.year)) as unit:
             lock_due_creation(unit)
             campaign = unit.session.scalar(select(Campaign).where(Campaign.year == command.year))
             if campaign is not None and campaign.origin is not DuesOrigin.PAYMENT:
@@ -128,13 +128,13 @@ class CampaignActions(BaseService):
 
         Raises ``YearClosedError`` or ``NobodyToCallError``.
         """
-        with self._store.write(N_("Dues called")) as unit:
+        with self._store.write(N_("Dues requested from members")) as unit:
             campaign = _load_open_campaign(unit, command.campaign_id)
             plan = queries.plan_calls(unit.session, build_late_call_terms(campaign, command, self._today(unit)))
             unit.label(
-                N_("Dues {year} called from one more member")
+                N_("Dues {year} requested from one more member")
                 if len(plan.dues) == 1
-                else N_("Dues {year} called from {count} more members"),
+                else N_("Dues {year} requested from {count} more members"),
                 year=campaign.label or str(campaign.year),
                 count=len(plan.dues),
             )
@@ -143,9 +143,9 @@ class CampaignActions(BaseService):
 
     def mark_calls_sent(self, command: MarkCallsSent) -> None:
         """Mark a campaign's calls as sent; it can then only be corrected due by due, not undone."""
-        with self._store.write(N_("Calls sent")) as unit:
+        with self._store.write(N_("Dues requests sent")) as unit:
             campaign = unit.load(Campaign, command.id, command.version)
-            unit.label(N_("Calls of {year} marked as sent"), year=campaign.label or str(campaign.year))
+            unit.label(N_("Dues requests of {year} marked as sent"), year=campaign.label or str(campaign.year))
             campaign.sent_on = command.sent_on
 
     def close_campaign(self, command: CloseCampaign) -> None:
@@ -161,7 +161,7 @@ def check_no_concurrent_reminders(unit: WriteUnit, mailing: Mailing, stamp: str)
     """Raise ``ConcurrentRemindersError`` if other reminders were queued since ``stamp`` was read."""
     if mailing.kind in (REMINDER, NOTICE) and load_reminders_stamp(unit.session, mailing.id) != stamp:
         raise ConcurrentRemindersError(
-            N_("Somebody else wrote reminders meanwhile. Look again at who is left out now, then send yours.")
+            N_("Someone else has just sent reminders. Check the recipients before sending yours.")
         )
 
 
@@ -200,7 +200,7 @@ def _build_already_called_error(campaign: CampaignRow) -> YearAlreadyCalledError
     year = campaign.label
     if campaign.is_automatic:
         return YearAlreadyCalledError(N_("The members already owe the {year} dues."), year=year)
-    message = N_("The dues of {year} were called already: call the members who are missing instead.")
+    message = N_("The {year} dues were already requested. You can still request them from new members.")
     return YearAlreadyCalledError(message, year=year)
 
 
@@ -226,6 +226,6 @@ def _load_open_campaign(unit: WriteUnit, campaign_id: int) -> Campaign:
 def _check_open(campaign: Campaign) -> None:
     if campaign.closed_on is not None:
         raise YearClosedError(
-            N_("The year {year} is closed: nothing is called for it any more."),
+            N_("The year {year} is closed. Its dues can no longer be requested."),
             year=campaign.label or str(campaign.year),
         )

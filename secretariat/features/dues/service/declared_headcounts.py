@@ -112,28 +112,28 @@ class HeadcountActions(BaseService):
         Dues keep their references. A supplement gets its own 30-day term; an overpayment becomes the payer's credit.
         Raises ``YearClosedError``, or ``CallsChangedError`` if a change differs from the preview.
         """
-        with self._store.write(N_("Calls corrected")) as unit:
+        with self._store.write(N_("Dues corrected")) as unit:
             session, today = unit.session, self._today(unit)
             session.execute(select(Due.id).where(Due.id.in_(command.changes)).with_for_update())
             campaigns = queries.load_campaign_rows(session)
             detail = load_bracket_changes(session, campaigns[0], today) if campaigns else None
             if detail is not None and not detail.is_open:
                 raise YearClosedError(
-                    N_("The year {year} is over: its calls are no longer corrected."), year=campaigns[0].label
+                    N_("The year {year} is over. Its dues can no longer be corrected."), year=campaigns[0].label
                 )
             candidates = detail.rows if detail else ()
             rows = [
                 row for row in candidates if row.due_id in command.changes and row.outcome in INDIVIDUALLY_CORRECTABLE
             ]
             if detail is None or not rows or {row.due_id: row.change for row in rows} != dict(command.changes):
-                raise CallsChangedError(N_("These calls changed meanwhile: look at the list again, then correct them."))
+                raise CallsChangedError(N_("These dues have just changed. Check the list, then try again."))
             for row in rows:
                 _correct_due(unit, row, detail, today)
             amount = format_signed_money(sum((row.change for row in rows), ZERO), detail.currency)
             if len(rows) == 1:
-                unit.label(N_("Call of {name} corrected, {amount}"), name=rows[0].name, amount=amount)
+                unit.label(N_("Dues of {name} corrected, {amount}"), name=rows[0].name, amount=amount)
             else:
-                unit.label(N_("{count} calls corrected, {amount}"), count=len(rows), amount=amount)
+                unit.label(N_("{count} dues corrected, {amount}"), count=len(rows), amount=amount)
 
 
 def _correct_due(unit: WriteUnit, row: DueHeadcountRow, detail: HeadcountDetail, on: date) -> None:

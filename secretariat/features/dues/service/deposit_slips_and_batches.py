@@ -162,7 +162,7 @@ class DepositSlipActions(PaymentActions):
         """
         with self._store.write(N_("Payment cancelled")) as unit:
             payment = self._lock_editable_payment(unit, payment_id)
-            unit.label(N_("Payment of {name} taken away"), name=get_payer_name(unit, payment))
+            unit.label(N_("Payment of {name} removed"), name=get_payer_name(unit, payment))
             reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))
 
     def create_deposit_slip(
@@ -173,9 +173,9 @@ class DepositSlipActions(PaymentActions):
         Held cheques count as received from then. Raises ``NoFundsAvailableError`` if there is no cheque or one cannot
         be deposited on that date, ``ValidationError`` for a future date, or ``PaymentNotEditableError``.
         """
-        with self._store.write(N_("Slip made")) as unit:
+        with self._store.write(N_("Deposit slip created")) as unit:
             if not payment_ids:
-                raise NoFundsAvailableError(N_("No cheque waits for a slip."))
+                raise NoFundsAvailableError(N_("There is no cheque to deposit."))
             on = on or self._today(unit)
             if on > self._today(unit):
                 raise ValidationError({"deposited_on": UserError(N_("A slip cannot be dated later than today."))})
@@ -200,7 +200,7 @@ class DepositSlipActions(PaymentActions):
             for cheque in cheques:
                 cheque.slip_id = deposit_slip.id
             total = format_money(deposit_slip.amount, load_currency(unit.session))
-            unit.label(N_("Slip {number} of {total} made"), number=deposit_slip.number, total=total)
+            unit.label(N_("Slip {number} of {total} created"), number=deposit_slip.number, total=total)
             unit.set_undo_handler(DEPOSIT_SLIP_COUNTER, id=deposit_slip.id)
             return deposit_slips_and_batches.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0]
 
@@ -209,8 +209,8 @@ class DepositSlipActions(PaymentActions):
 
         Raises ``DepositSlipFinalError``.
         """
-        with self._store.write(N_("Slip undone")) as unit:
-            unit.label(N_("Slip {number} undone"), number=unit.get(DepositSlip, slip_id).number)
+        with self._store.write(N_("Deposit slip cancelled")) as unit:
+            unit.label(N_("Slip {number} cancelled"), number=unit.get(DepositSlip, slip_id).number)
             cancel_deposit_slip(unit, {"id": slip_id})
 
     def mark_cheque_deposited(self, command: RecordChequeDeposit) -> None:
@@ -218,19 +218,19 @@ class DepositSlipActions(PaymentActions):
 
         Raises ``ValidationError`` for an impossible date, and otherwise like :meth:`create_deposit_slip`.
         """
-        with self._store.write(N_("Cheque brought to the bank")) as unit:
+        with self._store.write(N_("Cheque deposited")) as unit:
             payment = unit.load(Payment, command.id, command.version)
-            unit.label(N_("Cheque {number} brought to the bank"), number=payment.cheque_number or payment.number)
+            unit.label(N_("Cheque {number} deposited"), number=payment.cheque_number or payment.number)
             first = payment.deposit_from
             if first is not None and not first <= command.banked_on <= self._today(unit):
                 error = UserError(
-                    N_("This cheque goes to the bank from {date} on: type a day from then until today."),
+                    N_("This cheque cannot be deposited before {date}. Enter a date between then and today."),
                     date=format_short_date(first),
                 )
                 raise ValidationError({"banked_on": error})
             if command.banked_on < (open_on := load_first_unlocked_date(unit.session)):
                 error = UserError(
-                    N_("The accounts are locked until {until}: type a day from {first} on."),
+                    N_("The accounts are locked until {until}. Enter {first} or a later date."),
                     until=format_short_date(open_on - DAY),
                     first=format_short_date(open_on),
                 )
@@ -239,7 +239,7 @@ class DepositSlipActions(PaymentActions):
 
     def mark_cheques_deposited(self, payment_ids: Collection[int]) -> None:
         """Record that cheques were deposited today without a slip. Raises like :meth:`create_deposit_slip`."""
-        with self._store.write(N_("Cheques noted as at the bank already")) as unit:
+        with self._store.write(N_("Cheques marked as already deposited")) as unit:
             for cheque in self._deposit_cheques(unit, payment_ids, self._today(unit)):
                 _move_to_bank(unit, cheque, self._today(unit))
 
@@ -262,10 +262,12 @@ class DepositSlipActions(PaymentActions):
         cheques = [self._lock_editable_payment(unit, payment_id) for payment_id in sorted(set(payment_ids))]
         for cheque in cheques:
             if cheque.deposit_from is None:
-                raise NoFundsAvailableError(N_("The payment {number} is no cheque that waits."), number=cheque.number)
+                raise NoFundsAvailableError(
+                    N_("Payment {number} is not a cheque awaiting deposit."), number=cheque.number
+                )
             if cheque.deposit_from > on:
                 raise NoFundsAvailableError(
-                    N_("The cheque of {name} is kept until {date}.")
+                    N_("The cheque from {name} must not be deposited before {date}.")
                     if cheque.booked_on is None
                     else N_("The cheque of {name} was received on {date}: the slip cannot be earlier."),
                     name=get_payer_name(unit, cheque),
@@ -308,12 +310,13 @@ def cancel_deposit_slip(unit: WriteUnit, values: Mapping[str, Any]) -> None:
     _check_not_cancelled(deposit_slip)
     if deposit_slips_and_batches.load_deposit_slip_rows(unit.session, DepositSlip.id == deposit_slip.id)[0].is_matched:
         raise DepositSlipFinalError(
-            N_("The bank has credited the slip {number}: it is no longer undone."), number=deposit_slip.number
+            N_("The bank has already credited slip {number}. It can no longer be cancelled."),
+            number=deposit_slip.number,
         )
     bounced = select(Payment).where(Payment.slip_id == deposit_slip.id, Payment.ending == PaymentReversal.BOUNCED)
     if (unpaid := unit.session.scalar(bounced.limit(1))) is not None:
         raise DepositSlipFinalError(
-            N_("The cheque of {name} came back unpaid: the slip {number} went to the bank, and stays."),
+            N_("Slip {number} can no longer be cancelled, because the cheque from {name} bounced."),
             name=get_payer_name(unit, unpaid),
             number=deposit_slip.number,
         )
@@ -338,4 +341,4 @@ def _hold_cheque_again(unit: WriteUnit, cheque: Payment) -> None:
 
 def _check_not_cancelled(deposit_slip: DepositSlip) -> None:
     if deposit_slip.cancelled_on is not None:
-        raise DepositSlipFinalError(N_("The slip {number} was undone."), number=deposit_slip.number)
+        raise DepositSlipFinalError(N_("Slip {number} was cancelled."), number=deposit_slip.number)

@@ -136,7 +136,7 @@ class DueActions(BaseService):
                 last_change = unit.session.scalar(last) or due
                 if not last_change.reason:
                     raise ValidationError(
-                        {"amount": UserError(N_("This is what is owed already: type another amount."))}
+                        {"amount": UserError(N_("This is already the amount owed. Enter another amount."))}
                     )
                 last_change.reason = command.reason
                 return
@@ -196,7 +196,7 @@ class DueActions(BaseService):
             called, paid = load_amount_and_paid(unit, due)
             if command.parts and sum(part.amount for part in command.parts) != called - paid:
                 error = UserError(
-                    N_("{amount} are left to pay: the instalments add up to that."),
+                    N_("The instalments must add up to the balance of {amount}."),
                     amount=format_money(called - paid, currency),
                 )
                 raise ValidationError({"parts": error})
@@ -218,7 +218,10 @@ class DueActions(BaseService):
                 due = unit.load(Due, command.id, command.version)
                 if load_amount_and_paid(unit, due)[1] > 0:
                     raise DuePaidError(
-                        N_("Money was received for {reference}. To give up the rest, choose “Change the amount due”."),
+                        N_(
+                            "A payment was received for {reference}. To write off the rest, choose “Change the "
+                            "amount due”."
+                        ),
                         reference=due.reference,
                     )
                 if len(commands) == 1:
@@ -227,9 +230,9 @@ class DueActions(BaseService):
 
     def set_due_follow_up(self, command: SetDueFollowUp) -> None:
         """Record a dispute, a promised payment date or a planned direct debit on a due, a place or a sale."""
-        with self._store.write(N_("Follow-up noted")) as unit:
+        with self._store.write(N_("Follow-up saved")) as unit:
             due = unit.load(Receivable, command.id, command.version)
-            unit.label(N_("Follow-up of {reference} noted"), reference=due.reference)
+            unit.label(N_("Follow-up of {reference} saved"), reference=due.reference)
             due.is_disputed = command.is_disputed
             due.promised_on, due.debited_on = command.promised_on, command.debited_on
 
@@ -242,7 +245,7 @@ class DueActions(BaseService):
             today, promised_on = self._today(unit), command.promised_on
             if promised_on is not None and promised_on < today:
                 raise ValidationError(
-                    {"promised_on": UserError(N_("This day has passed: type the one that was promised."))}
+                    {"promised_on": UserError(N_("This date has passed. Enter the promised payment date."))}
                 )
             if command.is_about_dues:
                 owed = queries.load_unpaid_dues(unit.session, today, is_due_of([command.party_id]))
@@ -286,7 +289,7 @@ def load_amount_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
 def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Currency) -> None:
     if amount < paid:
         raise DuePaidError(
-            N_("{paid} was received for {reference}: the dues cannot be lower, unless the rest is kept as credit."),
+            N_("{paid} was already paid for {reference}. Enter at least that amount, or keep the excess as credit."),
             paid=format_money(paid, currency),
             reference=due.reference,
         )

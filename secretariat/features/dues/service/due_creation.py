@@ -83,7 +83,7 @@ def insert_planned_dues(
     An automatic due is dated by its own due date instead of ``called_on``.
     """
     if not plan.dues:
-        raise NobodyToCallError(N_("There is no member to call: check the scale and the headcounts."))
+        raise NobodyToCallError(N_("There are no dues to request. Check the scale and the headcounts."))
     series = f"COT-{campaign.year}"
     first = unit.take_number(series)
     unit.reserve_numbers(series, first + len(plan.dues) - 1)

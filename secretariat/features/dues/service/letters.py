@@ -92,7 +92,7 @@ class DuesLettersService(LetterServiceBase):
                 label = association_queries.load_year_starting_in(session, year).label
                 if association_queries.has_automatic_dues(session):
                     raise NotFoundError(N_("Nobody owes dues for {year}."), year=label)
-                raise NotFoundError(N_("The dues of {year} were not called yet: call them first."), year=label)
+                raise NotFoundError(N_("The {year} dues have not been requested yet. Request them first."), year=label)
             called = {due.party_id: due for due in queries.load_year_dues(session, year, on) if not due.is_cancelled}
             earlier = [
                 due for due in queries.load_unpaid_dues(session, on) if due.year < year and due.party_id in called
@@ -117,7 +117,7 @@ class DuesLettersService(LetterServiceBase):
                     with_bank=True,
                     annexes=enclosures,
                 ),
-                title=_("Call for {year} dues", year=campaign.label or str(year)),
+                title=_("Request for {year} dues", year=campaign.label or str(year)),
                 about_table=Campaign.__tablename__,
                 about_id=campaign.id,
                 detail_title=_("Owes"),
@@ -178,7 +178,7 @@ class DuesLettersService(LetterServiceBase):
                     unit, DUES_CORRECTION, [debtor.reader for debtor in recipients], with_bank=True
                 ),
                 **_build_campaign_fields(campaign, recipients),
-                title=_("Corrected calls of {year}", year=campaign.label),
+                title=_("Corrected dues requests for {year}", year=campaign.label),
                 detail_title=_("Owes"),
                 addressees=_build_debtor_addressees(session, recipients, get_exclusion),
                 credits={
@@ -194,7 +194,7 @@ class DuesLettersService(LetterServiceBase):
             return ReminderLetters(
                 **self._load_overdue_fields(unit, DUES_REMINDER, party_ids),
                 title=_("Remind late dues"),
-                called=_("Reminder of dues"),
+                called=_("Dues reminder"),
                 versions_title=_("By delay"),
                 assembly=min(filter(None, vote_dates), default=None),
             )
@@ -250,7 +250,7 @@ class DuesLettersService(LetterServiceBase):
             sent_dates = {} if again else find_acknowledged_payers(unit.session, RECEIPT.name, recipients)
             return ReceiptLetters(
                 **self._load_letter_fields(unit, RECEIPT, [payer.reader for payer in recipients], with_card=True),
-                title=_("Receipts of payments"),
+                title=_("Payment receipts"),
                 about_table=Payment.__tablename__,
                 about_id=next(iter(payment_ids)) if len(payment_ids) == 1 else None,
                 payers={payer.reader.party_id: payer for payer in recipients},
@@ -319,7 +319,7 @@ class DuesLettersService(LetterServiceBase):
             ()
             if is_notice
             else build_previous_documents_enclosure(
-                self._store, _("Call or invoice"), load_payment_request_ids(session, recipients)
+                self._store, _("Dues request or invoice"), load_payment_request_ids(session, recipients)
             )
         )
         return {
@@ -344,13 +344,16 @@ def _format_unsent_calls_warning(session: Session, late: Iterable[DueRow]) -> st
     if last is None or last.is_automatic or last.sent_on is not None or all(due.year != last.year for due in late):
         return ""
     mailings = select(Mailing.id).filter_by(kind=DUES_CALL.name, about_id=last.id).limit(1)
-    warning = _("No call for {year} was written here: if they got none, write the calls first.", year=last.label)
+    warning = _(
+        "No {year} dues request was sent from this program. If the members got none, send it before reminding them.",
+        year=last.label,
+    )
     return warning if session.scalar(mailings) is None else ""
 
 
 def _load_latest_campaign(session: Session) -> CampaignRow:
     if not (campaigns := queries.load_campaign_rows(session)):
-        raise NotFoundError(N_("No dues called yet"))
+        raise NotFoundError(N_("No dues requested yet"))
     return campaigns[0]
 
 
@@ -389,8 +392,8 @@ def _find_call_exclusion(debtor: Debtor, previous: MessageRow | None, due: DueRo
         return N_("left the association on {date}"), {"date": format_date(debtor.left_on)}
     if previous is not None and previous.state not in UNDELIVERED_STATES:
         if previous.sent_on is None:
-            return N_("a call is still to leave"), {}
-        return N_("was sent the call on {date}"), {"date": format_date(previous.sent_on)}
+            return N_("a dues request is waiting to be sent"), {}
+        return N_("dues request sent on {date}"), {"date": format_date(previous.sent_on)}
     if due.standing is DuesStatus.LATE and not due.is_automatic:
         return N_("late since {date}: send a reminder instead"), {"date": format_date(due.due_on)}
     return None
@@ -402,7 +405,7 @@ def _find_repeat_exclusion(payer: Payer, sent_dates: Mapping[int, date | None]) 
         return None
     sent_on = sent_dates[payer.reader.party_id]
     if sent_on is None:
-        return N_("the same letter is still to leave"), {}
+        return N_("the same letter is waiting to be sent"), {}
     return N_("was sent the same letter on {date}"), {"date": format_date(sent_on)}
 
 

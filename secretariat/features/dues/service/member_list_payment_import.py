@@ -222,7 +222,7 @@ class DuesPaymentImporter:
                 )
             )
         if used_columns and not has_paid:
-            note = _("No payment was found in {columns}: what is written there stays on the records.")
+            note = _("No payment was found in {columns}. The text is copied to the records.")
             self.notes.append(note.format(columns=self._format_titles(range(len(self._headers)))))
         for position, columns in used_columns.items():
             payments, warnings = tuple(self._payments[position]), tuple(self._warnings[position])
@@ -248,7 +248,7 @@ class DuesPaymentImporter:
             if not self._is_club or entry.amount is None:
                 self._warnings[member.position].append(
                     _(
-                        "What was paid for {year} only stays written on the record. {reason}",
+                        "The {year} payment will only be mentioned on the record. {reason}",
                         year=self._years[entry.year].label,
                         reason=_("This person’s rate has no amount.") if self._is_club else problem,
                     )
@@ -340,10 +340,10 @@ class DuesPaymentImporter:
         due = self._ledger.dues.get((member.ref, entry.year))
         if due is not None and due.received:
             label = self._years[entry.year].label
-            warning = _("The list does not say that {year} is paid, yet a payment is recorded here.", year=label)
+            warning = _("The list shows {year} as unpaid, but a payment is already recorded.", year=label)
             return [] if len(member.rate_sharers) > 1 else [warning]
         if entry.unclear:
-            return [_("“{text}” does not say that dues were paid: no payment is recorded.", text=entry.unclear)]
+            return [_("“{text}” is not recognised as a payment. No payment is recorded.", text=entry.unclear)]
         return []
 
     def _preview_account(self, account: _Account) -> None:
@@ -419,11 +419,12 @@ class DuesPaymentImporter:
         """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate."""
         party_id, entry = claim.member.ref, claim.entry
         if due.received < min(due.amount, due.ever, entry.amount or due.amount):
-            return _("{label}: the payment was cancelled here, it is not recorded again.", label=label)
+            return _("{label}: this payment was already cancelled. It is not imported.", label=label)
         is_other_day = entry.paid_on and (party_id, entry.paid_on) not in self._ledger.payment_dates
         if entry.paid_on and is_other_day and due.received < due.amount:
             return _(
-                "{label}: as much is recorded, but not on {day}. If this is one more payment, type it.",
+                "{label}: this amount is already recorded on a date other than {day}. If it is a second payment, "
+                "enter it.",
                 label=label,
                 day=format_short_date(entry.paid_on),
             )
@@ -436,7 +437,7 @@ class DuesPaymentImporter:
         ]
         if owed_years:
             return _(
-                "{label} is paid here already: nothing is recorded. As much is owed for {years}.",
+                "{label}: already paid, so this payment is not imported. The same amount is owed for {years}.",
                 label=label,
                 years=format_list(owed_years),
             )
@@ -460,10 +461,10 @@ class DuesPaymentImporter:
             years=labels,
         )
         columns = self._format_titles(self.columns) or self._format_titles(range(len(self._headers)))
-        detail = _("Read in {columns}.", columns=columns)
+        detail = _("Source: {columns}.", columns=columns)
         if not any(claim.entry.amount is None and self._is_estimated(claim) for claim, _amount in self._new):
             total = format_money(sum((amount for _claim, amount in self._new), ZERO), self._currency)
-            detail = _("{amount} in all for {years}, read in {columns}.", amount=total, years=labels, columns=columns)
+            detail = _("Total of {amount} for {years}, from {columns}.", amount=total, years=labels, columns=columns)
         return ListedPaymentsSummary(
             count=len({_build_payment_key(claim) for claim, _amount in self._new}),
             question=question,

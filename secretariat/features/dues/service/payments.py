@@ -125,7 +125,7 @@ def check_not_duplicate_payment(
         for payment in unit.session.scalars(active.where(numbered)).all() if command.bank else ():
             if name_key(payment.bank) == name_key(command.bank):
                 raise DuplicateChequeError(
-                    N_("This cheque is typed already: {name}, {date}."),
+                    N_("This cheque was already entered: {name}, {date}."),
                     name=get_payer_name(unit, payment),
                     date=format_short_date(payment.paid_on),
                     number=payment.number,
@@ -206,7 +206,7 @@ def _load_credit(unit: WriteUnit, payment: Payment) -> Allocation:
     for allocation in load_allocations(unit.session, is_of_payments([payment.id])):
         if allocation.is_credit:
             return allocation
-    raise NoFundsAvailableError(N_("Nothing is left of the payment {number}."), number=payment.number)
+    raise NoFundsAvailableError(N_("Payment {number} is already fully used."), number=payment.number)
 
 
 def get_payer_name(unit: WriteUnit, payment: Transaction) -> str:
@@ -359,7 +359,7 @@ class PaymentActions(BaseService):
         """Allocate a payment's credit to dues of any member, from today on. Raises ``ValidationError``."""
         with self._store.write(N_("Credit used")) as unit:
             payment = unit.load(Payment, command.id, command.version)
-            unit.label(N_("Payment {number} given to dues"), number=payment.number)
+            unit.label(N_("Payment {number} allocated to dues"), number=payment.number)
             command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, self._today(unit)))
             _lock_debts(unit, payment.party_id, ids=command.allocation)
             dues = queries.load_open_charges(unit.session, (), command.allocation)
@@ -379,7 +379,9 @@ class PaymentActions(BaseService):
             payment, currency = unit.load(Payment, command.id, command.version), load_currency(unit.session)
             amount, credit = _check_field_amount("amount", command.amount, currency), _load_credit(unit, payment).amount
             if amount > credit:
-                error = UserError(N_("The credit is {credit}: type no more."), credit=format_money(credit, currency))
+                error = UserError(
+                    N_("The credit is {credit}. Enter that amount at most."), credit=format_money(credit, currency)
+                )
                 raise ValidationError({"amount": error})
             _check_date_since(payment, "given_on", command.given_on, self._today(unit))
             gift = SplitDraft(amount, category_id=load_category_id(unit.session, CategoryKey.GIFTS))
@@ -402,7 +404,7 @@ class PaymentActions(BaseService):
         with self._store.write(N_("Payment cancelled")) as unit:
             payment = unit.load(Payment, command.id, command.version)
             if payment.cancelled_on is not None:
-                raise PaymentCancelledError(N_("The payment {number} was cancelled already."), number=payment.number)
+                raise PaymentCancelledError(N_("The payment {number} was already cancelled."), number=payment.number)
             unit.label(_CANCELLATION_LABELS[command.ending], number=payment.number)
             today = self._today(unit)
             first = min(max(payment.paid_on, load_first_unlocked_date(unit.session)), today)
@@ -415,7 +417,7 @@ class PaymentActions(BaseService):
 
 def _check_date_since(payment: Payment, field: str, day: date, today: date) -> None:
     if not payment.paid_on <= day <= today:
-        message = N_("The payment was received on {date}: type a day from then until today.")
+        message = N_("The payment was received on {date}. Enter a date between then and today.")
         raise ValidationError({field: UserError(message, date=format_short_date(payment.paid_on))})
 
 
@@ -479,7 +481,7 @@ def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
         .order_by(Payment.id)
     ).all()
     if not rows:
-        raise NothingToUndoError(N_("This payment was cancelled already."))
+        raise NothingToUndoError(N_("This payment was already cancelled."))
     for payment in rows:
         check_payment_editable(unit, payment)
         reverse_payment(unit, payment, _("Entered by mistake"), load_today(unit))
@@ -488,16 +490,16 @@ def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:
 def check_payment_editable(unit: WriteUnit, payment: Payment, *, is_matched: bool = False) -> None:
     """Raise ``PaymentNotEditableError`` if a payment is cancelled, on a deposit slip or bank-matched."""
     if payment.cancelled_on is not None:
-        raise PaymentNotEditableError(N_("The payment {number} was cancelled already."), number=payment.number)
+        raise PaymentNotEditableError(N_("The payment {number} was already cancelled."), number=payment.number)
     if payment.slip_id is not None:
         raise PaymentNotEditableError(
-            N_("The cheque of {name} is on the slip {number}: first undo that."),
+            N_("The cheque from {name} is on slip {number}. Cancel that slip first."),
             name=get_payer_name(unit, payment),
             number=unit.get(DepositSlip, payment.slip_id).number,
         )
     if is_matched:
         raise PaymentNotEditableError(
-            N_("The payment of {name} is on a statement of the bank."), name=get_payer_name(unit, payment)
+            N_("The payment from {name} is on a bank statement."), name=get_payer_name(unit, payment)
         )
 
 
@@ -559,7 +561,7 @@ def insert_payments(
 def build_balance_changed_error(name: str, owed: Decimal, currency: Currency | str) -> BalanceChangedError:
     """Build the error for a member's balance that changed during payment entry."""
     return BalanceChangedError(
-        N_("{name} owes {owed} now: something was recorded meanwhile. Check the amount, then record."),
+        N_("The amount owed by {name} has just changed to {owed}. Check the amount, then save."),
         name=name,
         owed=format_money(owed, currency),
     )
@@ -572,9 +574,9 @@ def _validate_payment(command: RecordPayment, currency: Currency, day: date) -> 
     except UserError as error:
         errors["amount"] = error
     if command.paid_on > day:
-        errors["paid_on"] = UserError(N_("This day is still to come: record the payment on the day it is received."))
+        errors["paid_on"] = UserError(N_("A payment cannot be dated in the future. Enter the date it was received."))
     elif command.paid_on < add_months(day, -12 * _RETENTION_YEARS):
-        errors["paid_on"] = UserError(N_("This day is more than ten years ago: check the year."))
+        errors["paid_on"] = UserError(N_("This day is more than ten years ago. Check the year."))
     if errors:
         raise ValidationError(errors)
 
@@ -586,7 +588,7 @@ def _split_checked(command: RecordPayment, charges: Sequence[Charge], name: str,
         raise ValidationError({"allocation": error}) from error
     if split.rest > 0 and not (command.keep_credit or command.rest_category) and command.party_id is not None:
         raise OverpaidError(
-            N_("{name} owes {owed}: {rest} would be left over. Lower the amount, or keep the rest as credit."),
+            N_("{name} owes only {owed}, which is {rest} less. Lower the amount, or keep the excess as credit."),
             name=name,
             owed=format_money(sum((charge.balance for charge in charges), ZERO), currency),
             rest=format_money(split.rest, currency),
@@ -594,9 +596,9 @@ def _split_checked(command: RecordPayment, charges: Sequence[Charge], name: str,
     return split
 
 
-_ASSIGNED = N_("Payment {number} put under {name}")
-_WITH_CREDIT = N_("Payment {number} put under {name}, with {credit} as credit")
-_LOCKED = N_("{number} now pays the dues of {name}; being locked, it keeps the name of its payer")
+_ASSIGNED = N_("Payment {number} moved to {name}")
+_WITH_CREDIT = N_("Payment {number} moved to {name}, with {credit} as credit")
+_LOCKED = N_("Payment {number} allocated to the dues of {name} (locked period: the payer’s name stays)")
 
 
 class PaymentAssignmentActions(PaymentActions):
@@ -613,7 +615,7 @@ class PaymentAssignmentActions(PaymentActions):
             session, payment = unit.session, unit.load(Payment, command.id, command.version)
             party, open_on = unit.get(Party, command.party_id), load_first_unlocked_date(session)
             if payment.cancelled_on is not None:
-                raise PaymentCancelledError(N_("The payment {number} was cancelled already."), number=payment.number)
+                raise PaymentCancelledError(N_("The payment {number} was already cancelled."), number=payment.number)
             check_not_refunded(session, [payment.id])
             session.execute(select(Due.id).where(is_due_of([party.id])).with_for_update())
             others = _load_third_party_splits(unit, payment, party.id)
@@ -628,7 +630,9 @@ class PaymentAssignmentActions(PaymentActions):
                 label = _LOCKED
             else:
                 owed = format_money(available - split.rest, load_currency(session))
-                message = N_("{name} owes {owed} only, and this payment is of a locked period: first unlock it.")
+                message = N_(
+                    "{name} owes only {owed}, and this payment is in a locked period. Unlock the accounts first."
+                )
                 raise ValidationError({"party_id": UserError(message, name=party.name, owed=owed)})
             unit.label(
                 label, number=payment.number, name=party.name, credit=format_money(split.rest, load_currency(session))

@@ -178,7 +178,7 @@ def _check_rates(
                 raise UserError(N_("The rate “{name}” already exists. Choose another name."), name=rate.name)
             names.add(normalize(rate.name))
             if check_amount(rate.amount, currency) < 0:
-                raise UserError(N_("An amount of dues cannot be negative: type 0 for no dues."))
+                raise UserError(N_("Dues cannot be negative. Enter 0 if they are free."))
             if (
                 rate.category_id in running_ids
                 and categories[rate.category_id].is_per_household != rate.is_per_household

@@ -33,7 +33,7 @@ class RefundActions(DepositSlipActions):
             refund = refund_credit(unit, payment.id, command.amount, command.refunded_on, command.method)
             if not refund.paid_on == command.refunded_on <= self._today(unit):
                 first = refund.paid_on if refund.paid_on > command.refunded_on else payment.paid_on
-                message = N_("This credit is of {date}: type a day from then until today.")
+                message = N_("This credit dates from {date}. Enter a date between then and today.")
                 raise ValidationError({"refunded_on": UserError(message, date=format_short_date(first))})
             unit.label(
                 N_("{amount} refunded to {name}"),
@@ -47,16 +47,14 @@ class RefundActions(DepositSlipActions):
 
         Raises ``PaymentNotEditableError`` if the refund is matched with a bank line.
         """
-        with self._store.write(N_("Refund taken away")) as unit:
+        with self._store.write(N_("Refund removed")) as unit:
             refund = unit.get(Refund, refund_id)
             if refund.is_cleared:
-                error = PaymentNotEditableError(
-                    N_("This refund is a line of the bank: have that line decided again in “Bank”.")
-                )
+                error = PaymentNotEditableError(N_("This refund is matched with a bank line. Unmatch it in “Bank”."))
                 raise add_switch_hint(unit.session, "bank", error)
             if (payment := unit.get(Payment, refund.payment_id or 0)).cancelled_on is not None:
                 raise PaymentNotEditableError(
-                    N_("The rest of the payment {number} went back since: first undo that."), number=payment.number
+                    N_("The rest of payment {number} has since been reversed. Undo that first."), number=payment.number
                 )
             unit.touch(payment)
             delete_transaction(unit, refund)

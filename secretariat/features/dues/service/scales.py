@@ -62,7 +62,7 @@ class ScaleActions(BaseService):
 
     def link_scale_resolution(self, command: LinkScaleResolution) -> None:
         """Link a dues scale, even one already used, to the resolution that adopts it."""
-        with self._store.write(N_("Vote of the scale noted")) as unit:
+        with self._store.write(N_("Vote on the scale saved")) as unit:
             unit.load(Scale, command.id).resolution_id = command.resolution_id
 
     def delete_scale(self, command: DeleteScale) -> None:
@@ -85,7 +85,7 @@ def _check_unused(unit: WriteUnit, scale: Scale, *conditions: ColumnElement[bool
     campaign = unit.session.scalar(select(Campaign).where(Campaign.scale_id == scale.id, *conditions).limit(1))
     if campaign is not None:
         raise ScaleInUseError(
-            N_("The scale “{name}” was used to call the dues of {year}: duplicate it to change its amounts."),
+            N_("The scale “{name}” was used to request the {year} dues. Duplicate it to change its amounts."),
             name=scale.name,
             year=campaign.label or str(campaign.year),
         )

@@ -26,9 +26,9 @@ PAYMENT_METHOD_LABELS = {
     PaymentMethod.CARD: N_("Card payment"),
     PaymentMethod.DEBIT: N_("Direct debit"),
     PaymentMethod.CASH: N_("Cash"),
-    PaymentMethod.UNKNOWN: N_("Means not known"),
+    PaymentMethod.UNKNOWN: N_("Unknown method"),
 }
-HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED = N_("Headcount of {name} noted: {count}"), N_("{count} headcounts noted")
+HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED = N_("Headcount of {name} saved: {count}"), N_("{count} headcounts saved")
 """Journal messages of the actions whose screen already shows their effect on calls."""
 
 _METHOD_PHRASES = {

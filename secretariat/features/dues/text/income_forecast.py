@@ -14,10 +14,10 @@ from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.dues.text import format_signed_money
 
 PRORATA_LABELS: Mapping[Prorata, str] = {
-    Prorata.NONE: N_("The whole year, whatever the day of joining"),
-    Prorata.MONTH: N_("By month, the month of joining included"),
-    Prorata.QUARTER: N_("By quarter, the quarter of joining included"),
-    Prorata.DAY: N_("By day, the day of joining included"),
+    Prorata.NONE: N_("Full year, whatever the joining date"),
+    Prorata.MONTH: N_("Prorated by month (joining month included)"),
+    Prorata.QUARTER: N_("Prorated by quarter (joining quarter included)"),
+    Prorata.DAY: N_("Prorated by day"),
 }
 
 
@@ -80,7 +80,7 @@ def format_forecast_basis(detail: ForecastDetail) -> str:
     if forecast.former is None or called is None or called == forecast.total.before:
         return ""
     return _(
-        "The members of today, for a whole year. The call of {year} came to {amount}.",
+        "Calculated for a full year with the current members. The total requested for {year} was {amount}.",
         year=forecast.former.label,
         amount=format_money(called, detail.currency),
     )
@@ -95,14 +95,14 @@ def format_forecast_exclusions(forecast: Forecast) -> Iterator[str]:
     }
     for name, count in (*missing_amounts.items(), *forecast.without_line.items()):
         yield ngettext(
-            "Without the member of “{line}”: its amount is missing.",
-            "Without the {count} members of “{line}”: their amount is missing.",
+            "The member in “{line}” is not counted: the rate is missing.",
+            "The {count} members in “{line}” are not counted: the rate is missing.",
             count,
             line=name,
         )
     if count := forecast.without_headcount:
         yield ngettext(
-            "Without {count} member whose headcount is not known.",
-            "Without {count} members whose headcount is not known.",
+            "{count} member is not counted: its headcount is missing.",
+            "{count} members are not counted: their headcount is missing.",
             count,
         )

@@ -9,7 +9,7 @@ from secretariat.features.mail.text.merge_fields import add_common_fields
 from secretariat.features.mail.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 
 _YEAR = MergeField(label=N_("Year of the dues"))
-_CALLED = MergeField(label=N_("Amount called"), is_personal=True)
+_CALLED = MergeField(label=N_("Amount requested"), is_personal=True)
 _PERIOD = MergeField(label=N_("Membership year"), is_personal=True)
 _HEADCOUNT = MergeField(
     label=N_("Headcount declared"),
@@ -50,10 +50,10 @@ OWED_FIELDS = _DUES_FIELDS | {
 }
 _OVERDUE_FIELDS = OWED_FIELDS | {
     "bounced": MergeField(
-        label=N_("Payment that came back unpaid"),
+        label=N_("Bounced payment"),
         is_personal=True,
-        if_so=N_("a payment came back unpaid"),
-        if_not=N_("no payment came back unpaid"),
+        if_so=N_("a payment bounced"),
+        if_not=N_("no payment bounced"),
     ),
     "earlier_reminders": MergeField(
         label=N_("Earlier reminders"),
@@ -68,14 +68,16 @@ DEBTS_TABLE = Placeholder(mark="[sommes]", label=N_("Amounts owed"), origin=N_("
 PAYMENT_INSTRUCTIONS = Placeholder(
     mark="[règlement]", label=N_("How to pay"), origin=N_("taken from the settings of the association")
 )
-COUPON = Placeholder(mark="[coupon]", label=N_("Coupon for the headcount"), origin=N_("where the dues depend on it"))
+COUPON = Placeholder(
+    mark="[coupon]", label=N_("Coupon for the headcount"), origin=N_("if the dues depend on the headcount")
+)
 PAYMENTS = Placeholder(
     mark="[paiements]", label=N_("Payments received"), origin=N_("one line a payment, and the total")
 )
 
 DUES_CALL = TemplateType(
     name=CALL,
-    label=N_("Call for dues"),
+    label=N_("Dues request"),
     fields=add_common_fields(
         OWED_FIELDS
         | {
@@ -111,7 +113,7 @@ HEADCOUNT_REQUEST = TemplateType(
 )
 DUES_CORRECTION = TemplateType(
     name=CORRECTION,
-    label=N_("Corrected call"),
+    label=N_("Corrected dues request"),
     fields=add_common_fields(
         OWED_FIELDS
         | _HEADCOUNT_FIELDS
@@ -206,7 +208,7 @@ CERTIFICATE = TemplateType(
             "year": _YEAR,
             "period": _PERIOD,
             "called": _CALLED,
-            "paid": MergeField(label=N_("Day and means of payment"), is_personal=True),
+            "paid": MergeField(label=N_("Payment date and method"), is_personal=True),
         },
         MergeFieldOrigin.DUES,
     ),

@@ -86,7 +86,7 @@ class RequestDuesDialog(ModalDialog):
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
         self.cancel = self.add_button(_("Cancel"), on=self.reject)
         self.call_button = self.add_button(
-            _("Call the dues"), "primary", icon="check", on=self.call_dues, is_default=True
+            _("Request the dues"), "primary", icon="check", on=self.call_dues, is_default=True
         )
         self.call_button.setEnabled(False)
 
@@ -94,7 +94,7 @@ class RequestDuesDialog(ModalDialog):
         """Add the fields for the call date and the due date; ``called_on`` is taken as today."""
         self.form.add(
             "called_on",
-            _("Day of the call"),
+            _("Request date"),
             DateEdit(DateTense.EITHER, called_on, today=lambda: called_on),
             6,
             required=True,
@@ -147,7 +147,7 @@ class RequestDuesDialog(ModalDialog):
             return
         self._preview = preview
         self.figure.setText(format_money(preview.total, preview.currency))
-        parts = [ngettext("{count} member to call", "{count} members to call", preview.count)]
+        parts = [ngettext("{count} due to request", "{count} dues to request", preview.count)]
         if preview.reduced_count:
             parts.append(
                 ngettext(
@@ -168,7 +168,7 @@ class RequestDuesDialog(ModalDialog):
         if preview.exempt_count:
             parts.append(
                 ngettext(
-                    "{count} exempt member is not called", "{count} exempt members are not called", preview.exempt_count
+                    "{count} exempt member owes nothing", "{count} exempt members owe nothing", preview.exempt_count
                 )
             )
         self.sentence.setText(" · ".join(parts))
@@ -179,8 +179,8 @@ class RequestDuesDialog(ModalDialog):
             self._by_category.addWidget(wrap_layout(row((label(text), 1), amount, spacing=12)))
         self._show_left_out(preview)
         self.call_button.setEnabled(preview.count > 0)
-        verb = ngettext("Call {count} due", "Call {count} dues", preview.count)
-        self.call_button.setText(verb if preview.count else _("Nobody to call"))
+        verb = ngettext("Request {count} due", "Request {count} dues", preview.count)
+        self.call_button.setText(verb if preview.count else _("No dues to request"))
 
     def _show_left_out(self, preview: CampaignPreview) -> None:
         clear_layout(self._left_out)
@@ -188,8 +188,8 @@ class RequestDuesDialog(ModalDialog):
         self._problems.setVisible(bool(count))
         self._problems_title.setText(
             ngettext(
-                "{count} member cannot be called yet; you can call it later.",
-                "{count} members cannot be called yet; you can call them later.",
+                "{count} due cannot be calculated yet. You can request it later.",
+                "{count} dues cannot be calculated yet. You can request them later.",
                 count,
             )
         )
@@ -224,7 +224,7 @@ class RequestDuesDialog(ModalDialog):
             lambda progress: execute(command, progress),
             on_done=self._on_done,
             on_refused=self._show_error,
-            title=_("Calling the dues"),
+            title=_("Requesting the dues"),
             owner=self,
         )
         self.jobs.follow(self._job)
@@ -269,7 +269,7 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         subtitle = _(
             "From {starts_on} to {ends_on}", starts_on=format_date(draft.starts_on), ends_on=format_date(draft.ends_on)
         )
-        super().__init__(parent, context, _("Call the dues of {year}", year=draft.label), subtitle)
+        super().__init__(parent, context, _("Request the {year} dues", year=draft.label), subtitle)
         self._draft = draft
         form = self.form
         self.add_date_fields(draft.called_on, draft.due_on)
@@ -308,8 +308,8 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         self.early_call_note.setVisible(day is not None and day < draft.starts_on)
         self.early_call_note.setText(
             _(
-                "Called before {day}, these dues are in the accounts of the year before: as owed, and set "
-                "apart as income of {year}.",
+                "If requested before {day}, these dues appear in the previous year’s accounts, as deferred income for"
+                " {year}.",
                 day=format_date(draft.starts_on),
                 year=draft.label,
             )
@@ -336,8 +336,8 @@ class RequestMissingDuesDialog(RequestDuesDialog):
         super().__init__(
             parent,
             context,
-            _("Call more members for {year}", year=campaign.label),
-            _("Who joined since, and those whose headcount or category was missing."),
+            _("Request more {year} dues", year=campaign.label),
+            _("This covers new members and those whose headcount or category was missing."),
         )
         self._campaign = campaign
         self.add_date_fields(today, max(campaign.due_on, today + MIN_PAYMENT_TERM))

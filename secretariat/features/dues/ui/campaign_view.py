@@ -96,7 +96,7 @@ class CampaignCard(CardPanel):
         self.add(row(heading, None, self.missing, self.write, self.export, self.more, spacing=8))
         self.bar = StackBar(thickness=12)
         self.add(self.bar)
-        self._called = CardFigure(pgettext("dues", "Called"), "neutral_fill")
+        self._called = CardFigure(pgettext("dues", "Requested"), "neutral_fill")
         self._collected = CardFigure(pgettext("dues", "Received"), "ok_fill")
         self._to_come = CardFigure(pgettext("dues", "To come"), "info_fill")
         self._late = CardFigure(pgettext("dues", "Late"), "bad_fill")
@@ -116,12 +116,12 @@ class CampaignCard(CardPanel):
         self.detail.setText(_format_subtitle(campaign, detail.figures.called.count))
         count = detail.uncalled_count
         self.missing.setVisible(bool(count))
-        self.missing.setText(ngettext("Call {count} more member", "Call {count} more members", count))
+        self.missing.setText(ngettext("Request {count} more due", "Request {count} more dues", count))
         self.show_headcounts(self._tally)
         self._letters_route = _get_next_letters_route(detail)
         self.write.setVisible(self._letters_route is not None)
         is_call = isinstance(self._letters_route, SendDuesCallRoute)
-        self.write.setText(_("Write the calls") if is_call else pgettext("dues", "Remind"))
+        self.write.setText(_("Send the requests") if is_call else pgettext("dues", "Remind"))
         self._show_figures(detail)
 
     def show_headcounts(self, tally: HeadcountTally) -> None:
@@ -145,10 +145,12 @@ class CampaignCard(CardPanel):
         def format_amount(amount: object) -> str:
             return format_money(amount, detail.currency)  # type: ignore[arg-type]
 
-        self._called.show_amount(format_amount(called.amount), ngettext("{count} call", "{count} calls", called.count))
+        self._called.show_amount(
+            format_amount(called.amount), ngettext("{count} request", "{count} requests", called.count)
+        )
         paid = ngettext("{count} member", "{count} members", collected.count)
         self._collected.show_amount(format_amount(collected.amount), f"{format_percent(figures.share)} · {paid}")
-        waiting = ngettext("{count} due not past its date", "{count} dues not past their date", figures.to_come.count)
+        waiting = ngettext("{count} due not yet late", "{count} dues not yet late", figures.to_come.count)
         self._to_come.show_amount(format_amount(figures.to_come.amount), waiting)
         late = ngettext("{count} member", "{count} members", figures.late.count)
         self._late.show_amount(format_amount(figures.late.amount), late, tone="bad" if figures.late.count else "")
@@ -158,7 +160,7 @@ class CampaignCard(CardPanel):
             BarPart(value=float(figures.late.amount), token="bad_fill", text=pgettext("dues", "Late")),
         ]
         sentence = _(
-            "Of {called} called: {collected} collected, {to_come} to come, {late} late.",
+            "Of {called} requested: {collected} received, {to_come} to come, {late} late.",
             called=format_amount(called.amount),
             collected=format_amount(collected.amount),
             to_come=format_amount(figures.to_come.amount),
@@ -184,7 +186,7 @@ class CampaignCard(CardPanel):
             action.triggered.connect(lambda _checked=False, year=campaign.year: self.year_chosen.emit(year))
         if detail is not None and _can_call_next_year(detail):
             menu.addSeparator()
-            menu.addAction(_("Call the next year"), self.next_year_requested.emit, needs=Permission.MONEY)
+            menu.addAction(_("Request next year’s dues"), self.next_year_requested.emit, needs=Permission.MONEY)
         return menu
 
     def build_more_menu(self) -> QMenu:
@@ -193,14 +195,14 @@ class CampaignCard(CardPanel):
         detail = self._campaign_detail
         campaign = detail.campaign if detail is not None else None
         if detail is not None and campaign in detail.campaigns[:1] and _can_call_next_year(detail):
-            menu.addAction(_("Call the next year"), self.next_year_requested.emit, needs=Permission.MONEY)
+            menu.addAction(_("Request next year’s dues"), self.next_year_requested.emit, needs=Permission.MONEY)
         menu.addAction(_("Print the list"), self.print_requested.emit)
         if self._has_headcounts:
             menu.addAction(self.headcounts.text(), lambda: self.route_requested.emit(HeadcountsRoute()))
         if campaign is not None:
             menu.addSeparator()
             for text, route in (
-                (_("Write the calls"), SendDuesCallRoute(campaign.year)),
+                (_("Send the requests"), SendDuesCallRoute(campaign.year)),
                 (_("Remind late dues"), SendRemindersRoute()),
                 (_("Give formal notice to pay"), SendFormalNoticeRoute()),
                 (_("Certificates of membership and payment"), SendDuesCertificatesRoute(campaign.year)),
@@ -211,9 +213,7 @@ class CampaignCard(CardPanel):
         if campaign is not None and campaign.is_open:
             menu.addSeparator()
             if campaign.sent_on is None:
-                menu.addAction(
-                    _("Note that the calls were sent"), self.mark_sent_requested.emit, needs=Permission.MONEY
-                )
+                menu.addAction(_("Mark the requests as sent"), self.mark_sent_requested.emit, needs=Permission.MONEY)
             menu.addAction(_("Close the year…"), self.close_requested.emit, needs=Permission.MONEY)
         return menu
 
@@ -229,7 +229,7 @@ def _can_call_next_year(detail: CampaignDetail) -> bool:
 def _format_subtitle(campaign: CampaignRow, count: int) -> str:
     """Format the campaign's dates and the number of calls sent."""
     parts = [
-        _("Called on {day}", day=format_date(campaign.called_on)),
+        _("Requested on {day}", day=format_date(campaign.called_on)),
         _("due on {due_on}", due_on=format_date(campaign.due_on)),
     ]
     if campaign.sent_on is not None:
@@ -282,9 +282,9 @@ def build_campaign_tasks(
             TreasurerTask(
                 icon="people",
                 tone="info",
-                title=ngettext("{count} member to call", "{count} members to call", count),
-                detail=_("Joined since, or something was missing"),
-                verb=pgettext("task", "Call"),
+                title=ngettext("{count} due to request", "{count} dues to request", count),
+                detail=_("New members or incomplete records"),
+                verb=pgettext("task", "Request"),
                 call=call,
             )
         )
@@ -369,7 +369,7 @@ class CampaignView(QWidget):
             ),
             hint=_("Member or reference"),
             name=_("Dues"),
-            nothing=_("No due in this state"),
+            nothing=_("No due matches this filter"),
             several=True,
         )
         self._payment_controller = PaymentPanelController(context, self)
@@ -478,23 +478,19 @@ class CampaignView(QWidget):
 
     def _show_empty_state(self, detail: CampaignDetail) -> None:
         if not detail.has_members:
-            self._empty.set_texts(
-                _("No member yet"), _("Dues are called from active members: add or import them first.")
-            )
+            self._empty.set_texts(_("No member yet"), _("Add or import your members before requesting dues."))
             action_button = button(
                 _("Go to the members"), "primary", icon="people", on=lambda: self._context.go_to(MembersRoute())
             )
         elif not detail.has_scale:
-            self._empty.set_texts(
-                _("No scale yet"), _("The scale says what each category pays. Make it, then call the dues.")
-            )
-            action_button = button(_("Make the scale"), "primary", icon="plus", on=self.scale_requested.emit)
+            self._empty.set_texts(_("No scale yet"), _("Enter the rate of each category, then request the dues."))
+            action_button = button(_("Create the scale"), "primary", icon="plus", on=self.scale_requested.emit)
         else:
             self._empty.set_texts(
-                _("No dues called yet"),
-                _("You first see who would be called and for how much; one key undoes the whole."),
+                _("No dues requested yet"),
+                _("You will see the amounts before you confirm."),
             )
-            action_button = button(_("Call the dues"), "primary", icon="send", on=self.year_actions.call_year)
+            action_button = button(_("Request the dues"), "primary", icon="send", on=self.year_actions.call_year)
         self._empty.set_actions([action_button])
 
     def show_year(self, year: int | None) -> None:

@@ -131,7 +131,7 @@ def format_last_letter(row: DebtRow, today: date) -> str:
         level = tuple(ReminderLevel)[min(len(row.reminded), len(ReminderLevel)) - 1]
         return f"{format_reminder_level(level)} · {format_short_day_month(row.reminded[-1], today)}"
     day = _get_last_sent_date(row)
-    return _("Call · {day}", day=format_short_day_month(day, today)) if day else ""
+    return _("Request · {day}", day=format_short_day_month(day, today)) if day else ""
 
 
 def _get_last_sent_date(row: DebtRow) -> date | None:
@@ -236,7 +236,7 @@ def build_debt_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
 _MAX_NOTES, _MAX_NOTE_LENGTH = 10, 200  # in the tooltip
 _History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[PartyNoteRow]]
 _HOLD_LINKS = {
-    ReminderHoldReason.AT_BANK: (N_("See the lines of the bank"), BankLinesRoute()),
+    ReminderHoldReason.AT_BANK: (N_("See the bank lines"), BankLinesRoute()),
     ReminderHoldReason.UNSENT: (N_("Finish the mailing"), MailRoute()),
 }
 """Link text and route of the screen that resolves each reminder hold."""
@@ -422,9 +422,7 @@ def _build_follow_up_lines(debt: DebtRow, today: date) -> list[tuple[str, str]]:
     if promised is not None and promised < today:
         facts.append(("alert", _("Promised for {day}, and still owed", day=format_short_day_month(promised, today))))
     if debt.bounced_on is not None:
-        facts.append(
-            ("alert", _("A payment came back unpaid on {day}", day=format_short_day_month(debt.bounced_on, today)))
-        )
+        facts.append(("alert", _("A payment bounced on {day}", day=format_short_day_month(debt.bounced_on, today))))
     if debt.held is not None:
         facts.append(("pause", _("No letter today: {reason}", reason=debt.held.text)))
     elif debt.late:
@@ -468,7 +466,7 @@ class DebtsCard(CardPanel):
         self._is_compact, self._left_out = False, 0
         self.title, self.detail = label("", "title"), ElidedLabel("", "small")
         self.left_out_link = button("", "link", on=self.left_out_requested.emit)
-        self.pay = button(_("Type payments"), icon="euro", on=self.payment_requested.emit, needs=Permission.MONEY)
+        self.pay = button(_("Enter payments"), icon="euro", on=self.payment_requested.emit, needs=Permission.MONEY)
         self.notice = button(
             "", icon="sign", on=lambda: self.write_requested.emit(SendFormalNoticeRoute()), needs=Permission.MONEY
         )
@@ -507,13 +505,13 @@ class DebtsCard(CardPanel):
         )
         self._reminders, reminders = [(text, route) for text, route, count in choices if count], reminders + others
         self._left_out = figures[CollectionStatus.LEFT_OUT].count
-        self.remind.setText(_("Remind {count}", count=reminders) if reminders else _("Nobody to remind"))
+        self.remind.setText(_("Remind ({count})", count=reminders) if reminders else _("Nobody to remind"))
         self.remind.setEnabled(bool(reminders))
         next_on = None if reminders else detail.next_on
         self.remind.setToolTip(
             _("Next reminder from {day}", day=format_short_day_month(next_on, detail.on)) if next_on else ""
         )
-        self.notice.setText(_("Give notice to {count}", count=notices))
+        self.notice.setText(_("Formal notice ({count})", count=notices))
         set_shown(self.notice, bool(notices))
         self.left_out_link.setText(ngettext("{count} left out: why?", "{count} left out: why?", self._left_out))
         for status, figure in figures.items():
@@ -581,7 +579,7 @@ class DebtsView(QWidget):
             ),
             hint=_("Member or reference"),
             name=pgettext("dues", "To collect"),
-            nothing=_("Nobody here"),
+            nothing=_("Nobody matches this filter"),
             several=True,
         )
         self.inspector = DebtorInspector(context, self.column_context)
@@ -670,22 +668,22 @@ class DebtsView(QWidget):
         go = self._context.go_to
         if detail.label:
             message = ngettext(
-                "{count} due of {count} for {year}, and nothing is owed of another year.",
-                "{count} dues of {count} for {year}, and nothing is owed of another year.",
+                "{count} of {count} due paid for {year}. Nothing is outstanding.",
+                "{count} of {count} dues paid for {year}. Nothing is outstanding.",
                 detail.settled_count,
                 year=detail.label,
             )
             self._empty.set_texts(_("Everything is paid"), message)
             entry_button = button(
-                _("Type payments"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
+                _("Enter payments"), icon="euro", on=lambda: go(NewPaymentRoute()), needs=Permission.MONEY
             )
             self._empty.set_actions([button(_("See the campaign"), on=lambda: go(DuesRoute())), entry_button])
         else:
-            self._empty.set_texts(_("No dues called yet"))
+            self._empty.set_texts(_("No dues requested yet"))
             self._empty.set_actions(
                 [
                     button(
-                        _("Call the dues"),
+                        _("Request the dues"),
                         "primary",
                         icon="send",
                         on=lambda: go(NewCampaignRoute()),

@@ -93,7 +93,8 @@ class DepositSlipDialog(ModalDialog):
         if not (cheques := self._list_cheques()):
             first = min(cheque.deposit_from or cheque.paid_on for cheque in self._cheques)
             error = UserError(
-                N_("The first cheque is of {date}: type a day from then until today."), date=format_short_date(first)
+                N_("The first cheque is dated {date}. Enter a date between then and today."),
+                date=format_short_date(first),
             )
             raise ValidationError({"deposited_on": error})
         return tuple(cheque.id for cheque in cheques), values.get("account_id"), values["deposited_on"]

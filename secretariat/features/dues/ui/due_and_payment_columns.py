@@ -44,7 +44,7 @@ def format_due_totals(rows: Iterable[DueRow], currency_code: str) -> tuple[str, 
         paid += row.paid
         left += row.balance
     return (
-        _("called {amount}", amount=format_money(called, currency_code)),
+        _("requested {amount}", amount=format_money(called, currency_code)),
         _("received {amount}", amount=format_money(paid, currency_code)),
         _("left {amount}", amount=format_money(left, currency_code)),
     )
@@ -73,8 +73,8 @@ def format_due_follow_up(row: DueRow, today: date) -> str:
     if row.last_paid_on is not None:
         return _("Received · {day}", day=format_short_day_month(row.last_paid_on, today))
     if row.last_sent_on is None:
-        return _("Worked out · {day}", day=format_short_day_month(row.called_on, today))
-    return _("Call · {day}", day=format_short_day_month(row.last_sent_on, today))
+        return _("Calculated · {day}", day=format_short_day_month(row.called_on, today))
+    return _("Request · {day}", day=format_short_day_month(row.last_sent_on, today))
 
 
 def format_nonzero_amount(amount: Decimal, currency: str) -> str:
@@ -133,7 +133,7 @@ def build_due_columns(context: DuesColumnContext, *, has_invoices: bool) -> tupl
         ),
         TableColumn(
             key="called",
-            title=lambda: pgettext("dues", "Called"),
+            title=lambda: pgettext("dues", "Requested"),
             text=lambda row: format_short_money(row.called, context.currency),
             value=lambda row: row.called,
             width=88,
@@ -241,7 +241,7 @@ def build_payment_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]
         ),
         TableColumn(
             key="method",
-            title=lambda: _("Means and reference"),
+            title=lambda: _("Method and reference"),
             text=format_method,
             tip=format_method,
             width=170,
@@ -302,14 +302,14 @@ def _get_status_pill(row: PaymentRow) -> tuple[str, str, str]:
             "none",
         )
     if row.kept_until:
-        return pgettext("payment", "Kept"), "info", "wait"
+        return pgettext("payment", "Deferred"), "info", "wait"
     if row.is_waiting:
         return pgettext("payment", "To be banked"), "info", "wait"
     if not row.is_received:
         return format_payment_reversal(PaymentReversal.REFUNDED), "neutral", "none"
     if row.credit:
         return pgettext("payment", "Credit"), "warn", "part"
-    return pgettext("payment", "Part refunded") if row.refunds else pgettext("payment", "Received"), "ok", "done"
+    return pgettext("payment", "Partly refunded") if row.refunds else pgettext("payment", "Received"), "ok", "done"
 
 
 def format_payment_status(row: PaymentRow) -> str:

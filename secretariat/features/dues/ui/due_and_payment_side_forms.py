@@ -53,9 +53,9 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
     form.add("amount", _("New amount"), MoneyEdit(due.called, currency=get_currency(currency_code)), required=True)
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(due.reason), required=True, help=_("Kept in the history."))
     if due.paid:
-        form.add("keep_credit", _("Paid too much"), QCheckBox(_("Keep it as credit, to be used or refunded")))
+        form.add("keep_credit", _("Overpayment"), QCheckBox(_("Keep it as credit, to be used or refunded")))
     sentence = _(
-        "{name}, {reference}: {called} called, {paid} received.",
+        "{name}, {reference}: {called} requested, {paid} received.",
         name=due.name,
         reference=due.reference,
         called=format_money(due.called, currency_code),
@@ -82,13 +82,13 @@ def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> SideFor
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Kept in the history."))
     title = _("Cancel the due")
     sentence = _(
-        "{name}: the due {reference} keeps its reference and is no longer asked for.",
+        "{name} will no longer be asked to pay {reference}.",
         name=first.name,
         reference=first.reference,
     )
     if len(dues) > 1:
         title = _("Cancel {count} dues", count=len(dues))
-        sentence = _("These {count} dues keep their references and are no longer asked for.", count=len(dues))
+        sentence = _("These {count} dues will no longer be requested.", count=len(dues))
 
     def build_commands(values: Mapping[str, Any]) -> tuple[CancelDue, ...]:
         return tuple(CancelDue(id=due.id, version=due.version, reason=values["reason"]) for due in dues)
@@ -103,12 +103,18 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideFo
     form = FormWidget()
     form.add("promised_on", _("Promised for"), DateEdit(DateTense.COMING, due.promised_on, today=lambda: today), 8)
     debit = DateEdit(DateTense.COMING, due.debited_on, today=lambda: today)
-    form.add("debited_on", _("Direct debit planned for"), debit, 8, help=_("It is awaited for fifteen days."))
+    form.add(
+        "debited_on",
+        _("Direct debit planned for"),
+        debit,
+        8,
+        help=_("Reminders are suspended for fifteen days after this date."),
+    )
     disputed = QCheckBox(_("The member disputes this due") if due.is_due else _("This amount is disputed"))
     disputed.setChecked(due.is_disputed)
     form.add("is_disputed", _("Dispute"), disputed)
     sentence = _(
-        "{name}, {reference}: nothing is reminded before the day promised, nor while it is disputed.",
+        "{name} gets no reminder for {reference} before the promised date or during a dispute.",
         name=due.name,
         reference=due.reference,
     )
@@ -117,11 +123,11 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideFo
         return SetDueFollowUp(id=due.id, version=due.version, **values)
 
     return SideForm(
-        _("Follow the due") if due.is_due else _("Follow-up"),
+        _("Dues follow-up") if due.is_due else _("Follow-up"),
         sentence,
         form,
         build_command,
-        verb=_("Note the follow-up"),
+        verb=_("Save the follow-up"),
         drafts=drafts,
         draft_name=f"due-followed:{due.id}",
     )
@@ -130,20 +136,20 @@ def build_follow_up_form(due: DueRow, today: date, drafts: FormDrafts) -> SideFo
 def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> SideForm:
     """Build the form that records a conversation with a debtor and any promised date."""
     form = FormWidget()
-    form.add("text", _("What was said"), QLineEdit(), required=True)
+    form.add("text", _("Summary of the exchange"), QLineEdit(), required=True)
     form.add(
         "promised_on",
         _("Promised for"),
         DateEdit(DateTense.COMING, None, today=lambda: today),
         8,
-        help=_("If a day was promised: no reminder is written until it has passed."),
+        help=_("No reminder is sent before this date."),
     )
     return SideForm(
         _("Note an exchange"),
         debt.name,
         form,
         lambda values: RecordDebtorNote(party_id=debt.dues[0].party_id, is_about_dues=debt.is_for_dues, **values),
-        verb=_("Note the exchange"),
+        verb=_("Save the exchange"),
         drafts=drafts,
         draft_name=f"debtor-heard:{debt.id}",
     )
@@ -152,12 +158,14 @@ def build_debtor_note_form(debt: DebtRow, today: date, drafts: FormDrafts) -> Si
 def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts: FormDrafts) -> SideForm:
     """Build the form that splits a due's balance into equal monthly instalments."""
     form = FormWidget()
-    count = CountEdit(N_("Type a number from 2 to 99."), minimum=2, max_digits=2)
+    count = CountEdit(N_("Enter a number from 2 to 99."), minimum=2, max_digits=2)
     count.set_value(max(len(due.instalments), 3))
     form.add("count", _("Instalments"), count, 5, required=True)
-    form.add("due_on", _("The first by"), DateEdit(DateTense.COMING, today, today=lambda: today), 7, required=True)
+    form.add(
+        "due_on", _("First instalment on"), DateEdit(DateTense.COMING, today, today=lambda: today), 7, required=True
+    )
     sentence = _(
-        "{name}, {reference}: {amount} in equal parts, a month apart. Only what has its day behind it is reminded.",
+        "{name} will pay {amount} in equal monthly instalments for {reference}. Only late instalments are reminded.",
         name=due.name,
         reference=due.reference,
         amount=format_money(due.balance, currency_code),
@@ -172,7 +180,7 @@ def build_instalments_form(due: DueRow, currency_code: str, today: date, drafts:
         sentence,
         form,
         build_command,
-        verb=_("Agree"),
+        verb=_("Create the instalments"),
         drafts=drafts,
         draft_name=f"due-parted:{due.id}",
     )
@@ -212,7 +220,7 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
     form.add("refunded_on", _("Refunded on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
     form.add("method", pgettext("payment", "Means"), PaymentMethodSelector())
     sentence = _(
-        "{name} has {credit} as credit on the payment {number}. Note here what you have paid back: the dues stay paid.",
+        "{name} has a credit of {credit} on payment {number}. Enter the amount refunded. The dues stay paid.",
         name=payment.name,
         credit=format_money(payment.credit, currency_code),
         number=payment.number,
@@ -223,7 +231,7 @@ def build_refund_form(payment: PaymentRow, currency_code: str, today: date, draf
         sentence,
         form,
         lambda values: make(**values),
-        verb=_("Note the refund"),
+        verb=_("Record the refund"),
         drafts=drafts,
         draft_name=f"payment-refunded:{payment.id}",
     )
@@ -253,7 +261,7 @@ def build_bounce_form(payment: PaymentRow, currency_code: str, today: date, draf
     form.add("ended_on", _("Unpaid on"), DateEdit(DateTense.PAST, today, today=lambda: today), 6, required=True)
     form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
     sentence = _(
-        "{number}, {amount} from {name}: what it paid is owed again.",
+        "Payment {number} from {name} ({amount}) will be cancelled. The amount will be owed again.",
         number=payment.number,
         amount=format_money(payment.amount, currency_code),
         name=payment.name,
@@ -288,13 +296,13 @@ def build_assign_payment_form(
     member.set_payers(payers)
     form.add(
         "party_id",
-        _("Whose it is"),
+        _("Move to"),
         member,
         required=True,
-        help=_("It goes to the oldest dues of this member; what it pays for others too stays theirs."),
+        help=_("The payment goes to this member’s oldest dues. Parts paid for other members do not change."),
     )
     sentence = _(
-        "{number}, {amount}, is noted under {name}. It keeps its number and its slip.",
+        "Payment {number} ({amount}) is recorded for {name}. Its number and deposit slip will not change.",
         number=payment.number,
         amount=format_money(payment.amount, currency_code),
         name=payment.name,
@@ -321,32 +329,33 @@ def build_cancel_payment_form(
         pgettext("dues", "Reason"),
         QLineEdit(),
         required=True,
-        help=_("For example: cheque returned unpaid. Kept in the history."),
+        help=_("For example: insufficient funds."),
     )
     reversal, day = _ReversalSelector(), DateEdit(DateTense.PAST, today, today=lambda: today)
     form.add(
         "ending",
         _("What happened"),
         reversal,
-        help=_("A mistake counts for no day that is not locked. Its bank line, if any, is to be decided again.")
+        help=_(
+            "A payment entered by mistake is removed from the accounts, except in locked periods. Its bank line, "
+            "if any, is unmatched."
+        )
         if has_bank
-        else _("A mistake counts for no day that is not locked."),
+        else _("A payment entered by mistake is removed from the accounts, except in locked periods."),
     )
-    form.add(
-        "ended_on", _("Since"), day, required=True, help=_("The day that the bank says: until then it stays received.")
-    )
+    form.add("ended_on", _("Since"), day, required=True, help=_("Enter the date given by the bank."))
     fee = form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
     fee.hide()
     reversal.value_changed.connect(lambda key: fee.setVisible(key == PaymentReversal.BOUNCED))
     day.setEnabled(False)
     reversal.value_changed.connect(lambda key: day.setEnabled(key != "mistake"))
     sentence = _(
-        "{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
+        "Payment {number} from {name} ({amount}) will be cancelled. Its dues will be owed again.",
         number=payment.number,
         amount=format_money(payment.amount, currency_code),
         name=payment.name,
     )
-    sentence += " " + _("If only the member is wrong, do not cancel: “Change the member”.")
+    sentence += " " + _("If only the member is wrong, choose “Change the member” instead.")
 
     def build_command(values: Mapping[str, Any]) -> CancelPayment:
         ending = None if values["ending"] == "mistake" else PaymentReversal(values["ending"])

@@ -87,7 +87,7 @@ def format_headcount_effect(row: DueHeadcountRow | None, currency: str) -> str:
     Without a row, the text states that the headcount will be used for the next call.
     """
     if row is None or row.outcome is HeadcountOutcome.NEXT_CALL:
-        return _("Will serve for the next call")
+        return _("Will be used for the next dues")
     if not row.change:
         return _(HeadcountOutcome.SAME.label)
     values = {"amount": format_money(abs(row.change), currency), "price": format_money(row.price, currency)}
@@ -157,7 +157,7 @@ def build_headcount_columns(context: DuesColumnContext) -> tuple[TableColumn, ..
         ),
         TableColumn(
             key="outcome",
-            title=lambda: _("Its call"),
+            title=lambda: _("Dues requested"),
             text=lambda row: _(row.outcome.label),
             width=150,
             kind="pill",
@@ -200,9 +200,9 @@ class HeadcountEntryForm(CardPanel):
             self.count,
             4,
             check=self._get_count_hint,
-            missing=_("Type a whole number of jobs, for example 38."),
+            missing=_("Enter a whole number of employees, for example 38."),
         )
-        self.note = button(_("Note it"), "primary", icon="check", on=self.submit)
+        self.note = button(_("Save the headcount"), "primary", icon="check", on=self.submit)
         self.effect_label = label("", "small")
         side = wrap_layout(
             column(label(" ", "field"), row(self.note, KeyCap("Return"), None), self.effect_label, None, spacing=4)
@@ -251,7 +251,7 @@ class HeadcountEntryForm(CardPanel):
     def _get_member_hint(self, _party_id: int) -> tuple[str, str]:
         if (count := self._get_previous_count()) is None:
             return "help", _("No headcount is known yet") if self._get_member_row() else _(
-                "It has no call by bracket this year"
+                "This year’s dues do not depend on its headcount"
             )
         return "ok", ngettext("{count} employee so far", "{count} employees so far", count)
 
@@ -261,8 +261,8 @@ class HeadcountEntryForm(CardPanel):
             return None
         if previous is not None and self._to_confirm is not None and self._to_confirm.counts == {entry.id: count}:
             return "warning", ngettext(
-                "{count} employee so far: {typed}, is that right?",
-                "{count} employees so far: {typed}, is that right?",
+                "The headcount would go from {count} to {typed}. Check this number.",
+                "The headcount would go from {count} to {typed}. Check this number.",
                 previous,
                 typed=count,
             )
@@ -336,7 +336,7 @@ WIDTH = 364
 
 def format_correct_calls_label(count: int) -> str:
     """Format the label of the button that corrects calls, such as « Corriger les 12 appels »."""
-    return ngettext("Correct the call", "Correct the {count} calls", count) if count else _("No call to correct")
+    return ngettext("Correct the due", "Correct the {count} dues", count) if count else _("No dues to correct")
 
 
 class DuesAdjustmentPreviewPanel(SidePanel):
@@ -388,7 +388,7 @@ class DuesAdjustmentPreviewPanel(SidePanel):
         more, fewer = sum(entry.change > 0 for entry in rows), sum(entry.change < 0 for entry in rows)
         title = ngettext("{count} changes bracket", "{count} change bracket", count)
         if count != sum(bool(entry.change) for entry in headcounts.rows):  # the list also counts corrected calls
-            title = ngettext("{count} call to correct", "{count} calls to correct", count)
+            title = ngettext("{count} due to correct", "{count} dues to correct", count)
         self.title.setText(title if count else format_correct_calls_label(0))
         self.figure.setText(format_signed_money(change, code))
         self.figure.setVisible(bool(count))
@@ -396,10 +396,12 @@ class DuesAdjustmentPreviewPanel(SidePanel):
             ngettext("{count} will pay more", "{count} will pay more", more) if more else "",
             ngettext("{count} will pay less", "{count} will pay less", fewer) if fewer else "",
         )
-        over = _("The year {year} is over: headcounts will serve for the next call.", year=headcounts.campaign.label)
-        none = _("A call is offered here as soon as a headcount takes it to another bracket.")
+        over = _(
+            "The year {year} is over. The headcounts will be used for the next dues.", year=headcounts.campaign.label
+        )
+        none = _("Dues that change bracket will appear here.")
         self.shares.setText((", ".join(filter(None, shares)) if count else none) if headcounts.is_open else over)
-        self._called.setText(_("Called for {year}", year=headcounts.campaign.label))
+        self._called.setText(_("Requested for {year}", year=headcounts.campaign.label))
         self.before.setText(format_money(headcounts.called, code))
         self.after.setText(format_money(headcounts.called + change, code))
         clear_layout(self._steps)
@@ -408,12 +410,12 @@ class DuesAdjustmentPreviewPanel(SidePanel):
             self._steps.addWidget(wrap_layout(row(IconTile(icon, tone, 32), (texts, 1), spacing=10)))
         show_added_widgets(self._steps)
         self._steps_title.setVisible(bool(self._steps.count()))
-        letter = ngettext("Prepare the letter that says so", "Prepare the letter to the {count}", count)
+        letter = ngettext("Prepare a letter to the member", "Prepare a letter to the {count} members", count)
         self.with_letter.setText(letter)
         for widget in (self._after, self.with_letter):
             widget.setVisible(bool(count))
         corrected_count = sum(entry.outcome is HeadcountOutcome.CORRECTED for entry in headcounts.rows)
-        self.letters.setText(ngettext("Write to the one corrected", "Write to the {count} corrected", corrected_count))
+        self.letters.setText(ngettext("Notify the member", "Notify the {count} members", corrected_count))
         self.letters.setVisible(bool(corrected_count) and not count)
         self.correct.setText(format_correct_calls_label(count))
         self.correct.setEnabled(bool(count))
@@ -428,12 +430,12 @@ def _iter_steps(
         return [entry for entry in rows if entry.outcome is outcome]
 
     if count := len(with_outcome(HeadcountOutcome.AMEND)):
-        title = ngettext("{count} call not paid yet", "{count} calls not paid yet", count)
+        title = ngettext("{count} due not paid yet", "{count} dues not paid yet", count)
         yield "edit", "info", title, _("Amount corrected, same reference")
     if paid := with_outcome(HeadcountOutcome.COMPLEMENT):
         amount = format_money(sum((entry.change for entry in paid), ZERO), currency)
-        title = ngettext("{count} paid already, if only in part", "{count} paid already, if only in part", len(paid))
-        yield "plus", "warn", title, _("A complement, with 30 days at least to pay it: {amount} in all", amount=amount)
+        title = ngettext("{count} already paid, fully or partly", "{count} already paid, fully or partly", len(paid))
+        yield "plus", "warn", title, _("Extra to pay, with at least 30 days' notice: {amount} in all", amount=amount)
     if over := with_outcome(HeadcountOutcome.CREDIT):
         excess = sum((entry.basis.paid - (entry.price or ZERO) for entry in over if entry.basis), ZERO)
         title = ngettext("{count} has paid too much", "{count} have paid too much", len(over))
@@ -441,10 +443,12 @@ def _iter_steps(
             "minus",
             "warn",
             title,
-            _("{amount} kept as credit, for the next call", amount=format_money(excess, currency)),
+            _("{amount} kept as credit for the next dues", amount=format_money(excess, currency)),
         )
     if count := len(with_outcome(HeadcountOutcome.INVOICED)):
-        title = ngettext("{count} invoiced is left out", "{count} invoiced are left out", count)
+        title = ngettext(
+            "{count} invoiced due will not be corrected", "{count} invoiced dues will not be corrected", count
+        )
         remedy = (
             _("First cancel the invoice by a credit note, in the campaign")
             if has_invoices
@@ -452,8 +456,12 @@ def _iter_steps(
         )
         yield "file", "plum", title, remedy
     if count := len(with_outcome(HeadcountOutcome.BY_HAND)):
-        title = ngettext("{count} changed by hand is left out", "{count} changed by hand are left out", count)
-        yield "note", "plum", title, _("If it is to change all the same: right click, “Correct the call”")
+        title = ngettext(
+            "{count} due changed by hand will not be corrected",
+            "{count} dues changed by hand will not be corrected",
+            count,
+        )
+        yield "note", "plum", title, _("To correct it anyway, right-click and choose “Correct the due”")
 
 
 _SPREADSHEET_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
@@ -484,7 +492,7 @@ class HeadcountsView(QWidget):
             ),
             hint=_("Member"),
             name=_("Headcounts"),
-            nothing=_("Nobody here"),
+            nothing=_("Nobody matches this filter"),
         )
         self._empty = EmptyState("people", "")
         self._split = ListWithSidePanel(self._make_card(), self.entry, self.list, empty=self._empty, record=self.panel)
@@ -584,13 +592,13 @@ class HeadcountsView(QWidget):
         import_button = button(_("Import headcounts"), icon="upload", on=self.import_answers)
         if detail.campaign is None:
             self._empty.set_texts(
-                _("No dues called yet"),
-                _("Headcounts are asked for with the call. If you already have them in a table, import it."),
+                _("No dues requested yet"),
+                _("The dues request asks for the headcounts. If you already have them in a spreadsheet, import it."),
             )
             self._empty.set_actions(
                 [
                     button(
-                        _("Call the dues"),
+                        _("Request the dues"),
                         "primary",
                         icon="send",
                         on=lambda: go(NewCampaignRoute()),
@@ -611,14 +619,16 @@ class HeadcountsView(QWidget):
         silent = sum(entry.outcome is HeadcountOutcome.SILENT for entry in detail.rows)
         if unknown := len(self._unmatched):
             subtitle = ngettext(
-                "{count} name to recognise: open its line", "{count} names to recognise: open each line", unknown
+                "{count} name was not recognised. Open its line to choose the member.",
+                "{count} names were not recognised. Open each line to choose the member.",
+                unknown,
             )
         elif silent == total:
-            subtitle = _("The answers come with the payments: type the first name")
+            subtitle = _("Enter the headcounts as the answers arrive")
         else:
             subtitle = ngettext(
-                "Call of {day}: {count} answer of {total}",
-                "Call of {day}: {count} answers of {total}",
+                "Request of {day}: {count} answer of {total}",
+                "Request of {day}: {count} answers of {total}",
                 total - silent,
                 total=total,
                 day=format_day_month(detail.campaign.called_on),
@@ -631,7 +641,11 @@ class HeadcountsView(QWidget):
                 token="info_fill",
                 text=ngettext("{count} changes bracket", "{count} change bracket", moved),
             ),
-            BarPart(value=same, token="ok_fill", text=ngettext("{count} stays in it", "{count} stay in theirs", same)),
+            BarPart(
+                value=same,
+                token="ok_fill",
+                text=ngettext("{count} in the same bracket", "{count} in the same bracket", same),
+            ),
             BarPart(value=silent, token="neutral_fill", text=_("{count} without an answer", count=silent)),
         )
         self.bar.set_parts(
@@ -640,7 +654,7 @@ class HeadcountsView(QWidget):
             sentence=", ".join(part.text for part in parts),
         )
         self.legend.set_parts(parts)
-        self.request_button.setText(ngettext("Ask it again", "Ask the {count} again", silent))
+        self.request_button.setText(ngettext("Ask this member again", "Ask the {count} members again", silent))
         self.request_button.setVisible(bool(silent))
         if not unknown and self.list.chips.current() == "unknown":
             self.list.select_filter("all")
@@ -718,7 +732,7 @@ class HeadcountsView(QWidget):
         if correctable := [entry for entry in rows if entry.outcome in INDIVIDUALLY_CORRECTABLE]:
             menu.addAction(format_correct_calls_label(len(correctable)), partial(self.correct_calls, correctable))
         if any(entry in self._unmatched for entry in rows):
-            menu.addAction(_("Not a member: forget it"), partial(self._remove_unmatched, *rows))
+            menu.addAction(_("Ignore this line (not a member)"), partial(self._remove_unmatched, *rows))
         if len(rows) == 1 and first.basis is not None:
             menu.addAction(_("See its due"), partial(self._context.go_to, MemberDuesRoute(first.id)))
             menu.addAction(_("Open the member"), partial(self._context.go_to, MemberRoute(first.id)))

@@ -77,7 +77,7 @@ class PaymentBatchView(QWidget):
         self._excluded_payment_id: int | None = None
         self.row = BatchEntryRow(self._cache, self, context.today)
         self.model = RowTableModel(batch_columns(self.column_context))
-        self.table = RowTableView(self.model, row_height=48, name=_("Payments typed"))
+        self.table = RowTableView(self.model, row_height=48, name=_("Payments entered"))
         self.total = PaymentBatchSummary(self)
         self._build()
         self._connect()
@@ -96,7 +96,7 @@ class PaymentBatchView(QWidget):
         self.back = icon_button("back", _("Back to the payments"), on=self.closed.emit, key="Esc")
         head = row(
             self.back,
-            label(_("Type payments"), "title"),
+            label(_("Enter payments"), "title"),
             None,
             self.row.method,
             8,
@@ -214,12 +214,12 @@ class PaymentBatchView(QWidget):
         if had_focus and not lines:
             self.new_record()
         self._lists.setCurrentIndex(1 if lines else 0)
-        prompt = _("Take the first cheque: type the beginning of the name")
-        prompt = prompt if is_cheques else _("Take the first payment: type the beginning of the name")
+        prompt = _("Type the start of the name on the first cheque")
+        prompt = prompt if is_cheques else _("Type the start of the first payer’s name")
         self.empty.set_texts(self._context.find_refusal(Permission.MONEY) or prompt)
         count = ngettext("{count} cheque", "{count} cheques", len(lines))
         count = count if is_cheques else ngettext("{count} payment", "{count} payments", len(lines))
-        keys = _("↓ goes to the lines · Del takes one away · F2 corrects it") if lines else ""
+        keys = _("↓: go to the list · Del: delete the line · F2: edit it") if lines else ""
         self.footer.set_texts(count, format_money(sum_batch_lines(lines), self.column_context.currency), right=keys)
         self._update_totals()
 
@@ -251,7 +251,9 @@ class PaymentBatchView(QWidget):
                 self._is_print_pending = False
                 self._deferred.append((entry, error))
                 if not self.row.is_blank and entry.payer is not None:
-                    message = _("{name} is not recorded, and comes back after this one. {reason}")
+                    message = _(
+                        "The payment from {name} was not recorded. It will be shown again after this one. {reason}"
+                    )
                     self._context.notify(message.format(name=entry.payer.name, reason=error), kind="warning")
                 self._accounts_query.reload()
 
@@ -337,7 +339,9 @@ class PaymentBatchView(QWidget):
         if line.id in self._added_ids:
             self._added_ids.discard(line.id)
             self._ids.discard(line.id)
-            self._context.notify(_("The cheque of {name} waits for another slip.", name=line.name))
+            self._context.notify(
+                _("The cheque from {name} is removed from this slip. It is still to be deposited.", name=line.name)
+            )
             self._load_batch()
         else:
             act(self._context, lambda _progress: self._app.dues.withdraw_payment(line.id), owner=self)
@@ -354,7 +358,7 @@ class PaymentBatchView(QWidget):
     def print_deposit_slip(self) -> None:
         """Create a deposit slip from the batch's cheques, except held ones, and preview it (Ctrl+P)."""
         if not self.row.is_blank:
-            self.row.show_error(UserError(N_("First record this cheque, or empty its name.")))
+            self.row.show_error(UserError(N_("Record this cheque first, or clear the name.")))
         elif self._pending_saves:
             self._is_print_pending = True
         else:
@@ -377,7 +381,7 @@ class PaymentBatchView(QWidget):
             self._is_creating_deposit = False
 
         if not ids:
-            self._context.notify(_("Type a cheque first, or join those that wait."), kind="refused")
+            self._context.notify(_("Enter a cheque first, or add the pending cheques."), kind="refused")
         elif self._is_creating_deposit or not self._confirm_discrepancy():
             return
         elif len(banks) > 1 or any(cheque.paid_on < self.column_context.today for cheque in cheques):
@@ -395,7 +399,7 @@ class PaymentBatchView(QWidget):
     def _confirm_discrepancy(self) -> bool:
         """Return whether to proceed, asking the user if the batch differs from the control total."""
         message = _(
-            "What is typed differs by {gap} from your total.",
+            "The payments entered differ from your control total by {gap}.",
             gap=format_money(self.total.gap, self.column_context.currency),
         )
         return not self.total.gap or self._context.ask(
@@ -416,11 +420,11 @@ class PaymentBatchView(QWidget):
         """Build the context menu for a payment of the batch."""
         menu, ids = PlainMenu(self), [payment.id for payment in self.lines() if payment.kept_until is None]
         menu.addAction(_("Correct this line"), partial(self._begin_correction, line))
-        menu.addAction(_("Take this line away"), partial(self._remove_line, line))
+        menu.addAction(_("Remove this line"), partial(self._remove_line, line))
         if self.is_cheques and line.id in ids:
-            menu.addAction(_("This cheque is at the bank already"), partial(self._mark_deposited, [line.id]))
+            menu.addAction(_("This cheque is already deposited"), partial(self._mark_deposited, [line.id]))
             if len(ids) > 1:
-                menu.addAction(_("All are at the bank already"), partial(self._mark_deposited, ids))
+                menu.addAction(_("All cheques are already deposited"), partial(self._mark_deposited, ids))
         return menu
 
     def build_more_menu(self) -> QMenu:

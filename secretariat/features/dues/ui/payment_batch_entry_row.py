@@ -78,7 +78,7 @@ class OtherMemberLine(QWidget):
         self.name_field, self.part_field = FieldRow(_("Also pays for"), self.name), FieldRow(_("Its part"), self.part)
         self.credit = button("", "link", on=self.credit_requested.emit)
         self.gift = button(_("The rest is a gift"), "link", on=self.gift_requested.emit)
-        self.remove = icon_button("x", _("Take this line away"), on=self.closed.emit)
+        self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
         rest = align_with_fields(wrap_layout(row(self.remove, self.credit, self.gift, None)))
         layout = row((self.name_field, ALIGN_TOP), (self.part_field, ALIGN_TOP), (rest, 1), spacing=12)
         self.setLayout(layout)
@@ -109,10 +109,10 @@ class OtherIncomeLine(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.category, self.is_whole = CategoryComboBox(), QCheckBox(_("The whole amount, not only the rest"))
+        self.category, self.is_whole = CategoryComboBox(), QCheckBox(_("The whole amount (no dues paid)"))
         self.field = FieldRow(_("Category"), self.category)
         self.field.setFixedWidth(280)
-        self.remove = icon_button("x", _("Take this line away"), on=self.closed.emit)
+        self.remove = icon_button("x", _("Remove this line"), on=self.closed.emit)
         rest = align_with_fields(wrap_layout(row(self.remove, self.is_whole, None)))
         self.setLayout(row((self.field, ALIGN_TOP), (rest, 1), spacing=12))
 
@@ -245,7 +245,7 @@ def get_member_hint(cache: PayerCache, member: PayerChoice | None, parts: Mappin
         return "", ""
     account = cache.get_account(member)
     if not account.dues:
-        return "warning", _("No member: to be matched") if member.party_id is None else format_no_dues_reason(account)
+        return "warning", _("Member to identify later") if member.party_id is None else format_no_dues_reason(account)
     paid = [due for due in account.dues if due.id in (parts or account.expected)]
     owed = sum((due.balance for due in paid), ZERO)
     amount = format_money(owed, cache.currency)
@@ -332,7 +332,7 @@ class BatchEntryRow(CardPanel):
             )
         }
         self.banks = QStringListModel(self)
-        completer = make_completer(self.banks, self, _("Banks met before"))
+        completer = make_completer(self.banks, self, _("Banks entered before"))
         completer.setCompletionMode(QCompleter.CompletionMode.InlineCompletion)
         completer.setFilterMode(Qt.MatchFlag.MatchStartsWith)
         self.bank.setCompleter(completer)
@@ -585,7 +585,7 @@ class BatchEntryRow(CardPanel):
         message, detail, tone = str(error), "", "bad"
         if isinstance(error, DuplicatePaymentError):
             detail, tone, self._to_confirm = (
-                _("If this is another payment, Enter records it too."),
+                _("If this is another payment, press Enter to record it."),
                 "warn",
                 self.read_entry(),
             )
@@ -594,7 +594,7 @@ class BatchEntryRow(CardPanel):
             key, message = next((key, str(field_error)) for key, field_error in error.errors.items())
             self.focus(self.paid_on if key == "paid_on" else self.amount if key == "amount" else self.name)
         elif isinstance(error, DuplicateChequeError):
-            detail = _("Correct its number, or type the next name.")
+            detail = _("Correct the cheque number, or type the next name.")
         self._duplicate_number = (
             str(error.values.get("number", ""))
             if isinstance(error, (DuplicateChequeError, DuplicatePaymentError))
@@ -606,11 +606,11 @@ class BatchEntryRow(CardPanel):
     def _validate(self) -> bool:
         cache, entry = self._cache, self.read_entry()
         checks = [
-            (self.fields[self.name], "" if entry.payer else _("Choose who pays.")),
-            (self.fields[self.amount], _get_field_error(self.amount, N_("Type the amount."))),
+            (self.fields[self.name], "" if entry.payer else _("Choose the member who paid.")),
+            (self.fields[self.amount], _get_field_error(self.amount, N_("Enter the amount."))),
         ]
         if entry.method is PaymentMethod.CHEQUE and entry.number and not "".join(entry.number.split()).isdecimal():
-            checks.append((self.fields[self.number], _("Figures only.")))
+            checks.append((self.fields[self.number], _("Enter digits only.")))
         seen_ids = {entry.party_id}
         for other in (other for other in self.others if not other.is_blank):
             party_id, part = other.name.party_id, other.part.value() or ZERO
@@ -619,26 +619,33 @@ class BatchEntryRow(CardPanel):
                 cache.get_account(other.name.choice).remaining,
             )
             seen_ids.add(party_id)
-            too_much = _("Owes {amount} only.", amount=format_money(left, cache.currency)) if part > left else ""
+            too_much = (
+                _("This member owes only {amount}.", amount=format_money(left, cache.currency)) if part > left else ""
+            )
             checks += [
                 (other.name_field, "" if is_new else _("Choose another member in the list.")),
-                (other.part_field, _get_field_error(other.part, N_("Type the amount.")) or too_much),
+                (other.part_field, _get_field_error(other.part, N_("Enter the amount.")) or too_much),
             ]
-        checks.append((self.fields[self.amount], _("Less than the parts below.") if entry.own_amount < 0 else ""))
+        checks.append(
+            (
+                self.fields[self.amount],
+                _("This amount is less than the total of the parts below.") if entry.own_amount < 0 else "",
+            )
+        )
         if not self.income.isHidden() and entry.category_id is None:
             checks.append((self.income.field, _("Choose a category.")))
         elif entry.category_id is not None and not entry.split_own_amount(cache).rest:
             checks.append((self.income.field, _("Nothing is left over. Raise the amount, or tick “The whole amount”.")))
         if not self.later.isHidden():
             is_over = entry.kept_until is not None and entry.kept_until <= self._today()
-            problem = _get_field_error(self.later.day, N_("Type the day that is agreed, or take this line away."))
-            checks.append((self.later.field, problem or (_("Type a day to come.") if is_over else "")))
+            problem = _get_field_error(self.later.day, N_("Enter the agreed date, or remove this line."))
+            checks.append((self.later.field, problem or (_("Enter a future date.") if is_over else "")))
         for checked_field, problem in checks:
             if problem:
                 self.focus(checked_field.control)
                 checked_field.set_state("error", problem)
                 return False
-        if problem := _get_field_error(self.paid_on, N_("Type the day on which it was received.")):
+        if problem := _get_field_error(self.paid_on, N_("Enter the date it was received.")):
             self.show_error(ValidationError({"paid_on": UserError("{text}", text=problem)}))
         elif entry.compute_excess(cache) and not entry.is_excess_kept(cache):
             self.add_other_member()

@@ -150,7 +150,7 @@ class BatchPayerEdit(QLineEdit):
         self.proposals.setItemDelegate(_PayerSuggestionDelegate(self.proposals))
         keys = row(
             KeyCap("Return"),
-            label(_("takes the chosen one"), "small"),
+            label(_("choose the selected name"), "small"),
             6,
             KeyCap("Up+Down"),
             label(_("choose"), "small"),
@@ -216,7 +216,7 @@ class BatchPayerEdit(QLineEdit):
         lines = [self._format_suggestion(payer, is_near=not matches) for payer in payers]
         if not matches and self._payer is None:
             self._matches.append(PayerChoice(party_id=None, name=text, display_text=text))
-            lines.append("\n".join((_("No member: note it all the same"), text, "")))
+            lines.append("\n".join((_("Record without a member"), text, "")))
         self.setAccessibleDescription("")
         self.proposals.set_texts(lines)
         self.proposals.setCurrentRow(0 if matches or not payers else -1)
@@ -249,7 +249,7 @@ class BatchPayerEdit(QLineEdit):
             name = self._main_payer.name if self._main_payer.name in account.paid_by else [*account.paid_by][-1]
             detail = _("Previously paid by {name}", name=name)
         amount = format_money(account.expected_amount, self._cache.currency) if account.dues else ""
-        return "\n".join((_("{name} (nearby name)", name=title) if is_near else title, detail, amount))
+        return "\n".join((_("{name} (similar name)", name=title) if is_near else title, detail, amount))
 
     def _position_popup(self, count: int) -> None:
         look, corner = theme.current(), self.mapTo(self._screen, QPoint(0, self.height() + 2))
@@ -299,4 +299,4 @@ def format_account_debts(account: PayerAccount, ids: Container[int]) -> str:
 
 def format_no_dues_reason(account: PayerAccount) -> str:
     """Return the text explaining why a payer has nothing left to pay."""
-    return _("A cheque is kept for its dues already") if account.owed else _("Owes nothing")
+    return _("A deferred cheque is already recorded for these dues") if account.owed else _("Owes nothing")

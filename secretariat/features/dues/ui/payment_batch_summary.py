@@ -87,19 +87,21 @@ def get_control_total_hint(
     gap = format_money(abs(left), currency_code)
     match compare_control_total(total, [line.amount for line in lines], pending):
         case ControlTotalStatus.RIGHT:
-            return "ok", _("It adds up")
+            return "ok", _("The total matches")
         case ControlTotalStatus.RIGHT_NEXT:
-            return "ok", _("It will add up after this one")
+            return "ok", _("The total will match with this payment")
         case ControlTotalStatus.TWICE:
             alike = [line.name for line in lines if line.amount == -left]
             name = max(reversed(alike), key=alike.count)
             if len(alike) > alike.count(name) == 1:  # several payers have this amount
-                return "warning", _("{amount} too much: one counted twice, or left out of your total?", amount=gap)
-            return "warning", _("{amount} too much: {name} counted twice?", amount=gap, name=name)
+                return "warning", _(
+                    "{amount} too much. Was a payment entered twice, or left out of your total?", amount=gap
+                )
+            return "warning", _("{amount} too much. Was {name} entered twice?", amount=gap, name=name)
         case ControlTotalStatus.SWAPPED:
-            return "warning", _("A gap of {amount}: two figures swapped?", amount=gap)
+            return "warning", _("Difference of {amount}. Two digits may be swapped.", amount=gap)
         case ControlTotalStatus.GAP:
-            return "warning", _("A gap of {amount}", amount=gap)
+            return "warning", _("Difference of {amount}", amount=gap)
     return "", ""
 
 
@@ -113,7 +115,7 @@ def _format_purpose(line: PaymentBatchLine, currency_code: str) -> str:
 def _build_status_pill(line: PaymentBatchLine, today: date, code: str) -> PillSpec:
     if line.kept_until is not None:
         return PillSpec(
-            text=_("Kept until {day}", day=format_short_day_month(line.kept_until, today)), tone="info", sign="wait"
+            text=_("Deferred to {day}", day=format_short_day_month(line.kept_until, today)), tone="info", sign="wait"
         )
     if line.credit:
         text = _("{amount} as credit", amount=format_short_money(line.credit, code))
@@ -217,7 +219,7 @@ class PaymentBatchSummary(QObject):
         self.gap = ZERO  # between the control total and the entered payments
         self.control_total_edit, self._bar_total_edit = (
             MoneyEdit(),
-            with_accessible_name(MoneyEdit(), _("Total of your calculator"), width=120),
+            with_accessible_name(MoneyEdit(), _("Control total (optional)"), width=120),
         )
         self._bar_total_edit.setPlaceholderText(_("Your total"))
         self._bars = StackBar(thickness=8), StackBar(thickness=8)
@@ -239,7 +241,7 @@ class PaymentBatchSummary(QObject):
         self._title, self.number = label("", "sub"), label("", "small")
         panel.set_head(4, self._title, None, self.number, 4, can_close=False)
         panel.head.setContentsMargins(12, 12, 12, 8)
-        self.field = FieldRow(_("Total of your calculator"), self.control_total_edit)
+        self.field = FieldRow(_("Control total (optional)"), self.control_total_edit)
         self.entered_label, self.remaining_label, self._remaining_title = (
             label("", "strong"),
             label("", "strong"),
@@ -249,7 +251,7 @@ class PaymentBatchSummary(QObject):
         top.add(
             self.field,
             self._bars[0],
-            row(label(pgettext("pile", "Typed"), "muted"), None, self.entered_label),
+            row(label(pgettext("pile", "Total entered"), "muted"), None, self.entered_label),
             row(self._remaining_title, None, self.remaining_label),
         )
         self.to_bank, self.count, self.held_label = label("", "fig"), label("", "medium"), label()
@@ -257,7 +259,7 @@ class PaymentBatchSummary(QObject):
         self._held_row = wrap_layout(row(ThemedIcon("clock", "info"), self.held_label, None, self._held_total))
         self._deposit_section, self.checks_label = SidePanelSection(), label("", "small", wrap=True)
         self._deposit_section.add(
-            label(_("To bring to the bank"), "small"),
+            label(_("To deposit"), "small"),
             row(self.to_bank, None, self.count),
             self._held_row,
             self.checks_label,
@@ -279,7 +281,7 @@ class PaymentBatchSummary(QObject):
             )
         )
         self._latest.add(self._deposit_slips)
-        self.held_section, self._held_list = SidePanelSection(_("Kept cheques")), column(spacing=6)
+        self.held_section, self._held_list = SidePanelSection(_("Deferred cheques")), column(spacing=6)
         self.held_section.add(self._held_list)
         self._parts = {
             section: wrap_layout(column(divider_line(), section, spacing=0))
@@ -343,16 +345,16 @@ class PaymentBatchSummary(QObject):
         if total is None and self.control_total_edit.text().strip():
             state, text = "error", _("Type an amount, for example {example}.", example=get_currency(code).example)
         if len(counted) < len(lines):
-            text = _("It adds up, without the cheques that were joined")
+            text = _("The total matches, without the cheques entered earlier")
         self.field.set_state(state, text)
-        self._title.setText(_("Cheque deposit") if is_cheques else _("Payments typed"))
+        self._title.setText(_("Cheque deposit") if is_cheques else _("Payments entered"))
         self.number.setText(batch.number if is_cheques else "")
         self.entered_label.setText(format_money(entered, code))
         left = None if total is None else total - entered
         self._batch, self.gap = batch, abs(left or ZERO)
-        self._remaining_title.setText("" if left is None else _("Left to type") if left >= 0 else _("Too much"))
+        self._remaining_title.setText("" if left is None else _("Left to enter") if left >= 0 else _("Too much"))
         self.remaining_label.setText("" if left is None else format_money(abs(left), code))
-        self._bar_entered.setText(_("Typed: {amount}", amount=format_money(entered, code)))
+        self._bar_entered.setText(_("Entered: {amount}", amount=format_money(entered, code)))
         self._bar_status.setText(text or (_("{amount} left", amount=format_money(left, code)) if left else ""))
         theme.set_prop(self._bar_status, tone={"ok": "ok", "warning": "warn", "error": "bad"}.get(state, ""))
         for bar in self._bars:
@@ -376,8 +378,8 @@ class PaymentBatchSummary(QObject):
         first = min((payment.kept_until for payment in held if payment.kept_until), default=batch.on)
         self.held_label.setText(
             ngettext(
-                "{count} kept until {day}",
-                "{count} kept, the first until {day}",
+                "{count} deferred to {day}",
+                "{count} deferred, the first to {day}",
                 len(held),
                 day=format_short_day_month(first, batch.on),
             )
@@ -391,17 +393,17 @@ class PaymentBatchSummary(QObject):
         ]
         warnings += [
             ngettext(
-                "{count} cheque has no number: F2 corrects it",
-                "{count} cheques have no number: F2 corrects them",
+                "{count} cheque has no number (F2 to edit)",
+                "{count} cheques have no number (F2 to edit)",
                 unnumbered,
             )
         ] * bool(unnumbered)
-        self.checks_label.setText("\n".join(warnings) or _("No cheque is there twice"))
+        self.checks_label.setText("\n".join(warnings) or _("No duplicate cheque"))
         theme.set_prop(self.checks_label, tone="warn" if warnings else "ok")
         self.checks_label.setVisible(bool(warnings) or len(lines) > 1)
         self.waiting.setText(_format_waiting_cheques(waiting, batch))
         self._waiting_total.setText(_("{amount}, not banked yet", amount=format_money(waiting.total, code)))
-        self._bar_add_button.setText(ngettext("Join {count} cheque", "Join {count} cheques", len(waiting.ids)))
+        self._bar_add_button.setText(ngettext("Add {count} cheque", "Add {count} cheques", len(waiting.ids)))
         self._bar_add_button.setToolTip(self.waiting.text())
         self._bar_add_button.setVisible(is_cheques and bool(waiting.ids))
         for part, has_content in zip(
@@ -422,7 +424,7 @@ class PaymentBatchSummary(QObject):
             for cheque in waiting.kept[:_MAX_HELD_CHEQUES]:
                 self._held_list.addWidget(self._build_held_cheque_line(cheque, batch))
             if more := len(waiting.kept[_MAX_HELD_CHEQUES:]):
-                self._held_list.addWidget(label(_("And {count} later: see “Payments”.", count=more), "small"))
+                self._held_list.addWidget(label(_("And {count} more in “Payments”.", count=more), "small"))
             clear_layout(self._deposit_slips)
             for deposit_slip in batch.deposit_slips:
                 self._deposit_slips.addWidget(self._build_deposit_slip_line(deposit_slip, batch))
@@ -493,9 +495,11 @@ def format_reprint_label(deposit_slip: DepositSlipRow) -> str:
 
 
 def format_undo_deposit_label(deposit_slip: DepositSlipRow) -> str:
-    return _("Undo the slip {number}", number=deposit_slip.number)
+    return _("Cancel slip {number}", number=deposit_slip.number)
 
 
 def _format_waiting_cheques(waiting: UndepositedCheques, batch: PaymentBatchDetail) -> str:
     day = format_short_day_month(waiting.since or batch.on, batch.on)
-    return ngettext("{count} cheque waits since {day}", "{count} cheques wait since {day}", len(waiting.ids), day=day)
+    return ngettext(
+        "{count} cheque pending since {day}", "{count} cheques pending since {day}", len(waiting.ids), day=day
+    )

@@ -111,7 +111,7 @@ class AllocationCard(Panel):
         self._draft: PaymentDraft | None = None
         self._amount: Decimal | None = None
         self._lines: list[_AllocationLine] = []
-        self._balance_header: QLabel = label(_("Left after"), "small")
+        self._balance_header: QLabel = label(_("Balance after"), "small")
         self.add(row(label(_("Allocated to"), "small"), None, self._balance_header))
         self._box = column(spacing=0)
         self.add(self._box)
@@ -143,7 +143,7 @@ class AllocationCard(Panel):
             line.box.setChecked(line.due.charge.id not in unticked)
             line.ticked.connect(self._update_split)
             self._box.addWidget(line)
-        hint = "" if debts else _("Nothing is owed: what is paid can be kept as credit.")
+        hint = "" if debts else _("This member owes nothing.")
         if draft.credit:
             hint = " ".join((hint, _("Credit: {amount}.", amount=format_money(draft.credit, draft.currency)))).strip()
         self.hint_label.setText(hint)
@@ -282,12 +282,12 @@ class PaymentPanel(SidePanel):
 
     def _build_form(self) -> FormWidget:
         form = FormWidget()
-        form.add("party_id", _("Member"), self.payer, missing=_("Choose who pays."))
-        form.add("amount", pgettext("payment", "Amount"), self.amount, 6, missing=_("Type the amount received."))
-        form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Type the day on which it was received."))
+        form.add("party_id", _("Member"), self.payer, missing=_("Choose the member who paid."))
+        form.add("amount", pgettext("payment", "Amount"), self.amount, 6, missing=_("Enter the amount received."))
+        form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Enter the date it was received."))
         form.add("method", pgettext("payment", "Means"), self.method)
         form.add("cheque_number", _("Cheque n°"), self.cheque, 6)
-        self.bank.setCompleter(make_completer(self._banks, self, _("Banks met before")))
+        self.bank.setCompleter(make_completer(self._banks, self, _("Banks entered before")))
         form.add("bank", _("Bank"), self.bank, 6)
         form.add("reference", _("Reference of the payment (if any)"), self.reference)
         form.add("account_id", _("Account"), self.account)
@@ -300,7 +300,7 @@ class PaymentPanel(SidePanel):
         entry.add(self.form, self._record_row, self.strip, self.allocation)
         self.add_section(entry, rule=False)
         tasks = Panel("surface", margins=(16, 10, 16, 12), spacing=8)
-        tasks.add(label(_("To do for the treasurer"), "strong"))
+        tasks.add(label(_("Treasurer’s tasks"), "strong"))
         set_layout_spacing(self._tasks, spacing=8)
         tasks.add(self._tasks)
         self.tasks_section = tasks

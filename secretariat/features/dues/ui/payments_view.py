@@ -86,7 +86,7 @@ class PaymentInspector(SidePanel):
             _("Cancel the payment…"), "danger", icon="x", on=self.cancel_requested.emit, needs=Permission.MONEY
         )
         self.receipt = button(
-            _("Write the receipt"), icon="mail", on=self.receipt_requested.emit, needs=Permission.MONEY
+            _("Send the payment receipt"), icon="mail", on=self.receipt_requested.emit, needs=Permission.MONEY
         )
         self.credit = button(_("Use the credit"), icon="check", on=self._use_credit)
         self.deposit_slip = button(_("Print its slip"), icon="printer", on=self.deposit_slip_requested.emit)
@@ -96,7 +96,7 @@ class PaymentInspector(SidePanel):
         self.refund = button(
             _("Refund the credit…"), icon="undo", on=self.refund_requested.emit, needs=Permission.MONEY
         )
-        self.withdraw = button(_("Take the refund away"), "danger", icon="x", on=self._withdraw)
+        self.withdraw = button(_("Remove the refund"), "danger", icon="x", on=self._withdraw)
         self.gift = button(
             _("Turn the credit into a gift…"), icon="plus", on=self.gift_requested.emit, needs=Permission.MONEY
         )
@@ -127,9 +127,9 @@ class PaymentInspector(SidePanel):
         if payment.reference:
             details.append(_("Reference: {reference}", reference=payment.reference))
         if payment.kept_until:
-            details.append(_("Kept until {day}, not received yet", day=format_short_date(payment.kept_until)))
+            details.append(_("To deposit from {day}", day=format_short_date(payment.kept_until)))
         if payment.deposit_slip:
-            details.append(_("Brought to the bank on the slip {number}", number=payment.deposit_slip))
+            details.append(_("Deposited with slip {number}", number=payment.deposit_slip))
         if parts := describe_payment_parts(payment, currency_code, with_references=True):
             details.append(_("Allocated to {references}", references=", ".join(parts)))
         if payment.credit:
@@ -192,9 +192,9 @@ class PaymentsView(QWidget):
                 ("credit", pgettext("payments", "With credit"), lambda row: row.credit > 0),
                 ("cancelled", pgettext("payments", "Cancelled"), lambda row: row.cancelled_on is not None),
             ),
-            hint=_("Member, amount, day, cheque"),
+            hint=_("Member, amount, date, cheque"),
             name=_("Payments"),
-            nothing=_("No payment in this state"),
+            nothing=_("No payment matches this filter"),
             many_chips=True,
             several=True,
         )
@@ -207,8 +207,8 @@ class PaymentsView(QWidget):
         self._connect()
 
     def _build(self) -> None:
-        empty = EmptyState("euro", _("No payment yet"), _("Cheques, transfers and cash are typed one after the other."))
-        make_entry_button = partial(button, _("Type payments"), "primary", icon="plus", on=self.record_requested.emit)
+        empty = EmptyState("euro", _("No payment yet"), _("Record the cheques, transfers and cash you receive here."))
+        make_entry_button = partial(button, _("Enter payments"), "primary", icon="plus", on=self.record_requested.emit)
         self.entry_button, empty_button = make_entry_button(), make_entry_button()
         empty.set_actions([empty_button])
         restrict(Permission.MONEY, self.entry_button, empty_button, *self.inspector.edit_buttons)
@@ -382,7 +382,7 @@ class PaymentsView(QWidget):
 
         def on_done(used: Decimal) -> None:
             if not used:
-                self._context.notify(_("This member owes nothing now: the credit stays theirs."))
+                self._context.notify(_("This member owes nothing. The credit is kept."))
 
         act(self._context, lambda _progress: app.dues.use_credit(party_id), on_done=on_done, owner=self)
 
@@ -399,7 +399,7 @@ class PaymentsView(QWidget):
         menu, payment, is_single = self.list.table.create_context_menu(rows), rows[0], len(rows) == 1
         party_id = payment.party_id if is_single else None
         if any(row.is_received for row in rows):
-            menu.addAction(_("Write the receipt"), self.write_receipts)
+            menu.addAction(_("Send the payment receipt"), self.write_receipts)
         if is_single and payment.cancelled_on is None and self.inspector.cancel.isEnabled():
             if not self.inspector.bounce.isHidden():
                 menu.addAction(_("Returned unpaid…"), self.bounce_current)

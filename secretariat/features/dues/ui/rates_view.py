@@ -225,7 +225,7 @@ class NewRateDialog(ModalDialog):
         self.form, self.strip = FormWidget(), ResultStrip("bad")
         self.form.add("name", _("Name of the rate"), QLineEdit(), missing=_("Give this rate a name."))
         amount = MoneyEdit(currency=get_currency(currency))
-        self.form.add("amount", _("Amount"), amount, 6, missing=_("Type the amount, or 0 if this rate is free."))
+        self.form.add("amount", _("Amount"), amount, 6, missing=_("Enter the amount, or 0 if this rate is free."))
         if context.member_kind.has_persons:
             payer = ComboField([(False, _("per person")), (True, _("per household"))])
             self.form.add("is_per_household", _("Per person or per household"), payer, 6)

@@ -35,7 +35,11 @@ class ScaleAdoptionStatus(QWidget):
         self._is_changed = False
         self.pill = Pill()
         self.choose = button(
-            _("Vote…"), "link", on=self._show_menu, compact=True, tip=_("Choose the resolution that votes it")
+            _("Vote…"),
+            "link",
+            on=self._show_menu,
+            compact=True,
+            tip=_("Choose the resolution that approves this scale"),
         )
         self.setLayout(row(self.pill, self.choose, spacing=2))
         self._live = LiveQuery(self, context, lambda app: app.dues.assembly_votes(), self._on_votes_loaded)
@@ -108,7 +112,7 @@ def format_unvoted_scale_warning(scale: ScaleRow, votes: AssemblyVotes) -> str:
     if linked is not None and linked.is_decided:
         return _("The assembly of {day} did not adopt this scale.", day=format_date(day))
     return _(
-        "This scale is not voted yet: the assembly meets on {day}. Once called, its amounts no longer change.",
+        "This scale goes to the vote on {day}. If you request the dues now, it can no longer be changed.",
         day=format_date(day),
     )
 

@@ -131,7 +131,11 @@ class BracketRow(QWidget):
     def find_amount_error(self) -> UserError | None:
         """Return the error for a missing or invalid amount, or None."""
         try:
-            return None if self.amount.checked_value() is not None else UserError(N_("Type an amount: 0 for no dues."))
+            return (
+                None
+                if self.amount.checked_value() is not None
+                else UserError(N_("Enter an amount, or 0 if the dues are free."))
+            )
         except UserError as error:
             return error
 
@@ -265,9 +269,9 @@ class ScaleCategoryCard(CardPanel):
         self._head.setVisible(not (is_flat and self._is_brief))
         if not self.rows:
             hint = (
-                _("Exempt: its members are not called and are never late.")
+                _("These members are exempt from dues.")
                 if self.category.is_honorary
-                else _("No amount: the members of this category cannot be called.")
+                else _("Enter an amount so that this category’s dues can be requested.")
             )
         self._hint.setText(hint)
         self._hint.setVisible(bool(hint))
@@ -364,7 +368,7 @@ class ReductionRuleRow(QWidget):
         """Show the rule's member count and total; omit the count if missing founding dates would falsify it."""
         kind = self.rule().kind
         missing = undated if kind is ReductionKind.YOUNG else 0
-        count = _("those who will join") if kind is ReductionKind.FIRST_YEAR and not effect.count else ""
+        count = _("future members") if kind is ReductionKind.FIRST_YEAR and not effect.count else ""
         count = "" if missing else count or format_members_count(effect.count)
         # the amounts above are differences
         suffix = pgettext("reduction", "in all") if effect.after else ""
@@ -372,9 +376,7 @@ class ReductionRuleRow(QWidget):
             ", ".join(filter(None, (count, suffix))), format_money(effect.after, currency) if suffix else ""
         )
         self.complete.setText(
-            ngettext(
-                "{count} founding day is missing: complete", "{count} founding days are missing: complete", missing
-            )
+            ngettext("Enter {count} missing founding date", "Enter {count} missing founding dates", missing)
         )
         self.complete.setVisible(bool(missing))
 
@@ -394,9 +396,9 @@ class ReductionsCard(CardPanel):
         self.rows: list[ReductionRuleRow] = []
         self.add_rule = button(_("Add a rule"), "link", icon="plus", on=self.add_row, compact=True)
         self._box = column(spacing=4)
-        hint = ElidedLabel(_("The strongest applies, never two at once"), "small")
+        hint = ElidedLabel(_("Only the largest reduction applies"), "small")
         self.add(row(label(_("Reductions"), "strong"), (hint, 1), self.add_rule), self._box)
-        self.setToolTip(_("For one member only, change the amount of its due in the campaign, with the reason."))
+        self.setToolTip(_("To give one member a reduction, change that member’s due in “Campaign”."))
         self.add_rule.setVisible(not is_read_only)
         for rule in rules:
             self._append_row(rule)

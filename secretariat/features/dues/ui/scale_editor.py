@@ -88,7 +88,7 @@ class ScaleFrame(QWidget):
         self.new = button(_("New scale"), icon="plus", on=self.new_requested.emit, needs=Permission.MONEY)
         side = Panel("surface", margins=(12, 14, 12, 12), spacing=8)
         side.setFixedWidth(_LIST_WIDTH)
-        self.draft = button("", "nav", tip=_("It is not recorded yet."))
+        self.draft = button("", "nav", tip=_("This scale is not saved yet."))
         self.draft.setCheckable(True)
         self.draft.hide()
         self._group.addButton(self.draft)
@@ -246,7 +246,9 @@ class ScaleView(QWidget):
 
     def _build(self) -> None:
         self.form.add("name", _("Name of the scale"), self.name, 3, missing=_("Give the scale a name."))
-        self.form.add("effective_on", _("In force from"), self.effective_on, 3, missing=_("Type its first day."))
+        self.form.add(
+            "effective_on", _("In force from"), self.effective_on, 3, missing=_("Enter the date from which it applies.")
+        )
         self.form.add("prorata", _("Rate for those who join during the year"), self.prorata, 6)
         self.prorata.set_options([(method, _(text)) for method, text in PRORATA_LABELS.items()])
         head = CardPanel(margins=(16, 10, 16, 12))
@@ -401,8 +403,8 @@ class ScaleView(QWidget):
             years = ", ".join(self._detail.get_membership_year(date(year, 12, 31)).label for year in scale.years)
             self.strip.set_result(
                 "info",
-                _("This scale served to call {years}: its amounts no longer change.", years=years),
-                _("“+ New scale” copies the latest, to prepare another year."),
+                _("This scale was used to request the {years} dues. It can no longer be changed.", years=years),
+                _("To prepare another year, click “New scale”."),
             )
 
     def _fill(self, name: str, effective_on: date, prorata: Prorata, amounts: Amounts, *, is_used: bool) -> None:
@@ -574,7 +576,7 @@ class ScaleView(QWidget):
         self.strip.set_result(
             "warn",
             _("Somebody else changed this scale meanwhile: read it again, then save it."),
-            _("What you typed stands over what is recorded now."),
+            _("Your changes are kept and will replace theirs."),
         )
 
     def focus_areas(self) -> list[QWidget]:

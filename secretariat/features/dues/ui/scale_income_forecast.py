@@ -69,7 +69,7 @@ class ForecastTotalLabel(QWidget):
         figure, change, against, tone = NOTHING, "", _("Correct the brackets first."), ""
         if detail is not None and detail.served:
             year = detail.served[0]
-            figure, against = format_money(year.called, detail.currency), _("called for {year}", year=year.label)
+            figure, against = format_money(year.called, detail.currency), _("requested for {year}", year=year.label)
         elif detail is not None:
             total = detail.forecast.total
             figure, against = format_money(total.after, detail.currency), format_members_count(total.count)
@@ -144,7 +144,7 @@ class ForecastPanel(SidePanel):
         self.estimate_label, self._estimate_basis = label("", "strong"), label("", "small")
         self.missing_headcounts_label = label("", "strong", wrap=True)
         self.request_button = button(pgettext("headcounts", "Ask"), on=self.headcounts_requested.emit, compact=True)
-        note = label(_("The figures keep the former ones"), "small", wrap=True)
+        note = label(_("Their previous headcounts are used"), "small", wrap=True)
         self._add_part(column(self.total, self.left_out), is_first=True)
         self._parts = (
             self._add_part(column(self.figures, self.basis)),
@@ -166,7 +166,7 @@ class ForecastPanel(SidePanel):
     def show_detail(self, detail: ForecastDetail | None) -> None:
         """Show a scale's forecast, or its actual results if it was used; None hides the figures."""
         is_used = detail is not None and bool(detail.served)
-        self.title.setText(_("What it brought") if is_used else _("What it would bring"))
+        self.title.setText(_("Actual income") if is_used else _("Expected income"))
         self.pill.set_state("" if is_used else _("As you type"), "accent")
         self.total.show_detail(detail)
         self.left_out.setText("\n".join(format_forecast_exclusions(detail.forecast)) if detail and not is_used else "")
@@ -179,7 +179,7 @@ class ForecastPanel(SidePanel):
                 (year.label, format_money(year.called, detail.currency), format_money(year.received, detail.currency))
                 for year in detail.served
             ]
-            titles = (_("By year"), pgettext("dues", "Called"), pgettext("dues", "Received"))
+            titles = (_("By year"), pgettext("dues", "Requested"), pgettext("dues", "Received"))
             self.figures.show_lines([titles, *years], has_total=False)
             visible[0] = True
         elif detail is not None:
@@ -187,8 +187,8 @@ class ForecastPanel(SidePanel):
             self.figures.show_lines(build_forecast_table(forecast, detail.currency), has_total=True)
             self.missing_headcounts_label.setText(
                 ngettext(
-                    "{count} headcount was not given again",
-                    "{count} headcounts were not given again",
+                    "{count} headcount was not confirmed",
+                    "{count} headcounts were not confirmed",
                     detail.silent_count,
                 )
             )
@@ -203,7 +203,7 @@ class ForecastPanel(SidePanel):
             part.setVisible(is_shown)
 
     def _show_change_counts(self, forecast: Forecast) -> bool:
-        self._changes_title.setText(_("Who will pay more, who less") if forecast.former else _("Who will pay what"))
+        self._changes_title.setText(_("Increases and decreases") if forecast.former else _("Amounts by member"))
         tokens = ("info_fill", "neutral_fill", "ok_fill")
         parts = [
             BarPart(value=count, token=token, text=text)
@@ -241,7 +241,7 @@ class ForecastPanel(SidePanel):
         amount = format_money(
             estimate_collected_amount(detail.forecast.total.after, detail.collection_rates), detail.currency
         )
-        self.estimate_label.setText(_("Probably received: about {amount}", amount=_strip_zero_cents(amount)))
+        self.estimate_label.setText(_("Estimated receipts: about {amount}", amount=_strip_zero_cents(amount)))
         share = format_percent(round(sum(detail.collection_rates, ZERO) / len(detail.collection_rates), 2))
         self._estimate_basis.setText(
             _("{share}, as in {years}", share=share, years=format_list([e.label for e in detail.past]))
@@ -262,9 +262,12 @@ class ScaleComparisonDialog(ModalDialog):
 
     def __init__(self, parent: QWidget, context: UiContext, detail: ForecastDetail) -> None:
         forecast, self._currency = detail.forecast, detail.currency
-        title = _("Who would pay what in {year}", year=forecast.tariff.label)
+        title = _("Projected dues for {year}", year=forecast.tariff.label)
         super().__init__(
-            parent, title, _("The same members, with the same headcounts, for a whole year."), size=QSize(1060, 660)
+            parent,
+            title,
+            _("Calculated for a full year with the current members and headcounts."),
+            size=QSize(1060, 660),
         )
         chips = (
             ("more", _("Pay more"), lambda item: item.change > 0),
@@ -277,7 +280,7 @@ class ScaleComparisonDialog(ModalDialog):
             (("all", pgettext("debts", "All"), bool), *(chips if forecast.former else ())),
             hint=_("Member"),
             name=title,
-            nothing=_("Nobody here"),
+            nothing=_("Nobody matches this filter"),
         )
         self._is_compared = forecast.former is not None
         self.list.table.notes = lambda rows: self.list.build_print_notes(*self._format_totals(rows))

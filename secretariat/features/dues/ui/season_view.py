@@ -83,7 +83,7 @@ def _build_columns(context: DuesColumnContext) -> tuple[TableColumn, ...]:
             remarks.append(_("Includes {amount} from earlier seasons", amount=amount))
         if member.owed and member.due is not None and member.due.kept_until is not None:
             day = format_short_day_month(member.due.kept_until, context.today)
-            remarks.append(_("Cheque kept until {day}", day=day))
+            remarks.append(_("Cheque for {day}", day=day))
         if member.credit:
             remarks.append(_("Credit of {amount}", amount=format_short_money(member.credit, context.currency)))
         if member.owed and member.due is not None and member.due.reminded_on is not None:
@@ -154,7 +154,7 @@ class SeasonView(QWidget):
             ),
             hint=_("Name or rate"),
             name=_("Dues"),
-            nothing=_("Nobody here"),
+            nothing=_("Nobody matches this filter"),
             several=True,
         )
         self.remind = button(pgettext("dues", "Remind"), icon="send", on=self.remind_unpaid, compact=True)
@@ -432,7 +432,7 @@ class SeasonView(QWidget):
         if self._season is not None:
             go, year = self._context.go_to, self._season.year
             actions += [
-                (_("Send a call for dues…"), partial(go, SendDuesCallRoute(year))),
+                (_("Send a dues request…"), partial(go, SendDuesCallRoute(year))),
                 (_("Certificates of membership and payment"), partial(go, SendDuesCertificatesRoute(year))),
             ]
         actions.append((_("New season…"), self.start_new_season))

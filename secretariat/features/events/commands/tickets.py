@@ -117,7 +117,7 @@ class RecordTicketPayment:
         check = FieldValidator(self)
         check.collapse_all_spaces()
         if self.amount <= 0:
-            check.add_error("amount", N_("Type an amount above zero."))
+            check.add_error("amount", N_("Enter an amount above zero."))
         check.parse_choice("method", PaymentMethod)
         check.check_years()
         check.finish()

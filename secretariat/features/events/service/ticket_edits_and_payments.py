@@ -152,7 +152,7 @@ class TicketsService(ParticipantImportActions):
         """
         with self._store.write("") as unit:
             payment = unit.get(Transaction, payment_id)
-            unit.label(N_("Payment of {name} taken away"), name=get_payer_name(unit, payment))
+            unit.label(N_("Payment of {name} removed"), name=get_payer_name(unit, payment))
             check_payment_editable(unit, payment, is_matched=payment.is_cleared)  # type: ignore[arg-type]
             if isinstance(payment, Payment):
                 reverse_payment(unit, payment, _("Entered by mistake"), self._today(unit))

@@ -218,7 +218,7 @@ def open_ticket_types_form(page: Page, detail: EventDetail, late_pay_as_guests: 
         name.setPlaceholderText(_("Lunch, Student…") if line_key == "0" else "")
         form.add(f"name_{line_key}", _("Name"), name, 4)
         kinds = ComboField([(False, _("Option, added to the price")), (True, _("Ticket type, instead of the price"))])
-        form.add(f"is_tariff_{line_key}", _("What it is"), kinds, 5)
+        form.add(f"is_tariff_{line_key}", _("Nature"), kinds, 5)
         form.add(f"price_{line_key}", _("Price"), MoneyEdit(currency=get_currency(detail.currency)), 3)
         values |= {
             f"name_{line_key}": ticket_type.name,

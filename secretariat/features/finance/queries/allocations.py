@@ -121,7 +121,7 @@ def check_not_refunded(session: Session, payment_ids: Collection[int]) -> None:
     query = select(Refund.amount, Refund.paid_on, payment.number).join(payment, payment.id == Refund.payment_id)
     if (refund := session.execute(query.where(payment.id.in_(payment_ids)).limit(1)).first()) is not None:
         raise PartlyRefundedError(
-            N_("{amount} of the payment {number} were refunded on {date}: first take that refund away."),
+            N_("{amount} of payment {number} was refunded on {date}. Remove that refund first."),
             amount=format_money(-refund.amount, load_currency(session)),
             number=refund.number,
             date=format_short_date(refund.paid_on),

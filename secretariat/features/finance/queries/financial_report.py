@@ -29,7 +29,7 @@ _POSSIBLE_YEARS = range(1901, 2200)
 def load_financial_year(session: Session, year: int) -> AccountingPeriod:
     """Load the dates of the association's year that starts in ``year``. Raises ``UserError`` for an absurd year."""
     if year not in _POSSIBLE_YEARS:
-        raise UserError(N_("Type the year in four digits, for example 2026."))
+        raise UserError(N_("Enter the year in four digits, for example 2026."))
     period = load_year_starting_in(session, year)
     return AccountingPeriod(period.starts_on, period.ends_on)
 

@@ -386,7 +386,7 @@ def _describe(row: Any, name: str) -> str:
     if row.kind is TransactionKind.DEPOSIT:
         return _("Cheque deposit {number}", number=row.number)
     if row.kind is TransactionKind.REALLOCATION:
-        return _("Payment of {name} used otherwise", name=name)
+        return _("Payment of {name} reallocated", name=name)
     if row.kind is TransactionKind.REVERSAL and row.ending is PaymentReversal.BOUNCED:
         is_cheque = row.method is PaymentMethod.CHEQUE
         return _("Bounced cheque of {name}", name=name) if is_cheque else _("Rejected payment of {name}", name=name)

@@ -130,7 +130,7 @@ class GiftList(_BookList[GiftRow]):
 
     def _build_pill(self, row: GiftRow) -> PillSpec:
         if row.amount < 0:
-            return PillSpec(text=_("Gift taken back"))
+            return PillSpec(text=_("Gift cancelled"))
         if row.receipt is not None and row.need is ReceiptNeed.NOTHING:
             return PillSpec(text=row.receipt.number, tone="ok", sign="done")
         return self.build_need_pill(row.need)

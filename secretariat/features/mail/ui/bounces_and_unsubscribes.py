@@ -117,7 +117,7 @@ def import_dropped_email(context: UiContext, file: Path) -> None:
         try:
             content = read_user_file(file, _MAX_FILE_BYTES)
         except OSError as error:
-            raise UserError(N_("“{name}” is no longer there: it was moved or deleted."), name=file.name) from error
+            raise UserError(N_("“{name}” was moved or deleted."), name=file.name) from error
         if len(content) > _MAX_FILE_BYTES:
             return ""
         return app.outbox.import_bounce_report(content) or app.outbox.import_unsubscribe_reply(content)

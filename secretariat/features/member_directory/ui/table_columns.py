@@ -275,7 +275,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         ),
         TableColumn(
             key="called",
-            title=lambda: _("Called"),
+            title=lambda: _("Requested"),
             text=money_formatter("own_called"),
             kind="amount",
             width=104,

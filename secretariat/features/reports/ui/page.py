@@ -77,7 +77,7 @@ class ReportHeaderBar(Panel):
         self.compared = with_accessible_name(ComboField(), _("Year compared"))
         self.compared.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.excel, self.pdf = button("Excel", icon="table"), button("PDF", icon="file")
-        self.excel.setToolTip(_("The figures for a spreadsheet"))
+        self.excel.setToolTip(_("Export to Excel"))
         self.pdf.setToolTip(_("The activity report, to print or to keep"))
         self.word = button("Word", icon="edit", tip=_("The activity report, to finish in a word processor"))
         self.views = SegmentedControl(((TEXT_VIEW, _("Text")), (FIGURES_VIEW, _("Figures"))), name=_("Activity report"))
@@ -119,7 +119,7 @@ class ReportHeaderBar(Panel):
         self.compared.set_value(report.compared_year)
         self.compared.setVisible(report.frozen_on is None and bool(earlier))
         self.attach_button.setText(
-            _("Join to the AGM of {day}", day=locale_formatting.format_short_day_month(assembly.held_on))
+            _("Attach to the AGM of {day}", day=locale_formatting.format_short_day_month(assembly.held_on))
             if assembly
             else ""
         )
@@ -454,7 +454,7 @@ class ReportPage(Page):
             lambda target, _progress: write(report, target),
             title=name.removesuffix(".pdf"),
             file_name=name,
-            progress_title=_("Writing the report"),
+            progress_title=_("Creating the report"),
         )
 
     def show_pdf(self) -> None:
@@ -493,7 +493,7 @@ class ReportPage(Page):
                     context,
                     target,
                     partial(write, report, target),
-                    title=_("Writing the report"),
+                    title=_("Creating the report"),
                     owner=self,
                     format_message=lambda _nothing: _("“{name}” saved", name=target.name),
                 )

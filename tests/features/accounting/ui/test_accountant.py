@@ -95,7 +95,7 @@ def test_the_checks_the_file_and_the_lock_follow_each_other_and_each_button_lead
         hands.wait(600)
     view.show_period(AccountingPeriod.from_months(date(2001, 1, 1), 12))
     settle(opened)
-    assert (view.empty.isVisible(), view.empty.title.text()) == (True, "Aucun mouvement en 2001")
+    assert (view.empty.isVisible(), view.empty.title.text()) == (True, "Aucune opération en 2001")
 
 
 def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWindow) -> None:
@@ -151,7 +151,7 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
         assert [Path(entry).suffix for entry in archive.namelist()[:3]] == [".pdf", ".txt", ".pdf"]
         assert not [entry for entry in archive.namelist() if entry.startswith("Cotisations")]
         assert "volat" in archive.namelist()[-1], "hours were given last year"
-    assert (notices[-1].written, view.pieces.export_button.text()) == (home / name, "Refaire le dossier")
+    assert (notices[-1].written, view.pieces.export_button.text()) == (home / name, "Recréer le dossier")
     assert notices[-1].on_action is not None
     notices[-1].on_action()
     settle(opened)

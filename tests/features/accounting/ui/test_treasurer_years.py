@@ -37,7 +37,7 @@ pytestmark = pytest.mark.smoke
 EMPLOYEES = {"Alizé": 4, "Brume": 12, "Caillou": 9, "Dolmen": 30, "Estive": 15, "Fougère": 3, "Granit": 25}
 # 4 050 + 3 680 called; 1 000 + 1 500 + 150 + 620 received, Fougère's cheque among them: it came back in January.
 SUM_OF_2026 = "0 + 7730 (15) − 3270 (8) + 0 = 4460 (7)"
-WHOLE = "Rien ne manque depuis le 5 janvier 2026, et le solde est celui de la banque."
+WHOLE = "Il ne manque aucune opération depuis le 5 janvier 2026. Le solde correspond à celui de la banque."
 
 
 @pytest.fixture
@@ -73,7 +73,7 @@ def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
 
 
 def silent(count: int, year: int) -> str:
-    return f"{count} effectifs n’ont pas été redonnés · Les cotisations {year} gardent les précédents"
+    return f"{count} adhérents n’ont pas confirmé leur effectif · Les cotisations {year} sont calculées avec l’ancien effectif"
 
 
 def call(she: Treasurer) -> str:
@@ -98,7 +98,7 @@ def deposit_slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> 
             she.press("Shift+Tab")
             she.enter(amount)
         she.enter(number)
-    assert batch.total.field.message == "Le compte y est"
+    assert batch.total.field.message == "Le total est exact"
     summary = texts(batch.total.entered_label, batch.total.to_bank, batch.total.count)
     assert summary.startswith(f"{total} · {total} · {len(cheques)} chèque")
     she.press("Ctrl+P")
@@ -171,7 +171,7 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
             2026: [
                 "0 + 4050 (8) − 1000 (3) + 0 = 3050 (6)",
                 "Le solde de départ de « Banque » manque",
-                "Aucun relevé de banque",
+                "Aucun relevé bancaire",
             ]
         },
     )
@@ -189,7 +189,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
     )
     she.press("Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde du 4 janvier · 2000 · 4 lignes · +2488 · Solde du 27 février · 4488"],
+        bank=[WHOLE, "Solde au 4 janvier · 2000 · 4 lignes · +2488 · Solde du 27 février · 4488"],
         home=[
             "Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
             "4 adhérents en retard, pas de relance aujourd’hui · 1550 en retard"
@@ -225,7 +225,7 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
     she.click("Effectifs")
     she.enter("cai", "14", "gra", "18")
     panel = page.headcounts.panel
-    assert texts(panel.before, panel.after, panel.correct) == "4050 · 4050 · Corriger les 2 appels"
+    assert texts(panel.before, panel.after, panel.correct) == "4050 · 4050 · Corriger les 2 cotisations"
     she.click(panel.with_letter)
     she.click(panel.correct)
     she.assert_screens(
@@ -328,7 +328,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
             2026: [
                 "0 + 7730 (15) − 2500 (5) + 0 = 5230 (8)",
                 "Relevé du 28/02/2026 au 10/12/2026",
-                "1 cotisation d’un adhérent parti: 600",
+                "1 cotisation due par un ancien adhérent: 600",
             ]
         },
     )
@@ -377,7 +377,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
     )
     she.press("Return", "Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde du 14 septembre · 4488 · 3 lignes · +758 · Solde du 31 décembre · 5246"],
+        bank=[WHOLE, "Solde au 14 septembre · 4488 · 3 lignes · +758 · Solde du 31 décembre · 5246"],
         home=[
             "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
             "2 adhérents en retard à relancer · 800 en retard · 2026",
@@ -394,7 +394,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
             "7 adhérents · dû 4460 · en retard 1400",
         ],
         payments="8 paiements · reçu 3270",
-        accounts={2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"]},
+        accounts={2026: [SUM_OF_2026, "1 cotisation due par un ancien adhérent: 600"]},
     )
     # Members owe 4 460; the bank has 2 000 + 3 270 − 24; 2026 earned 4 050, and 3 680 are for the year after.
     assert balances(she, "2026.zip") == {"110": -2000, "411": 4460, "512": 5246, "627": 24, "756": -4050, "487": -3680}
@@ -420,11 +420,11 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     she.advance_to(2027, 1, 18)
     she.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
     assert cells(she.accounts("Banque").account_pane.model, "amount", "state")[0] == "−300 Impayé"
-    assert she.reads_home()[2].startswith("1 ligne de banque sans explication")  # she was called away
-    she.click("Expliquer")
+    assert she.reads_home()[2].startswith("1 ligne de relevé à rapprocher")  # she was called away
+    she.click("Rapprocher")
     she.press("Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde du 13 janvier · 5246 · 1 ligne · −300 · Solde du 14 janvier · 4946"],
+        bank=[WHOLE, "Solde au 13 janvier · 5246 · 1 ligne · −300 · Solde du 14 janvier · 4946"],
         home=[
             "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 1100 en retard · 2026",
@@ -449,8 +449,8 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
         },
         payments="8 paiements · reçu 2970",
         accounts={
-            2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"],
-            2027: ["4460 (7) + 0 + 300 + 0 = 4760 (7)", "1 cotisation d’un adhérent parti: 600"],
+            2026: [SUM_OF_2026, "1 cotisation due par un ancien adhérent: 600"],
+            2027: ["4460 (7) + 0 + 300 + 0 = 4760 (7)", "1 cotisation due par un ancien adhérent: 600"],
         },
     )
 
@@ -463,9 +463,9 @@ def estive_comes_back(she: Treasurer) -> None:
     she.press("Ctrl+Return")
     she.click("Tous", she.members())
     she.home()
-    she.click("Appeler")  # for 2027, although she last looked at 2026
+    she.click("Demander")  # for 2027, although she last looked at 2026
     assert call(she).startswith("640 · 1 cotisation à demander")
-    assert she.notice() == "Cotisation 2027 appelée pour un adhérent de plus"
+    assert she.notice() == "Cotisation 2027 demandée à un adhérent de plus"
     she.assert_screens(
         home=[
             "Cotisations 2027 · 14 % · 620 sur 4320 · 3060 en retard",
@@ -508,7 +508,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
     )
     she.press("Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde du 14 avril · 4946 · 5 lignes · +3320 · Solde du 30 avril · 8266"],
+        bank=[WHOLE, "Solde au 14 avril · 4946 · 5 lignes · +3320 · Solde du 30 avril · 8266"],
         home=[
             "Cotisations 2027 · 70 % · 3040 sur 4320 · 1280 en retard",
             "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",

@@ -41,7 +41,7 @@ def owing(app: Application) -> list[DueRow]:
 
 
 def statement(app: Application, folder: Path) -> Path:
-    """Three lines that are certain, then a name, dues with a meal, a stranger, a grant and a rent."""
+    """Three recognised lines, then a name, dues with a meal, a stranger, a grant and a rent."""
     transfers = [payment for payment in app.dues.payments() if payment.method is PaymentMethod.TRANSFER]
     for transfer in transfers[:6]:  # few owe in this small association
         app.dues.cancel_payment(CancelPayment(id=transfer.id, version=transfer.version, reason="Essai"))
@@ -89,7 +89,7 @@ def press(hands: SimulatedUser, *keys: str) -> None:
 def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands: SimulatedUser, view: BankView) -> None:
     app = get_app(opened)
     dues = owing(app)
-    assert view.certain.accept.text() == "Accepter les 3"
+    assert view.certain.accept.text() == "Valider les 3 lignes"
     assert view.account_pane.title.text() == f"Relevé de {format_month_year(app.today)}"
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
@@ -108,9 +108,9 @@ def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands:
     press(hands, "Return", "Return", "N", "A")
     hands.type("Loyer")
     press(hands, "Return")
-    assert view.done.title.text() == "Tout est rapproché."
+    assert view.done.title.text() == "Toutes les lignes sont rapprochées."
     assert view.done.text.text() == (
-        f"Rien ne manque depuis le {format_date(app.today)}, et le solde est celui de la banque."
+        f"Il ne manque aucune opération depuis le {format_date(app.today)}. Le solde correspond à celui de la banque."
     )
     assert owing(app) == dues[7:]
     classed = [
@@ -150,7 +150,7 @@ def test_an_unticked_line_is_left_to_decide_and_undo_brings_the_others_back(
     assert (view.line.row, view.line.title.text()) == (first, "Ligne 1 sur 6")
     press(hands, "Ctrl+Z")
     assert [due.balance for due in app.dues.debts()] == [due.balance for due in before]
-    assert (view.certain.isVisible(), view.certain.accept.text()) == (True, "Accepter les 2")
+    assert (view.certain.isVisible(), view.certain.accept.text()) == (True, "Valider les 2 lignes")
 
 
 def test_the_box_of_the_header_and_ctrl_a_untick_every_line_and_tick_them_again(
@@ -161,7 +161,7 @@ def test_the_box_of_the_header_and_ctrl_a_untick_every_line_and_tick_them_again(
     press(hands, "Return")
     assert (len(view.certain.unticked), get_app(opened).service(BankService).unmatched_lines()) == (3, waiting)
     press(hands, "Ctrl+A")
-    assert view.certain.accept.text() == "Accepter les 3"
+    assert view.certain.accept.text() == "Valider les 3 lignes"
 
 
 def test_another_member_is_searched_for_and_an_ignored_line_can_be_decided_again(
@@ -180,7 +180,9 @@ def test_another_member_is_searched_for_and_an_ignored_line_can_be_decided_again
     hands.wait(READ_MS)
     hands.click(
         next(
-            button for button in view.line.findChildren(type(view.line.match)) if button.text() == "Remettre à décider"
+            button
+            for button in view.line.findChildren(type(view.line.match))
+            if button.text() == "Annuler le rapprochement"
         )
     )
     assert ignored.id in {row.id for row in app.service(BankService).unmatched_lines()}
@@ -219,7 +221,7 @@ def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUs
     press(hands, "N", "E", "Ctrl+Return")
     card = shown(opened).line.split_card
     assert card is not None
-    assert card.problem.text.text() == "Choisissez ce que règle cette part."
+    assert card.problem.text.text() == "Choisissez la somme due ou l’opération qui correspond à cette part."
     assert_accessible(card)
     places = card.parts[0].record
     places.setCurrentIndex(places.findText("Nadia Nasri", Qt.MatchFlag.MatchContains))
@@ -236,14 +238,14 @@ def test_who_accepts_what_a_colleague_just_did_is_told(
     view.certain.accept.click()
     hands.wait(READ_MS)
     assert "Basile Cordier" in notice(opened)
-    assert view.certain.accept.text() == "Accepter les 2"
+    assert view.certain.accept.text() == "Valider les 2 lignes"
 
 
 def test_a_statement_dropped_on_any_page_comes_here_and_twice_brings_nothing(
     opened: MainWindow, hands: SimulatedUser, tmp_path: Path
 ) -> None:
     file = statement(get_app(opened), tmp_path)
-    for message in ("8 nouvelles lignes.", "Rien de nouveau : ces 8 lignes sont déjà là."):
+    for message in ("8 nouvelles lignes.", "Ces 8 lignes ont déjà été importées."):
         opened.go_to(HomeRoute())
         opened.opening.open_or_import(file)
         hands.wait(READ_MS)

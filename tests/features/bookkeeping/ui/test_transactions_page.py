@@ -215,7 +215,7 @@ def test_a_figure_of_the_report_lists_what_makes_it_and_its_chip_can_be_removed(
     settle(book.window)
     assert (book.footer(), chips.chip("other").isVisible()) == ("1 ligne · Total : 15", False)
     show_book(book.window, TransactionsRoute(TransactionFilter(**year, account_id=1, figure=BookFigure.BALANCE)))
-    assert book.footer() == "2 lignes · Solde à la fin : −22"
+    assert book.footer() == "2 lignes · Solde final : −22"
     chips.chip("year").removed.emit()
     settle(book.window)
     assert book.lines("expense") == ["15", "7"]
@@ -238,7 +238,7 @@ def test_the_vat_held_is_paid_from_the_list_of_what_is_owed(book: BookDriver) ->
         )
     show_book(book.window, ReceivablesRoute())
     for label in ("Stage", "TVA"):
-        book.run_action(label, "Noter le paiement")
+        book.run_action(label, "Enregistrer le paiement")
         book.save()
     assert (book.lines("label"), book.balances()) == ([], "100 · 0")
 

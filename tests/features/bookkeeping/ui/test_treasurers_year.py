@@ -52,7 +52,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
     show_book(window, ReceivablesRoute())
     for name, (_rate, amount, account) in (*MEMBERS.items(), ("Luc", ("", "12", "Chèques"))):
         if amount:
-            book.run_action(name, "Noter le paiement")
+            book.run_action(name, "Enregistrer le paiement")
             book.fill(amount=amount, account_id=account)
             book.save(**({"category_id": "Dons"} if name == "Guy" else {}))
     assert book.balances() == "1200 · 3000 · 110 · 257"
@@ -67,7 +67,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
 
     show_book(window, NewReceivableRoute())
     book.save(amount="36", party_id="Paul", description="Essence", category_id="Déplacements")
-    book.run_action("Essence", "Noter le paiement")
+    book.run_action("Essence", "Enregistrer le paiement")
     book.save()
     assert book.footer().endswith("À recevoir : 80 · À payer : 0")
     for button, amount, category, account in (

@@ -175,7 +175,7 @@ def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(open
     assert page.card.ask.text() == "Voir l’envoi"
     app.outbox.mark_sent(mailing)
     settle(opened)
-    assert page.card.ask.text() == f"Relancer {len(to_ask(page))}"
+    assert page.card.ask.text() == f"Relancer ({len(to_ask(page))})"
 
 
 def test_switched_off_charters_leave_the_records_and_filters_of_members(opened: MainWindow) -> None:

@@ -77,7 +77,7 @@ def test_the_button_counts_those_whom_the_desk_then_writes_to(
     cell_texts = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
     assert (cell_texts[0], cell_texts[1][:9]) == ("Litige", "Promis le")
     wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
-    assert view.card.remind.text() == f"Relancer {len(wanted)}"
+    assert view.card.remind.text() == f"Relancer ({len(wanted)})"
     hands.click(view.card.remind)
     hands.wait(200)
     composer = opened.current_page()
@@ -157,7 +157,7 @@ def test_when_nobody_owes_it_says_so(opened: MainWindow, hands: SimulatedUser, v
         paid = {"amount": debt.balance, "paid_on": app.today, "is_another": True}
         app.dues.record_payment(RecordPayment(payer=debt.name, allocation={debt.id: debt.balance}, **paid))
     hands.wait(200)
-    assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est réglé")
+    assert (view.card.isVisible(), view._empty.title.text()) == (False, "Tout est payé")
 
 
 def test_a_payment_can_begin_with_who_pays_and_the_panel_never_shows_who_has_paid(

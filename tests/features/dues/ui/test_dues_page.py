@@ -143,7 +143,7 @@ def test_an_excess_is_kept_as_credit_and_only_a_likely_typo_is_questioned(screen
     assert (app.dues.payments(), len(questions)) == ((), 1)
     view.payment.amount.selectAll()
     screen.qtbot.keyClicks(view.payment.amount, "350")
-    assert view.payment.allocation.credit_label.text() == "L’excédent de 50,00\xa0€ sera gardé en avoir."
+    assert view.payment.allocation.credit_label.text() == "Le trop-perçu de 50,00\xa0€ sera conservé en avoir."
     view.payment.submit()
     screen.settle()
     assert app.dues.payments()[0].credit == Decimal("50.00")
@@ -418,7 +418,7 @@ def test_without_members_or_scale_the_tab_says_what_comes_first(
     assert screen.page.campaign._empty.title.text() == "Aucun adhérent"
     unwrap(prepare)(app)  # a remembered one is put in place behind the back of the page
     screen.settle()
-    assert screen.page.campaign._empty.title.text() == "Aucun barème"
+    assert screen.page.campaign._empty.title.text() == "Aucune grille de tarifs"
     assert_no_cut_text(screen.page)
     screen.close()
 
@@ -436,7 +436,7 @@ def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_
     companies.rows[1].from_edit.setText("12")
     view.save()
     assert "rien n’est prévu entre 0–9 et 12 et +" in companies.rows[1].message.text()
-    assert view.cards[2].rows[0].message.text() == "Saisissez un montant\u00a0: 0 pour aucune cotisation."
+    assert view.cards[2].rows[0].message.text() == "Saisissez un montant, ou 0 si la cotisation est gratuite."
     companies.rows[1].from_edit.setText("10")
     view.cards[2].rows[0].amount.set_value(Decimal(0))
     assert_no_cut_text(screen.page)
@@ -488,7 +488,7 @@ def test_a_scale_that_served_is_read_only_and_duplicated(screen: Screen) -> None
     assert view.strip.isVisible()
     assert not view.save_button.isVisible()
     view.duplicate()
-    assert view.name.text() == "Barème 2028"
+    assert view.name.text() == "Tarifs 2028"
     assert view.save_button.isVisible()
     assert [row.amount.value() for row in view.cards[0].rows] == [300, 600, 900, 1200]
 
@@ -656,7 +656,7 @@ def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: 
     view.card.write.click()
     menu = view.build_row_menu(tuple(view.list.model.rows[:2]))
     next(action for action in menu.actions() if action.text() == "Relancer").trigger()
-    next(action for action in view.card.build_more_menu().actions() if action.text() == "Écrire les appels").trigger()
+    next(action for action in view.card.build_more_menu().actions() if action.text() == "Envoyer les appels").trigger()
     assert screen.went == [
         SendRemindersRoute(),
         SendRemindersRoute((members["Brume"], members["Caillou"])),
@@ -670,7 +670,7 @@ def test_calls_are_written_until_they_left_or_their_day_has_passed(
     prepare(app)
     app.dues.call_dues(replace(build_dues_call(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
     screen = Screen(qtbot, app_theme, app)
-    assert screen.page.campaign.card.write.text() == "Écrire les appels"
+    assert screen.page.campaign.card.write.text() == "Envoyer les appels"
     screen.page.campaign.year_actions.mark_sent()
     screen.settle()
     assert screen.page.campaign.card.write.isHidden()

@@ -66,8 +66,8 @@ def declared(view: HeadcountsView) -> dict[str, int | None]:
 
 
 def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: HeadcountsView, hands: SimulatedUser) -> None:
-    assert flat(view.detail.whole_text()) == "Les réponses arrivent avec les règlements : tapez le premier nom"
-    assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucun appel à corriger", False)
+    assert flat(view.detail.whole_text()) == "Saisissez les effectifs au fur et à mesure des réponses"
+    assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucun cotisation à corriger", False)
     answer(hands, "caill", "19")
     messages = [field.message for field in view.entry.form.fields.values()]
     assert messages == ["9 salariés jusqu’ici", "Tranche 10–25"]
@@ -87,7 +87,7 @@ def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: Headcou
 def test_a_surprising_headcount_is_taken_at_the_second_entree(view: HeadcountsView, hands: SimulatedUser) -> None:
     answer(hands, "brume", "118")
     hands.press("Return")
-    assert flat(view.entry.form.fields["count"].message) == "12 salariés jusqu’ici : 118, c’est bien cela ?"
+    assert flat(view.entry.form.fields["count"].message) == "L’effectif passerait de 12 à 118. Vérifiez ce nombre."
     assert declared(view)["Atelier Brume"] is None
     hands.press("Return")
     assert declared(view)["Atelier Brume"] == 118
@@ -109,10 +109,10 @@ def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
         "+600,00 €",
         "2 100,00 €",
         "2 700,00 €",
-        "Corriger les 2 appels",
+        "Corriger les 2 cotisations",
     ]
     hands.double_click(panel.correct)
-    assert flat(app.history(limit=1)[0].label) == "2 appels corrigés, +600,00 €"
+    assert flat(app.history(limit=1)[0].label) == "2 cotisations corrigées, +600,00 €"
     hands.click(view.request_button)
     screen.page.on_escape()
     assert (screen.went, screen.notices) == ([SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()], [])
@@ -149,9 +149,9 @@ def test_the_first_page_leads_to_the_silent_ones_then_to_the_calls_to_correct(
         todos = away(lambda: load_todos(app))
         return [flat(line.title) for line in todos if line.route == HeadcountsRoute()]
 
-    assert lines() == ["3 effectifs n’ont pas été redonnés"]
+    assert lines() == ["3 adhérents n’ont pas confirmé leur effectif"]
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
-    assert lines() == ["1 appel à corriger : l’effectif a changé"]
+    assert lines() == ["1 cotisation à corriger : l’effectif a changé"]
 
 
 def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(
@@ -237,5 +237,5 @@ def test_headcounts_are_imported_before_any_call_and_one_message_tells_the_resul
     hands.press("Return")
     hands.wait()
     assert flat(screen.notices[-1]) == (
-        "1 effectif enregistré. 1 est laissé de côté. Introuvable parmi les adhérents : Inconnue SA."
+        "1 effectif enregistré. 1 ligne n’est pas importée. Introuvable parmi les adhérents : Inconnue SA."
     )

@@ -102,7 +102,10 @@ def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     for keys in typed:
         assert len("".join(keys)) + len(keys) == 12
         enter(hands, *keys)
-    assert (batch.total.field.message, batch.total.print_buttons[0].property("kind")) == ("Le compte y est", "primary")
+    assert (batch.total.field.message, batch.total.print_buttons[0].property("kind")) == (
+        "Le total est exact",
+        "primary",
+    )
     hands.press_twice("Ctrl+P")
     assert preview_shown().preview.page_count == 4
     close_dialogs(window)
@@ -267,7 +270,7 @@ def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_da
     window.go_to(HomeRoute())
     hands.wait(200)
     titles = [widget.line.title for widget in window.current_page().findChildren(TodoRow)]
-    assert [title for title in titles if "gardé" in title] == ["Chèque gardé d’Atelier Brume"]
+    assert [title for title in titles if "gardé" in title] == ["Chèque différé d’Atelier Brume"]
     assert [gap.amount for gap in get_app(window).accounting.accounts().gaps if gap.lack is ClosingIssueKind.KEPT] == [
         200
     ]
@@ -291,7 +294,7 @@ def test_a_line_is_corrected_in_its_place_or_taken_away(
 ) -> None:
     enter(hands, "cai", "11", "bru", "12")
     hands.press("Down", "Down", "F2", "Return")
-    assert (field_message(batch, batch.row.amount), batch.row.number.text()) == ("Ce qui est dû", "11")
+    assert (field_message(batch, batch.row.amount), batch.row.number.text()) == ("Somme due", "11")
     enter(hands, "21")
     assert paid(window) == [("Caillou & Fils", 300, "21"), ("Atelier Brume", 600, "12")]
     hands.press("F2", "Esc")
@@ -337,7 +340,7 @@ def test_cheques_that_were_left_wait_on_the_first_page_and_are_joined(
     window.go_to(HomeRoute())
     hands.wait(200)
     line = next(widget for widget in window.current_page().findChildren(TodoRow) if widget.line.key == "cheques")
-    assert line.line.title == "2 chèques à porter à la banque"
+    assert line.line.title == "2 chèques à remettre en banque"
     line.action_button.click()
     hands.wait()
     assert len(batch.lines()) == 2

@@ -66,11 +66,11 @@ def test_a_new_scale_stands_first_in_the_list_by_its_name_until_it_is_saved(
     view: ScaleView, hands: SimulatedUser
 ) -> None:
     draft = view.frame.draft
-    assert (draft.text(), draft.isChecked(), draft.isHidden()) == ("Barème 2028", True, False)
-    assert view.frame.choice.placeholderText() == "Barème 2028"
+    assert (draft.text(), draft.isChecked(), draft.isHidden()) == ("Tarifs 2028", True, False)
+    assert view.frame.choice.placeholderText() == "Tarifs 2028"
     view.save()
     hands.wait(300)
-    assert (draft.isHidden(), view.frame.choice.currentText()) == (True, "Barème 2028")
+    assert (draft.isHidden(), view.frame.choice.currentText()) == (True, "Tarifs 2028")
 
 
 def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleView, hands: SimulatedUser) -> None:
@@ -91,7 +91,10 @@ def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView
     hands.press("Del")
     hands.wait(300)
     assert total(view).startswith("1 800,00 € inchangé")
-    assert flat(view.frame.panel.left_out.text()) == "Sans l’adhérent de « Entreprises 0–9 » : son montant manque."
+    assert (
+        flat(view.frame.panel.left_out.text())
+        == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
+    )
     hands.click(view.cards[0].rows[1].from_edit)
     hands.type("5")
     hands.wait(300)
@@ -122,7 +125,7 @@ def test_the_year_before_says_why_it_is_not_what_was_called(view: ScaleView, han
     add_member(view._app, "Nouvelle", headcount=3)
     hands.wait(300)
     assert flat(view.frame.panel.basis.text()) == (
-        "Les adhérents d’aujourd’hui, pour une année entière. L’appel de 2027 a fait 2 100,00 €."
+        "Calcul pour une année entière, avec les adhérents actuels. Le total demandé en 2027 était de 2 100,00 €."
     )
 
 
@@ -133,7 +136,7 @@ def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: Simulated
     hands.wait(300)
     (rule,) = card.rows
     assert not rule.effect_label.count.text()
-    assert flat(rule.complete.text()) == "3 dates de création manquent : compléter"
+    assert flat(rule.complete.text()) == "Compléter 3 dates de création"
     hands.press("Tab")
     hands.type("150")
     hands.press("Ctrl+Return")
@@ -162,7 +165,7 @@ def test_the_page_is_printed_only_of_a_scale_without_fault(view: ScaleView, hand
     assert view.cards[0].rows[0].amount.hasFocus()
     hands.type("310")
     hands.click(view.frame.print)
-    assert preview_shown().windowTitle() == "Barème 2028"
+    assert preview_shown().windowTitle() == "Tarifs 2028"
     preview_shown().reject()
 
 
@@ -176,14 +179,14 @@ def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, a
     shown.page.go_to(DuesScalesRoute())
     shown.settle()
     view = shown.page.scale
-    assert (view.name.text(), view.effective_on.value()) == ("Barème 2026-2027", date(2026, 9, 1))
+    assert (view.name.text(), view.effective_on.value()) == ("Tarifs 2026-2027", date(2026, 9, 1))
     for row in view.amounts.rows():
         row.amount.set_value(Decimal(10))
     view.save()
     shown.settle()
     shown.settle()
     view.new_record()
-    assert (view.name.text(), view.effective_on.value()) == ("Barème 2027-2028", date(2027, 9, 1))
+    assert (view.name.text(), view.effective_on.value()) == ("Tarifs 2027-2028", date(2027, 9, 1))
     shown.close()
 
 

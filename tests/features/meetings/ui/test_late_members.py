@@ -74,7 +74,7 @@ def test_every_place_names_the_same_late_members_and_reminds_the_same(opened: Ma
     view.list.select_filter("remind")
     reminded = {row.id for row in view.list.model.shown_rows()}
     assert reminded == late - held - {due.party_id for due in dues if due.has_left}
-    assert view.card.remind.text() == f"Relancer {len(reminded)}"
+    assert view.card.remind.text() == f"Relancer ({len(reminded)})"
     (row,) = (
         widget for widget in page(HomeRoute()).findChildren(TodoRow) if widget.line.key == "late" and widget.isVisible()
     )

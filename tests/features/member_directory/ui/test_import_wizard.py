@@ -562,7 +562,7 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     question = wizard.review_step.question
     year = app.association.period().label
-    assert question.source.text() == f"30,00\u00a0€ en tout pour {year}, lus dans «\u00a0Payé\u00a0»."
+    assert question.source.text() == f"Total de 30,00\u00a0€ pour {year}, d’après «\u00a0Payé\u00a0»."
     wizard.review_step.view.setFocus()
     wizard.run_import()
     context.runner.wait_idle()
@@ -579,7 +579,7 @@ def _call_dues(app: Application) -> None:
     category = app.members.categories()[0]
     line = ScaleLineRow(category_id=category.id, category=category.name, from_headcount=0, amount=Decimal(30))
     draft = app.dues.campaign_draft()
-    scale = app.dues.save_scale(SaveScale(name="Barème", effective_on=draft.starts_on, lines=(line,)))
+    scale = app.dues.save_scale(SaveScale(name="Tarifs", effective_on=draft.starts_on, lines=(line,)))
     app.dues.call_dues(copy_fields(CallDues, draft, scale_id=scale))
 
 

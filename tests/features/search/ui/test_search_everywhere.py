@@ -41,7 +41,7 @@ ASKED = (
 def test_each_word_of_the_trade_leads_to_what_it_names(opened: MainWindow) -> None:
     """WINDOW-08: three of these sixteen words had an answer."""
     assert not [word for word in ASKED if not titles(ask(opened, word), SearchGroup.ACTIONS)]
-    assert titles(ask(opened, "banque"), SearchGroup.ACTIONS)[0] == "Relevé de banque", "before what it only suggests"
+    assert titles(ask(opened, "banque"), SearchGroup.ACTIONS)[0] == "Relevé bancaire", "before what it only suggests"
     assert "Sauvegardes" in titles(ask(opened, "sauvegar"))
     assert ask(opened, "convoquer assemblee").results_view.hits[0].route == MeetingRoute(
         assembly(get_app(opened)), MeetingStep.CONVENE
@@ -424,7 +424,7 @@ def test_everyday_questions_are_answered_among_the_first_three(opened: MainWindo
 
 
 def test_a_question_without_an_answer_offers_the_help_and_no_new_member(opened: MainWindow) -> None:
-    assert titles(ask(opened, "où est le zzzyx ?")) == ["Aide de cet écran", "Écrire une note"]
+    assert titles(ask(opened, "où signifie le zzzyx ?")) == ["Aide de cet écran", "Écrire une note"]
 
 
 def test_a_name_that_is_half_known_says_so_and_can_still_be_created(opened: MainWindow) -> None:

@@ -58,7 +58,7 @@ class MarkPaidDialog(ModalDialog):
         self.paid_on = DateEdit(DateTense.PAST, context.today(), today=context.today)
         self.form = FormWidget()
         self.form.add("method", pgettext("payment", "Means"), self.method)
-        self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Type the day on which it was received."))
+        self.form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Enter the date it was received."))
         self.form.submitted.connect(self.submit)
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")

@@ -69,7 +69,7 @@ class RateLine(QWidget):
     def find_amount_error(self) -> str:
         """Return why the amount cannot be read, or an empty string."""
         try:
-            return _("Type the amount, or 0 if this rate is free.") if self.amount.checked_value() is None else ""
+            return _("Enter the amount, or 0 if this rate is free.") if self.amount.checked_value() is None else ""
         except UserError as error:
             return str(error)
 

@@ -92,7 +92,7 @@ def build_phone_edit(territory: Territory) -> FormattedCodeEdit:
 
 def build_headcount_edit() -> CountEdit:
     """Build the input for an organisation's number of employees. Zero is allowed."""
-    return CountEdit(N_("Type a whole number of jobs, for example 38."), minimum=0, max_digits=8)
+    return CountEdit(N_("Enter a whole number of employees, for example 38."), minimum=0, max_digits=8)
 
 
 class OpenChoiceField(ComboField):

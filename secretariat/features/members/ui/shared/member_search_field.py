@@ -122,7 +122,7 @@ class PayerEdit(QLineEdit):
         if self._is_fuzzy:
             near = find_similar_names(text, (payer.name for payer in self._payers))
             self._matches = [payer for payer in self._payers if payer.name in near][:_MAX_SUGGESTIONS]
-        pattern = _("{name} (nearby name)") if self._is_fuzzy else "{name}"
+        pattern = _("{name} (similar name)") if self._is_fuzzy else "{name}"
         lines = [pattern.format(name=_format_suggestion(payer, words)) for payer in self._matches]
         self._suggestions.is_no_match = not lines and bool(self._payers and words)
         self._suggestions.setStringList([_("Nobody found")] if self._suggestions.is_no_match else lines)

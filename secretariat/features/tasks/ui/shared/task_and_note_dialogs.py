@@ -250,7 +250,7 @@ def open_note_dialog(page: Page, detail: MemberDetail, note: PartyNoteRow | None
     else:
         people = {None: NOTHING} | {contact.person_id: contact.name for contact in detail.contacts}
         people |= {note.person_id: note.person} if note.person_id else {}
-        form.add("text", _("What was said"), text, required=True)
+        form.add("text", _("Summary of the exchange"), text, required=True)
         form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in EDITABLE_NOTE_KINDS]), 5)
         form.add("person_id", _("Contact person"), ComboField([*people.items()]), 7)
         dialog = FormDialog(
