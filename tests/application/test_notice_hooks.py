@@ -202,7 +202,7 @@ def test_a_resolution_follows_its_point_unless_it_has_words_of_its_own(app: Appl
         )
     )
     app.meetings.save_agenda_item(replace(point, title="Budget voté", details="120 000 €."))
-    assert "modifiez-la aussi" in heard[-1].notices[0]
+    assert "le modifier aussi" in heard[-1].notices[0]
 
 
 def test_an_election_that_does_not_follow_its_point_is_told(app: Application) -> None:
@@ -216,7 +216,7 @@ def test_an_election_that_does_not_follow_its_point_is_told(app: Application) ->
     heard: list[Changes] = []
     app.changes.subscribe(heard.append)
     app.meetings.save_agenda_item(replace(point, title="Élection du bureau", ballot=Ballot.NONE))
-    assert ["garde son titre" in notice or "reste à tenir" in notice for notice in heard[-1].notices] == [True, True]
+    assert ["n’a pas changé" in notice or "toujours prévue" in notice for notice in heard[-1].notices] == [True, True]
 
 
 def test_who_is_put_away_still_owes_and_that_is_said(app: Application) -> None:

@@ -76,7 +76,7 @@ def test_each_of_many_letters_is_heard_whole() -> None:
 def _voting() -> bytes:
     file = io.BytesIO()
     ballot = PrintedBallot(heading="AG", title="Élection", choices=("Claire", "Thomas"), notes=("Deux noms.",))
-    write_ballots_pdf(file, [ballot] * 5, title="Bulletins papier", author="Arvenne", invariant=True)
+    write_ballots_pdf(file, [ballot] * 5, title="Bulletins", author="Arvenne", invariant=True)
     return file.getvalue()
 
 

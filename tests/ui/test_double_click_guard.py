@@ -96,7 +96,7 @@ def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(
     assert len(closed) == 1
     assert behind.selectedIndexes() == []
     hands.click(behind.viewport(), point)
-    assert len(behind.selectedIndexes()) == 1, "the next click valid proxy"
+    assert len(behind.selectedIndexes()) == 1, "the next click counts"
 
 
 @pytest.mark.parametrize("slides", [False, True])

@@ -37,7 +37,7 @@ from tests.helpers.ui.page_setup import new_file, recording_context
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 EXPIRED = "Cette carte a expiré le 31 décembre 2025"
-FORGED = "Fichier Ce QR code n’est pas reconnu"
+FORGED = "Ce QR code n’est pas reconnu"
 ABSENT = "C’est le pouvoir de Tramontane"
 ELSEWHERE = "Ce pouvoir a été établi pour une autre réunion (2026-AGO-01)"
 
@@ -335,7 +335,7 @@ def test_the_desk_records_no_proxy_over_what_it_did_not_understand(
     assert not app.proxies.detail(sample.meeting_id).rows
     assert proxies_view.status_strip.isVisible()
     if "form" in stray:
-        assert "terminez le pouvoir commencé" in proxies_view.status_strip.text.text()
+        assert "Terminez la saisie du pouvoir en cours" in proxies_view.status_strip.text.text()
         assert (proxies_view.dated.text(), proxies_view.holder.field.text()) == (day, "")
 
 

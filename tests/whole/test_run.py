@@ -21,7 +21,7 @@ Steps = list[tuple[str, ...]]
 
 @pytest.fixture
 def steps(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Steps:
-    """Item ``run`` at a fresh folder and record setup commands instead of running them."""
+    """Point ``run`` at a fresh folder and record setup commands instead of running them."""
     taken: Steps = []
     for name in ("FOLDER", "VENV", "READY", "TRIED"):
         monkeypatch.setattr(run, name, tmp_path / "mes programmes été" / getattr(run, name).name)

@@ -80,7 +80,7 @@ def test_the_votes_of_an_item_become_secret_with_it_unless_their_choices_are_kno
     if is_taken:
         held.import_votes(build_vote_file(f"{BOARD};Exclusion", "1;Lucie Vannier;Pour", "2;Omar Sablier;Contre"))
     notices = collect_notices(held, lambda: held.app.meetings.save_agenda_item(replace(item, ballot=Ballot.SECRET)))
-    assert (secrets(held)[2:], notices.count("ne devient pas secret")) == ([not is_taken] * 2, 2 * is_taken)
+    assert (secrets(held)[2:], notices.count("ne peut plus devenir secret")) == ([not is_taken] * 2, 2 * is_taken)
 
 
 def test_a_file_is_not_attached_when_a_secret_item_has_no_vote_yet(held: EvotingSample) -> None:

@@ -39,7 +39,8 @@ def withdraw(held: EvotingSample) -> None:
 
 
 @pytest.mark.parametrize(
-    ("are_counted", "left", "expected"), [(True, 2, "décide de les compter"), (False, 0, "les écarte")]
+    ("are_counted", "left", "expected"),
+    [(True, 2, "décide de compter ces voix"), (False, 0, "ne pas compter ces voix")],
 )
 def test_votes_on_a_text_that_changed_wait_for_the_chair(
     held: EvotingSample, are_counted: bool, left: int, expected: str
@@ -89,7 +90,7 @@ def test_a_pouvoir_that_fell_after_it_voted_waits_for_the_chair(
     voting.open_vote(held.first)
     detail = voting.vote_detail(held.first)
     assert (detail.tally, detail.votes_present) == (left, left.total + 1)
-    assert ("écarte les 3 voix" in minutes(held)) is (method is VoteProcedure.SECRET)
+    assert ("ne pas compter les 3 voix" in minutes(held)) is (method is VoteProcedure.SECRET)
 
 
 def test_no_round_opens_on_ballots_in_doubt(held: EvotingSample) -> None:

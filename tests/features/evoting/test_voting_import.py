@@ -270,7 +270,7 @@ def test_after_the_sitting_the_file_decides(app: Application, clock: FixedClock)
     text = minutes(held)
     assert "2 membres présents et 6 absents" in text
     assert "main levée" not in text
-    assert "Vote en ligne du 21 mai au 26 mai : 3 votants, 3 voix. Ces votes ont été relevés après la séance" in text
+    assert "Vote en ligne du 21 mai au 26 mai : 3 votants, 3 voix. Ces votes ont été comptés après la séance" in text
 
 
 def test_after_the_sitting_nothing_is_decided_without_the_quorum(app: Application, clock: FixedClock) -> None:

@@ -153,7 +153,7 @@ def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
             unit.add(StatuteText(effective_on=on, file_name="statuts.pdf", digest=digest))
 
     give_statutes(date(2020, 1, 1))
-    assert "ceux d’avant cette réunion" in app.minute_book.build_filing_pack(meeting).missing[-1]
+    assert "datent d’avant cette réunion" in app.minute_book.build_filing_pack(meeting).missing[-1]
     give_statutes(app.today)
     pack = app.minute_book.build_filing_pack(meeting)
     folder = app.minute_book.write_filing_pack(pack, tmp_path)

@@ -40,7 +40,7 @@ def test_the_days_of_the_accounts_and_of_the_candidacies_stay_whatever_the_items
     meeting = add(app, with_typical_agenda=True)
     before = steps(app, meeting)
     for item in app.meetings.detail(meeting).agenda:
-        renamed = SaveAgendaItem(meeting_id=meeting, item_id=item.id, title=f"Item {item.id}", ballot=item.ballot)
+        renamed = SaveAgendaItem(meeting_id=meeting, item_id=item.id, title=f"Point {item.id}", ballot=item.ballot)
         app.meetings.save_agenda_item(renamed)
     assert PlanningStep.AUDITORS in before
     assert steps(app, meeting) == before

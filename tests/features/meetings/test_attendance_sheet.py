@@ -114,7 +114,7 @@ def test_the_votes_of_the_lines_are_the_total_and_the_figures_say_their_moment(
         ("Arrivés ensuite", "2"),
     ]
     assert sum(int(row.votes) for row in sheet.rows if row.votes != "—") == 14
-    assert flat(sheet.facts[-1]).startswith("Les voix sont celles de l’ouverture, à 15 h ;")
+    assert flat(sheet.facts[-1]).startswith("Les voix sont comptées à l’ouverture, à 15 h.")
     assert (
         "12 membres présents et 2 membres représentés à l’ouverture de la séance, soit 14 voix sur 17, puis 2 membres "
         "arrivés en cours de séance, est certifiée exacte"

@@ -121,9 +121,9 @@ def test_the_minutes_say_all_this_in_sentences(app: Application, clock: FixedClo
     assert "**adoptée** par 14 voix pour et 2 contre." in third
     assert "Mme Léa Guérin quitte la séance à 16 h 10" in third
     assert "le pouvoir de M. Karim Khelifi n’est plus valable." in third
-    assert "Le quorum demeure atteint : 14 présents ou représentés" in fourth
+    assert "Le quorum reste atteint : 14 présents ou représentés" in fourth
     assert "M. Karim Khelifi revient en séance à 16 h 20." in fourth
-    assert "Le quorum demeure atteint : 15 présents ou représentés" in fifth
+    assert "Le quorum reste atteint : 15 présents ou représentés" in fifth
     assert "La séance est levée à 17 h." in fifth
 
 

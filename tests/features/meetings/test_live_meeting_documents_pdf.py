@@ -95,10 +95,7 @@ def test_a_resolution_of_three_pages_is_printed_whole() -> None:
 def test_papers_are_as_many_to_a_page_as_their_choices_allow(choices: int, a_page: int) -> None:
     ballot = replace(BALLOT, choices=tuple(f"Candidat {n}" for n in range(1, choices + 1)))
     file = io.BytesIO()
-    assert (
-        write_ballots_pdf(file, [ballot] * 16, title="Bulletins papier", author="Arvenne", invariant=True)
-        == 16 // a_page
-    )
+    assert write_ballots_pdf(file, [ballot] * 16, title="Bulletins", author="Arvenne", invariant=True) == 16 // a_page
     (first, *_rest) = texts(file.getvalue())
     for n in range(1, choices + 1):
         assert flat(first + " ").count(f"Candidat {n} ") + flat(first).endswith(f"Candidat {n}") == a_page
@@ -106,4 +103,4 @@ def test_papers_are_as_many_to_a_page_as_their_choices_allow(choices: int, a_pag
 
 def test_no_paper_is_refused() -> None:
     with pytest.raises(NothingToPrintError):
-        write_ballots_pdf(io.BytesIO(), [], title="Bulletins papier", author="Arvenne")
+        write_ballots_pdf(io.BytesIO(), [], title="Bulletins", author="Arvenne")

@@ -146,4 +146,4 @@ def test_ballots_say_the_seats_and_the_most_names(app: Application) -> None:
     assert text.count("2 sièges à pourvoir · au plus 2 noms · 1 voix") == 4
     assert text.count("Karim Khelifi, Abeille Data") == 4
     assert "Odette Roy" not in text
-    assert "Un bulletin portant plus de 2 noms est nul" in text
+    assert "Un bulletin avec plus de 2 noms est nul" in text

@@ -80,7 +80,7 @@ def test_minutes_are_signed_in_the_week_and_approved_months_later(app: Applicati
     assert "Brouillon" not in " ".join(texts(file.getvalue()))
     with pytest.raises(MinutesStateError, match="déjà signé"):
         app.minute_book.sign(meeting)
-    with pytest.raises(MinutesStateError, match="l’aura approuvé"):
+    with pytest.raises(MinutesStateError, match="doit être approuvé"):
         app.minute_book.seal(meeting)
     september = board(app, date(2027, 9, 14))
     assert_undoable(app, lambda: app.minute_book.approve(meeting, september))
@@ -103,12 +103,12 @@ def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
     with pytest.raises(MinutesIncompleteError, match="il manque"):
         app.minute_book.sign(without_chair, is_held=True)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
-    with pytest.raises(MinutesStateError, match="après sa réunion"):
+    with pytest.raises(MinutesStateError, match="ne peut pas précéder la réunion"):
         app.minute_book.sign(meeting, date(2027, 6, 1))
     app.minute_book.sign(meeting)
-    with pytest.raises(MinutesStateError, match="ultérieure"):
+    with pytest.raises(MinutesStateError, match="plus récente"):
         app.minute_book.approve(meeting, board(app, date(2027, 5, 11)))
-    with pytest.raises(MinutesStateError, match="après sa réunion"):
+    with pytest.raises(MinutesStateError, match="ne peut pas précéder la réunion"):
         app.minute_book.approve(meeting, None, date(2027, 6, 1))
 
 
@@ -207,27 +207,33 @@ def test_an_erratum_needs_signed_minutes_and_words(app: Application, clock: Fixe
 @pytest.mark.parametrize(
     ("statement", "message"),
     [
-        ("UPDATE seal SET content = replace(content, '2027', '2026') WHERE number = 1", "n'a plus son empreinte"),
+        (
+            "UPDATE seal SET content = replace(content, '2027', '2026') WHERE number = 1",
+            "ne correspond plus à son code",
+        ),
         (
             "UPDATE signed_paper SET content = replace(content, 'Budget', 'Budgey') WHERE kind = 'minutes'",
-            "n'a plus son empreinte",
+            "ne correspond plus à son code",
         ),
         ("UPDATE signed_paper SET signed_on = '2027-06-30' WHERE kind = 'minutes'", "sa date"),
-        ("DELETE FROM signed_paper WHERE kind = 'erratum'", "cite une pièce qui n'est plus dans le fichier"),
+        ("DELETE FROM signed_paper WHERE kind = 'erratum'", "un document qui a été modifié ou supprimé"),
         ("UPDATE minutes SET approved_on = '2027-10-01'", "a été enregistré"),
-        ("UPDATE seal SET fingerprint = 'x' || substr(fingerprint, 2) WHERE number = 1", "n'a plus son empreinte"),
-        ("UPDATE seal SET previous = 'a' WHERE number = 2", "ne suit pas celui qui le précède"),
+        (
+            "UPDATE seal SET fingerprint = 'x' || substr(fingerprint, 2) WHERE number = 1",
+            "ne correspond plus à son code",
+        ),
+        ("UPDATE seal SET previous = 'a' WHERE number = 2", "plus lié au document précédent"),
         ("UPDATE seal SET title = 'Autre' WHERE number = 1", "son titre"),
         ("UPDATE minutes SET body = replace(body, '17 voix', '18 voix')", "le texte du procès-verbal a été modifié"),
         ("UPDATE minutes SET secretary = 'Quelqu''un'", "le texte du procès-verbal a été modifié"),
         ("UPDATE movement SET mode = 'remote' WHERE id = (SELECT max(id) FROM movement)", "a été enregistré"),
         ("UPDATE resolution SET figures = replace(figures, '17', '18') WHERE number = 1", "a été enregistré"),
         ("DELETE FROM sitting_note WHERE id = (SELECT min(id) FROM sitting_note)", "a été enregistré"),
-        ("DELETE FROM seal WHERE number = 1", "Le n° 1 du registre manque"),
-        ("DELETE FROM seal WHERE number = 2", "Le n° 2 du registre manque"),
+        ("DELETE FROM seal WHERE number = 1", "n° 1 manque dans le registre"),
+        ("DELETE FROM seal WHERE number = 2", "n° 2 manque dans le registre"),
         (
             "UPDATE meeting SET minutes_state = 'signed' WHERE id = (SELECT meeting_id FROM seal WHERE number = 1)",
-            "n'est plus marquée comme signée ou scellée",
+            "n'est plus marquée comme signée ou ajoutée au registre",
         ),
         (
             "DELETE FROM attachment WHERE digest = (SELECT pdf_digest FROM seal WHERE number = 1)",

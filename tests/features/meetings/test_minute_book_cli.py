@@ -20,7 +20,7 @@ def test_check_ends_with_one_and_names_the_broken_link(run: Run, demo: Path, tmp
     connection.close()
     broken = run("--db", file, "check", "--json")
     assert broken.code == 1
-    assert "n’est pas au registre" in json.loads(broken.out)["register"]
+    assert "devrait être dans le registre" in json.loads(broken.out)["register"]
     assert "registre des procès-verbaux" in broken.err
 
 
@@ -45,4 +45,4 @@ def test_minutes_go_to_the_register_by_commands_and_their_paper_is_compared(
     result = register("verify", "--fingerprint", "0" * 16)
     assert (result.code, "ne connaît pas" in result.err) == (1, True)
     assert register("forget").code == 0
-    assert "a pu le réécrire" in register("verify").out
+    assert "entièrement falsifié" in register("verify").out

@@ -116,7 +116,7 @@ def test_a_seat_that_only_opened_the_file_finds_it_out(
     forge_minute_book(app, meeting)
     for _again in range(2):
         (fault,) = check_from_other_workstation()
-        assert "Cet ordinateur a vu « Procès-verbal 2027-AGO-01, signé le 17/06/2027 »" in fault.replace("\u00a0", " ")
+        assert "« Procès-verbal 2027-AGO-01, signé le 17/06/2027 » a été modifié" in fault.replace("\u00a0", " ")
 
 
 def test_a_signature_that_was_undone_is_told_by_the_seat_and_refused_by_its_paper(
@@ -126,7 +126,7 @@ def test_a_signature_that_was_undone_is_told_by_the_seat_and_refused_by_its_pape
     app.undo()
     comparison = app.minute_book.verify_against()
     assert (comparison.faults, "annulé depuis" in comparison.evidence_checks[-1].text) == ((), True)
-    assert "signature qui a été annulée" in app.minute_book.verify_against([signed.fingerprint]).verdict
+    assert "signature annulée" in app.minute_book.verify_against([signed.fingerprint]).verdict
 
 
 def test_another_text_under_the_true_fingerprint_is_found(app: Application, clock: FixedClock, tmp_path: Path) -> None:
@@ -176,7 +176,7 @@ def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
     app: Application, clock: FixedClock, tmp_path: Path
 ) -> None:
     app.minute_book.print_minutes(held(app, clock), draft := tmp_path / "brouillon.pdf")
-    with pytest.raises(NoFingerprintError, match="numérisé"):
+    with pytest.raises(NoFingerprintError, match="scan"):
         app.minute_book.verify_against([draft])
     draft.write_bytes(draft.read_bytes()[:300])
     for document in (draft, tmp_path / "absent.pdf"):

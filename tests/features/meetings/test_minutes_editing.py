@@ -196,26 +196,28 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
     before, first = dump_tables(app.store), app.voting.resolutions(meeting)[0].id
     refused: dict[str, Callable[[], object]] = {
         "compte 17 voix, pour 16 possibles": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(15, 5))),
-        "sans être là": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(16, 40), is_new=True)),
+        "sans être dans la séance": lambda: writing.correct_movement(
+            moved(app, meeting, "Hugo", at(16, 40), is_new=True)
+        ),
         "a duré de 15 h à 17 h": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(17, 5))),
         "observateur": lambda: writing.correct_movement(
             replace(moved(app, meeting, "Hugo", at(16, 0)), party_id=10**6)
         ),
-        "figure à 15 h 30": lambda: writing.correct_pause(
+        "déjà enregistré à 15 h 30": lambda: writing.correct_pause(
             CorrectPause(meeting_id=meeting, from_at=at(15, 25), to_at=at(15, 35))
         ),
-        "reprend après": lambda: CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 0)),
+        "reprise doit être après": lambda: CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 0)),
         "compte 18 voix, pour 16": lambda: writing.correct_vote(voted(meeting, at(15, 40), 18)),
-        "Aucune voix": lambda: writing.correct_vote(voted(meeting, at(15, 40), 0)),
+        "Saisissez le nombre de voix": lambda: writing.correct_vote(voted(meeting, at(15, 40), 0)),
         "entre les deux": lambda: writing.correct_vote(voted(meeting, at(14, 0), 3)),
         "un titre": lambda: replace(voted(meeting, at(15, 40), 3), title=" "),
         "déjà enregistré": lambda: writing.correct_vote(
             replace(voted(meeting, at(15, 40), 3), resolution_id=first, stated=StatedResult())
         ),
         "identiques": lambda: WriteResolution(resolution_id=first, text="Oui.", presented_text="Oui. "),
-        "Écrivez le texte": lambda: WriteResolution(resolution_id=first, text=" "),
-        "16 h 30 serait hors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),
-        "après son ouverture": lambda: writing.correct_opening(replace(opening, closed_at=at(14, 0))),
+        "Saisissez le texte": lambda: WriteResolution(resolution_id=first, text=" "),
+        "16 h 30 serait en dehors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),
+        "après l’heure d’ouverture": lambda: writing.correct_opening(replace(opening, closed_at=at(14, 0))),
         "déjà l’annexe 1": lambda: writing.add_annex(annex),
     }
     for message, action in refused.items():

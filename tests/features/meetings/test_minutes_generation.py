@@ -48,7 +48,7 @@ def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: Fi
         "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Léa Guérin.",
         "Résolution **adoptée** par 14 voix pour et 2 contre.",
         "Mme Léa Guérin quitte la séance à 16 h 10 et n’a pas pris part au vote ; le pouvoir de M. Karim Khelifi "
-        "devient caduc.",
+        "n’est plus valable.",
         "M. Karim Khelifi revient en séance à 16 h 20.",
         "Le trésorier présente le budget.",
         "[16 h 30] **Cinquième résolution : Calendrier",
@@ -138,7 +138,7 @@ def test_the_minutes_are_written_in_either_language(app: Application, clock: Fix
 def test_items_added_late_are_said_to_be(app: Application) -> None:
     sample = prepare(app)
     app.meetings.convene(sample.meeting_id)
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Item tardif"))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point tardif"))
     assert "Ce point a été ajouté à l’ordre du jour après l’envoi" in generate_minutes(app, sample.meeting_id)
 
 
@@ -161,7 +161,7 @@ def test_who_passes_from_the_room_to_a_remote_seat_and_back_is_told_without_anot
     text = flat(generate_minutes(app, meeting))
     assert "M. Hugo Delmas quitte la salle et poursuit la séance à distance à 15 h 20." in text
     assert "M. Hugo Delmas, jusque-là à distance, rejoint la salle à 16 h 05." in text
-    assert "Le quorum demeure" not in text
+    assert "Le quorum reste" not in text
 
 
 def test_who_stayed_away_is_not_said_to_present_an_item(app: Application, clock: FixedClock) -> None:

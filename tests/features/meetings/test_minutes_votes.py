@@ -76,7 +76,7 @@ def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, 
     app.voting.proclaim(other)
     first, second = written(app, board.meeting, "[15 h 11]").split("**Deuxième")
     assert "M. Hugo Delmas quitte la séance à 15 h 11 et n’a pas pris part au vote. [15 h 12] **Première" in first
-    assert "Le quorum demeure" in first
+    assert "Le quorum reste" in first
     assert "Hugo" not in second
 
 
@@ -164,7 +164,7 @@ def test_the_extraordinary_part_tells_the_quorum_of_its_own(app: Application, cl
     voted(app, extraordinary)
     first, second = written(app, meeting).split("# Partie extraordinaire")
     assert "requis. Il est fixé au quart au moins des membres (art. 9)." in first
-    assert "Le quorum demeure" not in first
+    assert "Le quorum reste" not in first
     assert "Le quorum est fixé aux trois quarts au moins des membres (art. 9). On compte 4 présents" in second
 
 
@@ -251,4 +251,7 @@ def test_a_member_without_a_vote_is_named_as_one_with_who_came_for_it(app: Appli
     sample = prepare(app)
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Perdue", "Tramontane", "Amie")))
     app.live_meeting.close_meeting(sample.meeting_id)
-    assert re.match(r"sans voix : [^,(]*Amie[^,(]* \([^,)]+\)\.", written(app, sample.meeting_id, "sans droit de vote"))
+    assert re.match(
+        r"sans droit de vote : [^,(]*Amie[^,(]* \([^,)]+\)\.",
+        written(app, sample.meeting_id, "réunion, sans droit de vote"),
+    )

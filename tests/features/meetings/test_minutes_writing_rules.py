@@ -146,7 +146,7 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         ),
         (
             vote(VoteTally(for_count=57, against_count=40), ResolutionState.REJECTED, needed=65),
-            "il fallait La majorité requise n’est pas atteinte\u00a0: 65 voix pour.",
+            "La majorité requise n’est pas atteinte\u00a0: il fallait 65 voix pour.",
         ),
         (
             vote(VoteTally(against_count=3), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
@@ -162,7 +162,7 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         ),
         (
             vote(VoteTally(abstention_count=4), ResolutionState.REJECTED, verdict=Verdict.NOBODY),
-            "Nul n’ayant voté pour ni contre (aucune voix pour et 4 abstentions)",
+            "Personne n’a voté pour ni contre (aucune voix pour et 4 abstentions)",
         ),
         (vote(state=ResolutionState.WITHDRAWN), f"est retirée{NARROW}; elle n’est pas mise aux voix."),
         (
@@ -399,7 +399,7 @@ def test_a_shared_rule_is_stated_once_and_an_unknown_way_of_voting_never() -> No
         ItemFact(id=2, number=2, title="Divers"),
     )
     text = minutes_text(meeting(items=items)).replace(NBSP, " ")
-    assert [text.count(words) for words in ("Majorité voix requise", "Vote à bulletin secret.", "Comptes 2026")] == [
+    assert [text.count(words) for words in ("Majorité requise", "Vote à bulletin secret.", "Comptes 2026")] == [
         1,
         2,
         1,
@@ -445,7 +445,7 @@ def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
 
     items = tuple(
         ItemFact(
-            number=rank, title=f"Item {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
+            number=rank, title=f"Point {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
         )
         for rank, (part, method) in enumerate(
             ((AssemblyPart.ORDINARY, VoteProcedure.SECRET), (AssemblyPart.EXTRAORDINARY, VoteProcedure.ROLL_CALL)),
@@ -561,7 +561,7 @@ def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, expected:
         point: (vote(VoteTally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, at, tzinfo=UTC)),)
         for at, point in enumerate(voted)
     }
-    items = (ItemFact(id=int(n), number=int(n), title=f"Item {n}", resolutions=votes.get(n, ())) for n in "12345")
+    items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
     keys = [entry.key for entry in build_minutes_entries(meeting(items=tuple(items)))]
     assert "".join(sorted("12345", key=lambda n: keys.index(f"item {n}"))) == expected
 

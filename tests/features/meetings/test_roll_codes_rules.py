@@ -98,7 +98,7 @@ def test_every_other_code_is_refused_with_its_reason() -> None:
         with pytest.raises(CodeRejectedError, match=r"une autre réunion \(2026-AGO-01\)"):
             READER.read_valid(build_proxy_code(KEY, "2026-AGO-01", "0042"))
         for forged in ("ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA", "POUV1|2027-AGO-01|0042|", "ASSO1|M0042", "POUV2|x|y"):
-            with pytest.raises(CodeRejectedError, match="Fichier n’est pas reconnu"):
+            with pytest.raises(CodeRejectedError, match="n’est pas reconnu"):
                 READER.read_valid(forged)
     finally:
         set_language(before)

@@ -92,7 +92,7 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
     note = app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Une note."))
     app.voting.open_vote(running)
     presence = RecordPresence(meeting_id=meeting, presence=AttendanceStatus.EXCUSED, party_id=people["Hugo"])
-    officers = OpenLiveMeeting(meeting_id=meeting, chaired_by="Une autre personne")
+    officers = OpenLiveMeeting(meeting_id=meeting, chaired_by="Un autre")
     arrival = MeetingCheckIn(meeting_id=meeting, party_id=people["Hugo"])
     mark = MarkVoted(resolution_id=running, party_ids=(people["Léa"],))
     correction = CorrectRoll(meeting_id=meeting, party_id=people["Léa"], may_vote=False, reason="Erreur")

@@ -62,7 +62,7 @@ def test_a_vote_is_opened_counted_and_proclaimed_and_each_step_undone(app: Appli
 
 def test_the_votes_of_each_resolution_are_those_of_its_moment(app: Application, clock: FixedClock) -> None:
     board = board_in_session(app, clock)
-    ids = [board.resolution, *(add_resolution(app, board.meeting, f"Item {rank}") for rank in range(2, 6))]
+    ids = [board.resolution, *(add_resolution(app, board.meeting, f"Point {rank}") for rank in range(2, 6))]
     seen = []
 
     def decide(rank: int) -> None:
@@ -197,9 +197,7 @@ def test_one_vote_that_is_not_counted_is_said_in_the_singular(app: Application, 
     board = board_in_session(app, clock)
     app.voting.open_vote(board.resolution)
     board.vote(16)
-    with pytest.raises(
-        VoteCountMismatchError, match=r"^One vote present is not counted|^Une voix présente n’est pas comptée"
-    ):
+    with pytest.raises(VoteCountMismatchError, match=r"^One vote is still to be counted|^Il reste une voix à compter"):
         app.voting.proclaim(board.resolution)
 
 

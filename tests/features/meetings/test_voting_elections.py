@@ -329,7 +329,7 @@ def test_the_statutes_may_refuse_who_lacks_the_seniority_to_stand(app: Applicati
         app.voting.save_candidate(command)
     assert str(refused.value) == (
         "Atelier Brume ne peut pas se présenter\u00a0: adhérent depuis le 01/03/2020, éligible à partir du 01/03/2030"
-        "\u00a0: 120 mois sont requis (art. 9)."
+        " (120 mois d’ancienneté requis) (art. 9)."
     )
     assert app.voting.election(election).candidates == ()
     set_rule(app, "standing_seniority_months", 12, MeetingKind.ORDINARY)

@@ -125,7 +125,8 @@ def test_the_least_criticised_of_two_good_proposals_wins() -> None:
     assert (ranking.order, [compute_majority_grade(counts) for counts in HOURS]) == ("ABCD", [1, 1, 2, 3])
     assert [plain(step) for step in explain_majority_judgment(stage, result)] == [
         "Plus de la moitié des voix jugent A et B « Bien » ou mieux : 34 et 31 sur 56.",
-        "En cas d’égalité, la proposition la moins mal notée l’emporte. Voix en dessous de « Bien » : 22 pour A, 25 pour B.",
+        "En cas d’égalité, la proposition la moins mal notée l’emporte."
+        " Voix en dessous de « Bien » : 22 pour A, 25 pour B.",
     ]
     result, _ranking = judge(stage, mentions((2, 7, 1, 0, 0), (4, 5, 1, 0, 0), *[(0, 0, 0, 0, 10)] * 2))
     assert plain(explain_majority_judgment(stage, result)[1]).endswith(

@@ -187,7 +187,7 @@ def test_what_was_not_on_the_agenda_sent_is_flagged_and_needs_a_reason_to_be_vot
     late = add_resolution(app, sample.meeting_id, "Révocation du trésorier")
     rows = {row.id: row.is_late for row in app.voting.resolutions(sample.meeting_id)}
     assert (rows[sent], rows[late]) == (False, True)
-    item = add_item(app, sample.meeting_id, "Item tardif")
+    item = add_item(app, sample.meeting_id, "Point tardif")
     app.voting.create_resolutions_from_agenda(sample.meeting_id)
     assert [row.is_late for row in app.voting.resolutions(sample.meeting_id) if row.agenda_item_id == item] == [True]
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Abeille", "Tramontane", "Perdue")))

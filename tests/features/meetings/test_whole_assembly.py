@@ -261,7 +261,7 @@ def facts() -> tuple[str, ...]:
         "par 124 voix pour, 3 contre et 4 abstentions",
         "Kiosque Data (M. Basile Fournier-Delmas) quitte la séance à 19 h 17 et donne pouvoir à Cobalt Conseil",
         "quitte la séance à 19 h 22",
-        "deviennent caducs",
+        "ne sont plus valables",
         "par 80 voix pour, 40 contre et 8 abstentions",
         "Vote à bulletin secret",
         "partie à la convention",

@@ -182,10 +182,10 @@ def test_each_code_gets_its_verdict(
     key, number = app.association.detail().card_key, app.cards.draft().cards[0].number
     refused = {
         build_card_code(key, number, date(2025, 12, 31)): "a expiré",
-        build_card_code("another key", number, date(2027, 12, 31)): "Fichier n’est pas reconnu",
+        build_card_code("another key", number, date(2027, 12, 31)): "n’est pas reconnu",
         build_proxy_code(key, "2027-AGO-01", number): "une autre réunion",
         build_badge_code(key, event_id + 1, str(zoe(app, event_id).id)): "un autre événement",
-        number: "Fichier n’est pas reconnu",  # numbers would tell the names of all members
+        number: "n’est pas reconnu",  # numbers would tell the names of all members
     }
     for code, why in refused.items():
         response = send_action(door, gesture("scan", text=code))

@@ -47,7 +47,7 @@ def convocation(**changes: Any) -> Convocation:
         "title": "Convocation à l’assemblée générale ordinaire",
         "subtitle": "Sur première convocation",
         "place_and_date": "Clairvent, le 1er juin 2027",
-        "agenda": tuple(LetterListItem(title=f"Item numéro {n}") for n in range(1, 8)),
+        "agenda": tuple(LetterListItem(title=f"Point numéro {n}") for n in range(1, 8)),
         "notices": ("<b>Quorum.</b> Un quart des membres.", "<b>Pouvoir.</b> Formulaire page 2."),
         "signatories": (DocumentSignatory(role="La présidente", name="Hélène Fournier"),),
         "participation": PARTICIPATION,

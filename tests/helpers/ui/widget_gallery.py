@@ -78,7 +78,7 @@ def _buttons() -> CardPanel:
             button("Lien d’action", "link"),
             button("Supprimer", "danger", icon="trash"),
             button("Petit", icon="mail", compact=True),
-            button("Proclamer le résultat", "primary", icon="right", large=True),
+            button("Proclamer", "primary", icon="right", large=True),
             None,
         ),
     )
@@ -201,7 +201,7 @@ def _bars() -> CardPanel:
         total=178,
         threshold=45,
         figure="56",
-        caption="voix, 45 voix requises",
+        caption="voix, 45 requises",
         sentence="Quorum\u00a0: 56 voix sur 45 requises, atteint",
     )
     money = StackBar(

@@ -103,7 +103,7 @@ def test_an_old_card_and_a_forged_one_are_refused_with_the_reason(
     scan(hands, build_card_code(key, "0042", date(2025, 12, 31)))
     assert result_text(door).startswith("Cette carte a expiré le 31 décembre 2025 : cherchez plutôt le nom.")
     scan(hands, "ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA")
-    assert result_text(door).startswith("Fichier Ce QR code n’est pas reconnu")
+    assert result_text(door).startswith("Ce QR code n’est pas reconnu")
     assert screen.page.panel.detail is not None
     assert screen.page.panel.detail.row.counts.present == 0
 

@@ -147,7 +147,7 @@ def test_a_list_of_who_voted_asks_for_the_totals(held: Held, tmp_path: Path, siz
 def test_the_result_file_fills_the_totals_of_a_secret_ballot(held: Held) -> None:
     voted_online(held, VoteProcedure.SECRET)
     dialog = drop(held.page, held.settle, FILES / "belenios-emargement.txt")
-    assert "qui a voté, pas comment" in texts(dialog.import_view.note)
+    assert "les votants, mais pas leurs votes" in texts(dialog.import_view.note)
     assert dialog.footnote_label.text().startswith("Scrutin secret")
     drop(dialog, held.settle, FILES / "belenios-resultat.json", FILES / "belenios-election.json")
     assert not dialog.import_view.totals.fields  # the room votes later
@@ -158,7 +158,7 @@ def test_the_result_file_fills_the_totals_of_a_secret_ballot(held: Held) -> None
 def test_the_meaning_of_a_column_is_chosen_above_it(held: Held, tmp_path: Path) -> None:
     """MEETINGS-02."""
     dialog = drop(held.page, held.settle, written(tmp_path, "ID;Vote A;Vote B", "1;Pour;Contre", "2;Pour;Pour"))
-    assert "Aucune colonne ne dit qui vote" in texts(dialog.import_view.note)
+    assert "La colonne des votants n’a pas été trouvée" in texts(dialog.import_view.note)
     assert not record(dialog, held.settle)
     assert dialog.focusWidget() is dialog.import_view.lines.combos[0]
     meanings = "Numéro du votant", "Résolution 2", "Résolution 1"
@@ -213,7 +213,7 @@ def test_no_file_is_offered_where_the_statutes_know_no_vote_in_advance(held: Hel
     check_in_members(held, "1")
     assert held.page.opening.advance.isHidden()
     dialog = drop(held.page, held.settle, FILES / "google-forms.csv")
-    assert "Les statuts ne prévoient pas le vote électronique" in texts(dialog.import_view)
+    assert "vos statuts ne prévoient pas le vote électronique" in texts(dialog.import_view)
     assert (record(dialog, held.settle), kept(held)) == (False, [])
 
 
@@ -359,7 +359,7 @@ def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(h
     assert record(drop(held.page, held.settle, FILES / "google-forms.csv"), held.settle)
     dialog = drop(held.page, held.settle, FILES / "microsoft-forms-en.csv")
     dialog.import_view.note.action.click()
-    assert "le remplace, sauf pour : Résolution 2." in texts(dialog.import_view.note)
+    assert "remplace l’import précédent, sauf pour : Résolution 2." in texts(dialog.import_view.note)
     assert record(dialog, held.settle)
     with held.app.store.read() as unit:
         sentences = describe_vote_imports(unit.session, unit.get(Meeting, held.meeting), None)

@@ -66,7 +66,7 @@ def test_a_vote_is_counted_on_the_top_row(held: Held) -> None:  # noqa: F811
 
 
 def test_a_field_of_numbers_takes_the_top_row_as_well(qapp: QApplication) -> None:
-    field = VoteCountField("Bulletins papier")
+    field = VoteCountField("Bulletins")
     edited: list[str] = []
     field.textEdited.connect(edited.append)
     for text, scan in (("&", 10), ("-", 15)):

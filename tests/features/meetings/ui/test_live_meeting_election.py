@@ -222,8 +222,8 @@ def test_closing_the_sitting_says_which_seats_stay_vacant(held: Held) -> None:  
     ((title, text),) = asked
     assert title == "Lever la séance ?"
     assert "Des sièges resteront vacants, car il n’y aura pas d’autre tour : Élection au bureau." in text
-    assert "Pas encore voté : " in text
-    assert "Pas encore voté : Élection" not in text
+    assert "pas encore été votés : " in text
+    assert "pas encore été votés : Élection" not in text
     row = held.app.voting.election(election)
     assert row.is_closed
     assert [candidate.mandate_id is not None for candidate in row.candidates] == [True, False, False]

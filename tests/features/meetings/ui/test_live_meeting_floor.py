@@ -122,7 +122,7 @@ def test_an_officer_without_a_capital_is_pointed_at() -> None:
 
 def test_the_screen_of_the_room_fits_the_only_screen(held: Held) -> None:  # noqa: F811
     held.page.show_screen()
-    (shown,) = (window for window in QGuiApplication.topLevelWindows() if window.title() == "Projeter")
+    (shown,) = (window for window in QGuiApplication.topLevelWindows() if window.title() == "Écran de projection")
     assert shown.width() <= shown.screen().availableSize().width()
     shown.close()
 

@@ -27,7 +27,7 @@ def test_somebody_without_a_vote_is_offered_a_correction_with_its_reason(assembl
     assert "cotisation" in door.arrival.results.lines()[0].detail.lower()
     door.correction.start_button.click()
     assert assembly.page.focusWidget() is door.correction.reason
-    assert "paiement se saisit à part" in door.correction.explanation.text()
+    assert "pensez à enregistrer son paiement" in door.correction.explanation.text()
     assert_accessible(assembly.page)
     assert_no_cut_text(assembly.page, allow_elided=True)
     assembly.key(Qt.Key.Key_Return)
@@ -85,11 +85,11 @@ def test_only_who_is_outside_the_base_is_said_not_to_count(assembly: Held) -> No
     check_in_members(assembly, "Abeille", "Brume", "Amie")
     assert (
         assembly.page.opening.strip.detail.text()
-        == "2 sur 3 requis. 1 personne présente sans droit de vote n’est pas comptée."
+        == "2 pour un minimum de 3. 1 personne présente sans droit de vote n’est pas comptée."
     )
 
 
 def test_the_door_says_that_its_reason_is_as_old_as_the_frozen_roll(assembly: Held) -> None:  # noqa: F811
     check_in_members(assembly, "Abeille")
     assembly.type("brum")
-    assert assembly.page.presence.check_in.correction.explanation.text().endswith("quand la liste a été figée")
+    assert assembly.page.presence.check_in.correction.explanation.text().endswith("quand la liste a été validée")

@@ -246,7 +246,7 @@ def test_entree_takes_neither_of_two_who_bear_one_name(assembly: Held, hands: Si
     hands.type("martin", into=door.arrival.field)
     hands.press("Return")
     assert not page.live.attendee_ids()
-    assert "Plusieurs répondent" in door.arrival.message_label.text()
+    assert "Plusieurs personnes correspondent" in door.arrival.message_label.text()
     hands.press("Down", "Down", "Return")
     assert list(page.live.attendee_ids()) == [other.id]
     hands.type("martin", into=door.arrival.field)

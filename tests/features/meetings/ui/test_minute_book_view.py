@@ -70,7 +70,7 @@ def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
     view.verify()
     settle()
     assert view.result.text.text() == "Aucune anomalie dans le registre : 2 documents signés vérifiés."
-    assert "a pu le réécrire" in view.result.detail.text()
+    assert "entièrement falsifié" in view.result.detail.text()
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
 
@@ -105,17 +105,17 @@ def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_reques
         settle()
         return view.result.text.text()
 
-    assert "concorde avec ce fichier" in answer(view.compare.click)
+    assert "correspond au registre" in answer(view.compare.click)
     view.fingerprint_field.setText("abc")
-    assert "16 premiers signes" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
+    assert "16 premiers caractères" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
     view.fingerprint_field.setText(app.minute_book.entries()[0].fingerprint[:16])
     assert "concorde" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
     forge_minute_book(app, meeting)
     settle()
-    assert "que ce fichier ne connaît pas" in answer(view.compare.click)
-    assert "Cet ordinateur a vu" in answer(view.check.click)
+    assert "introuvable dans le registre" in answer(view.compare.click)
+    assert "depuis sa dernière lecture" in answer(view.check.click)
     assert_no_cut_text(view, allow_elided=True)
-    assert "conforme à ce fichier" in answer(view.forget.click)
+    assert "Aucune anomalie" in answer(view.forget.click)
     assert not view.forget.isVisible()
 
 

@@ -162,7 +162,7 @@ def test_whether_the_meeting_took_place_is_asked_on_the_spot(
     header.sign.click()
     settle()
     sign = dialog(SignDialog)
-    assert "Cette réunion a bien eu lieu" in visible_text(sign)
+    assert "Cette réunion a-t-elle bien eu lieu" in visible_text(sign)
     sign.submit()
     assert sign.form.fields["is_held"].state == "error"
     sign.held.click()
@@ -208,7 +208,7 @@ def test_signed_minutes_lead_to_all_that_follows_them(
     panel.buttons["pack"].click()
     settle()
     pack = dialog(PrefecturePackDialog)
-    assert "Les statuts ne sont pas dans le fichier" in visible_text(pack)
+    assert "Les statuts ne sont pas enregistrés" in visible_text(pack)
     assert_accessible(pack)
     pack.submit_button.click()
     settle()

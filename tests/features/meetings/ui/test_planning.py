@@ -275,7 +275,7 @@ def test_a_candidate_without_the_seniority_is_refused_in_the_editor_where_the_st
     assert dialog.error_strip.isVisible()
     shown = " ".join(label.text() for label in dialog.error_strip.findChildren(QLabel))
     assert "ne peut pas se présenter" in shown
-    assert "300 mois sont requis (art. 11)" in shown
+    assert "(300 mois d’ancienneté requis) (art. 11)" in shown
     assert_no_cut_text(dialog, allow_elided=True)
     (election,) = app.voting.elections(detail.id)
     assert election.candidates == ()

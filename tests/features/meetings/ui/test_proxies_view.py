@@ -124,7 +124,7 @@ def test_the_code_of_the_form_names_the_giver(
 
 @pytest.mark.parametrize(
     ("reference", "is_forged", "expected"),
-    [("2026-AGO-01", False, "une autre réunion (2026-AGO-01)"), ("2027-AGO-01", True, "Fichier n’est pas reconnu")],
+    [("2026-AGO-01", False, "une autre réunion (2026-AGO-01)"), ("2027-AGO-01", True, "n’est pas reconnu")],
 )
 def test_the_pouvoir_of_another_meeting_and_a_forged_one_are_refused_with_the_reason(
     proxies_view: ProxiesView,
@@ -217,7 +217,7 @@ def test_one_over_the_limit_is_given_to_another_and_withdrawn(
 
 def test_nobody_gives_a_pouvoir_to_oneself(proxies_view: ProxiesView, settle: Settle) -> None:
     type_proxy(proxies_view, settle, "abe", "abe")
-    assert "soi-même" in proxies_view.status_strip.text.text()
+    assert "lui-même" in proxies_view.status_strip.text.text()
 
 
 def test_a_holder_who_is_not_understood_is_no_blank(

@@ -64,7 +64,7 @@ FAILURE = (
     *POUVOIRS,
     "Le quorum est fixé aux deux tiers au moins des membres (art. 18)."
     " Le quorum n’étant pas atteint (16 présents ou représentés"
-    " sur 25, pour 17 requis), l’assemblée ne peut valablement délibérer. Une seconde assemblée sera convoquée sur le"
+    " sur 25, pour 17 requis), l’assemblée ne peut pas valablement délibérer. Une seconde assemblée sera convoquée sur le"
     " même ordre du jour.",
     "La séance est levée à 19 h.",
 )

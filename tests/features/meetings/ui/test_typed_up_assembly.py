@@ -162,7 +162,7 @@ def test_a_past_assembly_is_typed_up_and_its_minutes_state_only_what_was_entered
         assert re.search(rf"{name}\W+{votes}", text)
     assert text.count("unanimité") == 1
     assert not re.search(
-        r"\d h\b|main levée|secret\b|Rapporteur|Présenté par|pas procédé|mise aux voix\.|vacant|bulletin", text
+        r"\d h\b|main levée|secret\b|Rapporteur|Présenté par|n’a pas lieu|mise aux voix\.|vacant|bulletin", text
     )
     assert {(row.person, row.starts_on) for row in app.committees.mandates()} == {
         (name, meeting.held_on) for name in ELECTED

@@ -101,10 +101,10 @@ FACTS = (
     " et donne pouvoir à Cobalt Conseil (Mme Claire Cordier-Aubert).",
     "par 126 voix pour et une abstention.",
     "Septième résolution. L’assemblée générale adopte le budget prévisionnel tel qu’il lui a été"
-    " présenté. Le quorum demeure atteint : 124 présents ou représentés sur 180,",
+    " présenté. Le quorum reste atteint : 124 présents ou représentés sur 180,",
     "Abeille Formation (M. Karim Delmas-Aubert) quitte la séance à 19 h 08 et n’a pas"
     " pris part au vote ; les pouvoirs de Nacre Média (M. Basile Évrard-Évrard) et de Nacre Réseaux (Mme Édith"
-    " Fournier-Évrard) deviennent caducs.",
+    " Fournier-Évrard) ne sont plus valables.",
     "Résolution adoptée par 76 voix pour, 40 contre et 8 abstentions.",
     "Huitième résolution.",
     "Résolution rejetée : 32 voix pour, 90 contre et 2 abstentions.",
@@ -166,7 +166,7 @@ class Secretary:
         strike(self.focused(), text)
 
     def fill(self, control: QWidget, text: str) -> None:
-        """Go to item a field, select what stands there and type."""
+        """Go to a field, select what stands there and type."""
         control.setFocus()
         if isinstance(control, (QLineEdit, QPlainTextEdit)):
             control.selectAll()
@@ -318,7 +318,7 @@ class Secretary:
         self.settle()
 
     def hold_votes(self, counts: tuple[tuple[int, int], ...], between: dict[int, Callable[[], None]]) -> None:
-        """Item by point to the end of the agenda; ``between`` happens before the resolution of that number."""
+        """Point by point to the end of the agenda; ``between`` happens before the resolution of that number."""
         for _point in range(3 * len(counts)):
             point = self.live_meeting.current_point()
             if point is None:
