@@ -88,7 +88,7 @@ def test_what_is_written_is_not_sent(app: Application, tmp_path: Path) -> None:
     assert state(app, sample) == (MeetingState.CONVENED, 0)
     assert sending(app, sample) is DeadlineStatus.DONE
     assert app.meetings.detail(sample.meeting_id).convened_on == TODAY
-    assert "adressée le 1er juin 2027" in generate_minutes(app, sample.meeting_id)
+    assert "envoyée le 1er juin 2027" in generate_minutes(app, sample.meeting_id)
 
 
 def test_what_still_waits_keeps_the_sending_open(app: Application, tmp_path: Path) -> None:

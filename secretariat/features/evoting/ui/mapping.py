@@ -355,7 +355,7 @@ class MappingPromptBar(Panel):
         self._prompts: Sequence[MappingPrompt] = ()
         self.combos: dict[str, ComboField] = {}
         self.text = label("", "medium", wrap=True)
-        self.yes = button(_("That is it"), icon="check", compact=True, on=self.submit_answers)
+        self.yes = button(_("Confirm this"), icon="check", compact=True, on=self.submit_answers)
         self._grid = QGridLayout()
         set_layout_spacing(self._grid, spacing=2)
         self._grid.setHorizontalSpacing(10)

@@ -195,13 +195,13 @@ class OutcomeEditor(RecordEditor):
         form = FormWidget()
         self.outcome = QPlainTextEdit()
         form.add("on", _("Day"), DateEdit(DateTense.PAST, today=lambda: self._today), 6, required=True)
-        self.outcome_field = form.add("outcome", _("What came of it"), self.outcome)
+        self.outcome_field = form.add("outcome", _("What was achieved"), self.outcome)
         super().__init__(form, self._build_command, title=_("Done"), verb=_("Save"), drafts=drafts, parent=parent)
 
     def open_outcome(self, decision: DecisionRow, *, is_done: bool, today: date) -> None:
         """Prepare the form to mark a decision as done or, if ``is_done`` is false, as dropped."""
         self._decision, self._is_done, self._today = decision, is_done, today
-        self.outcome_field.title.setText(_("What came of it") if is_done else _("Reason for dropping it"))
+        self.outcome_field.title.setText(_("What was achieved") if is_done else _("Reason for dropping it"))
         self.begin(
             {"on": today, "outcome": ""},
             title=_("Decision done") if is_done else _("Decision dropped"),

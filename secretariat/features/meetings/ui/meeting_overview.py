@@ -596,7 +596,7 @@ class MeetingView(QFrame):
             is_written = detail.minutes_state in LOCKED_MINUTES
             self._main_step, text = MeetingStep.MINUTES, _("Read the minutes") if is_written else _("Write the minutes")
         elif detail.held_on == detail.today:
-            self._main_step, text = MeetingStep.SITTING, _("Open the sitting")
+            self._main_step, text = MeetingStep.SITTING, _("Start the meeting")
         elif detail.sending_id:
             self._main_step, text = MeetingStep.CONVENE, _("Track sending")
         elif detail.sending_progress is not None:

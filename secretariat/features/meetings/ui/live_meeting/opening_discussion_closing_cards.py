@@ -89,7 +89,7 @@ class OpeningCard(CardPanel):
         self._live: LiveMeetingState | None = None
         self._in_office: tuple[MandateRow, ...] = ()
         self._actor = ""
-        self.title = label(_("Open the sitting"), "title")
+        self.title = label(_("Start the meeting"), "title")
         self.hint = label("", "muted", wrap=True)
         self.chair = VoterPicker(_("Type a name, then press Enter"), _("Answers"), parent=self)
         self.chair.hide()  # Its field and results are placed in the grid.
@@ -116,7 +116,7 @@ class OpeningCard(CardPanel):
             _("No convocation is recorded as sent"),
             _("Decisions taken without a convocation may be annulled."),
         )
-        self.open = button(_("Open the sitting"), "primary", icon="play", large=True, on=self.act)
+        self.open = button(_("Start the meeting"), "primary", icon="play", large=True, on=self.act)
         self.anyway = button(_("Open anyway…"), icon="play", large=True, on=self._request_open_anyway)
         self.failed = button(_("Close for lack of quorum"), icon="x", large=True, on=self._request_quorum_failure)
         self.save_button = button(_("Record the officers"), "primary", large=True, on=self._submit_officers)
@@ -165,7 +165,7 @@ class OpeningCard(CardPanel):
             self.secretary.setText(self._find_present_secretary(live))
         quorum = live.snapshot.quorum
         is_open = live.is_open
-        self.title.setText(_("Officers of the meeting") if is_open else _("Open the sitting"))
+        self.title.setText(_("Officers of the meeting") if is_open else _("Start the meeting"))
         if quorum.threshold is None:
             self.strip.set_result("ok", _("No quorum is required"), format_quorum_margin(quorum))
         elif quorum.is_in_doubt:
