@@ -147,7 +147,7 @@ class PressReleaseLetters(LetterCorrespondence):
         """Build the message, adding the opt-out notice whatever the template contains (NET-71)."""
         base_letter = super().build_letter(addressee, by_email=by_email)
         opt_out_notice = LetterParagraphs(
-            paragraphs=(_("To get no more of our releases, just say so in answer to this message."),)
+            paragraphs=(_("To stop receiving our press releases, simply reply to this message."),)
         )
         return replace(base_letter, parts=(*base_letter.parts, opt_out_notice), signatories=())
 

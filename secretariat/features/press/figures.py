@@ -64,7 +64,7 @@ REPORT_CONTRIBUTION = ReportContribution(
         "press": Indicator(
             ReportCard.NETWORK,
             N_("Articles and broadcasts"),
-            N_("The different articles and broadcasts that spoke of the association in the period."),
+            N_("Number of different articles and broadcasts about the association during the period."),
         ),
     },
     sources=(count_press,),

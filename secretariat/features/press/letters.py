@@ -96,7 +96,7 @@ class PressDocumentsService(LetterServiceBase):
             )
             for contact in people:
                 exclusion, reader = _find_exclusion_reason(contact, release), recipients[contact.id]
-                stale: Reason | None = (N_("no exchange for three years"), {}) if contact.is_stale else None
+                stale: Reason | None = (N_("no contact for three years"), {}) if contact.is_stale else None
                 recipient = build_addressee(
                     reader, contact.area, find_already_sent_reason(already_sent, reader) or stale
                 )
@@ -130,7 +130,7 @@ class PressDocumentsService(LetterServiceBase):
 
 def _find_exclusion_reason(contact: PressContactRow, release: ReleaseRow) -> Reason | None:
     if contact.refused_on is not None:
-        return N_("wants no releases since {date}"), {"date": format_date(contact.refused_on)}
+        return N_("opted out of releases on {date}"), {"date": format_date(contact.refused_on)}
     if release.is_embargoed and not contact.accepts_embargo:
         return N_("has not accepted embargoes"), {}
     return None

@@ -81,10 +81,10 @@ PERSONAL_DATA_SPECS = (
         N_("Press"),
         (
             pseudonym_column(PressContact.name, N_("Name"), is_identifier=True),
-            erased_column(PressContact.medium, N_("Medium")),
+            erased_column(PressContact.medium, N_("Media outlet")),
             erased_column(PressContact.email, N_("E-mail"), is_identifier=True),
             erased_column(PressContact.phone, N_("Phone")),
-            erased_column(PressContact.subjects, N_("Subjects followed")),
+            erased_column(PressContact.subjects, N_("Topics covered")),
             erased_column(PressContact.area),
             erased_column(PressContact.rhythm),
             kept_column(PressContact.heard_on, N_("Last exchange")),

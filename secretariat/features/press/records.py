@@ -36,7 +36,7 @@ def clean_link(typed: str) -> str:
         parts = urlsplit("")
     is_plain = "@" not in parts.netloc and len(text.split()) == 1
     if not (is_plain and parts.scheme in ("http", "https") and _HOST.fullmatch(parts.hostname or "")):
-        raise UserError(N_("This is no web address: copy it from the bar at the top of the browser."))
+        raise UserError(N_("This is not a web address. Copy it from your browser’s address bar."))
     parameters = (
         parameter
         for parameter in parts.query.split("&")
@@ -171,7 +171,7 @@ class SavePressContact:
         check = FieldValidator(self)
         check.collapse_all_spaces()
         check.parse_choice("kind", ContactKind)
-        check.require("medium", N_("Type the name of the medium or of the partner."))
+        check.require("medium", N_("Enter the name of the media outlet or partner."))
         check.parse("email", check_email)
         check.check_years()
         check.finish()
@@ -197,14 +197,14 @@ class SavePressRelease:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.require("title", N_("Type a title that tells the news."))
+        check.require("title", N_("Enter a title for the press release."))
         check.require("dated_on")
-        check.require("lead", N_("Say in a few lines who, what, where, when and why."))
+        check.require("lead", N_("Summarise the news in a few lines: who, what, where, when and why."))
         if (self.embargo_on is None) != (self.embargo_time is None):
             missing = "embargo_on" if self.embargo_on is None else "embargo_time"
-            check.add_error(missing, N_("An embargo has a day and an hour: type both, or none."))
+            check.add_error(missing, N_("Enter both the date and the time of the embargo, or leave both empty."))
         if self.quote.strip():
-            check.require("quoted", N_("Type who said it, and as what."))
+            check.require("quoted", N_("Enter the name and position of the person quoted."))
         for field in fields(self):
             if len(str(getattr(self, field.name))) > (
                 max_length := LONGEST_NOTE if field.name == "title" else LONGEST_RELEASE
@@ -235,10 +235,10 @@ class SavePressCoverage:
         check = FieldValidator(self)
         check.collapse_all_spaces()
         check.require("title", N_("Type the title of the article or of the broadcast."))
-        check.require("medium", N_("Type the name of the medium or of the partner."))
+        check.require("medium", N_("Enter the name of the media outlet or partner."))
         check.require("published_on")
         check.parse("link", clean_link)
         if len(self.note) > LONGEST_NOTE:
-            check.add_error("note", N_("Keep one sentence of your own: copying an article needs a licence."))
+            check.add_error("note", N_("Summarise the article in one sentence. Copying it requires permission."))
         check.check_years()
         check.finish()

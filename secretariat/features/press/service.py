@@ -52,7 +52,7 @@ class PressService(BaseService):
             today = self._today(unit)
             for other in queries.load_press_contacts(unit.session, today):
                 if command.email and other.id != command.id and other.email.casefold() == command.email.casefold():
-                    message = N_("This address is that of {name} already: change that contact instead.")
+                    message = N_("This address already belongs to {name}. Edit that contact instead.")
                     raise ValidationError({"email": UserError(message, name=other.display_name)})
             if command.heard_on is not None and command.heard_on > today:
                 raise ValidationError({"heard_on": UserError(_FUTURE_DATE_MESSAGE)})
@@ -104,7 +104,7 @@ class PressService(BaseService):
                 Mailing.about_table == PressRelease.__tablename__, Mailing.about_id == release_id
             )
             if unit.session.scalar(sent.limit(1)):
-                raise UserError(N_("This release was given to the outbox: it stays, as all that was sent."))
+                raise UserError(N_("This release has been sent or queued and cannot be deleted."))
             for article in unit.session.scalars(
                 select(PressCoverage).where(PressCoverage.release_id == release_id)
             ).all():
@@ -126,7 +126,7 @@ class PressService(BaseService):
                     and article_key(other.link, other.medium, other.title, other.published_on) == key
                 ):
                     error = UserError(
-                        N_("This article is noted already: “{title}”, {medium}, {date}."),
+                        N_("This article is already recorded: “{title}”, {medium}, {date}."),
                         title=other.title,
                         medium=other.medium,
                         date=format_date(other.published_on),

@@ -68,7 +68,11 @@ def format_coverage_counts(rows: Collection[CoverageRow]) -> str:
     """Count press mentions and distinct agency dispatches: « 3 retombées · 1 dépêche »."""
     text = ngettext("{count} press mention", "{count} press mentions", len(rows))
     dispatches = len({name_key(row.dispatch) for row in rows if row.dispatch})
-    return " · ".join((text, ngettext("{count} dispatch", "{count} dispatches", dispatches))) if dispatches else text
+    return (
+        " · ".join((text, ngettext("{count} agency story", "{count} agency stories", dispatches)))
+        if dispatches
+        else text
+    )
 
 
 def format_press_figures(name: str, figures: PressFigures, *, is_caledonian: bool, is_past: bool = False) -> str:
@@ -84,9 +88,9 @@ def format_press_figures(name: str, figures: PressFigures, *, is_caledonian: boo
         filter(None, (format_list([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas)))
     )
     text = (
-        _("On {date}, the association {name} stood for {what}.")
+        _("On {date}, the association {name} represented {what}.")
         if is_past
-        else _("On {date}, the association {name} stands for {what}.")
+        else _("As of {date}, the association {name} represents {what}.")
     )
     text = text.format(date=format_date(figures.on), name=name, what=gathered)
     events = ngettext(
@@ -99,4 +103,4 @@ def format_quote_warning(release: ReleaseRow) -> str:
     """Return the warning that an unapproved quotation blocks sending (NET-72), or an empty string."""
     if release.is_quote_approved or not release.quote:
         return ""
-    return _("The quotation is not approved yet: ask its author, then tick that in the release.")
+    return _("The quotation is not approved yet. Ask its author, then tick “The quotation is approved”.")

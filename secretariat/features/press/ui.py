@@ -95,7 +95,7 @@ class PressReleaseList(ListPage[ReleaseRow]):
     search_hint = N_("Title")
     empty_icon = "send"
     empty_title = N_("No press release yet")
-    empty_hint = N_("A new one begins with today’s figures of the association.")
+    empty_hint = N_("Each new release starts with the association’s current figures.")
 
     def __init__(self, context: UiContext, press: PressPage) -> None:
         super().__init__(context)
@@ -123,13 +123,13 @@ class PressReleaseList(ListPage[ReleaseRow]):
         sections = {
             _("Before it is sent"): format_quote_warning(row),
             _("Embargo until"): format_embargo(row.embargo_at) if row.is_embargoed and row.embargo_at else "",
-            _("Opening lines"): row.lead,
+            _("Lead paragraph"): row.lead,
             **self._press.summarize_coverage(lambda article: article.release_id == row.id),
         }
         return RecordSummary(row.title, [format_date(row.dated_on)], sections, _build_release_pill(row))
 
     def list_actions(self, row: ReleaseRow) -> list[MenuItem]:
-        preview, edit = (_("See the page"), partial(self._preview, row), True), self.get_edit_action(row)
+        preview, edit = (_("Preview the release"), partial(self._preview, row), True), self.get_edit_action(row)
         return [
             (_("Send the release…"), partial(self.context.go_to, SendPressReleaseRoute(row.id)), self.permission),
             *((edit, preview) if format_quote_warning(row) else (preview, edit)),
@@ -151,25 +151,25 @@ class PressReleaseList(ListPage[ReleaseRow]):
         if self.findChild(FormDialog):  # the user clicked twice while the figures were computed
             return
         form, embargo = RecordForm(self.context, "release", row), row.embargo_at if row else None
-        hint = _("It tells the news: “120 first aiders trained in a year”.")
+        hint = _("For example “120 first aiders trained in a year”.")
         title = form.add_text("title", _("Title"), row.title if row else "", required=True, help=hint)
-        hint = _("Who, what, where, when, why: it may be printed alone.")
-        lead = form.add_paragraphs("lead", _("Opening lines"), row.lead if row else "", required=True, help=hint)
+        hint = _("The essentials in a few lines: who, what, where, when and why.")
+        lead = form.add_paragraphs("lead", _("Lead paragraph"), row.lead if row else "", required=True, help=hint)
         text = form.add_paragraphs("text", _("Text"), row.text if row else defaults.figures, height=132)
         text_edit = form.get_control("text", QPlainTextEdit)
         figures = button(_("Insert today’s figures"), "link", compact=True, tip=defaults.figures, on=text_edit.setFocus)
         figures.clicked.connect(lambda: text_edit.insertPlainText(defaults.figures))
         form.fields["text"].add_link(figures)
-        quote = form.add_paragraphs("quote", _("Words quoted"), row.quote if row else "", height=58)
-        quoted = form.add_text("quoted", _("Said by"), row.quoted if row else "", span=7)
+        quote = form.add_paragraphs("quote", _("Quotation"), row.quote if row else "", height=58)
+        quoted = form.add_text("quoted", _("Author’s name and position"), row.quoted if row else "", span=7)
         is_approved = form.add_checkbox(
             "is_quote_approved",
-            _("Agreement of its author"),
+            _("Author’s approval"),
             row.is_quote_approved if row else False,
             text=_("The quotation is approved"),
             span=5,
         )
-        hint = _("With the figures of the last approved report, if any.")
+        hint = _("Prefilled from the last approved activity report, if any.")
         about = form.add_paragraphs("about", _("About the association"), (row or defaults).about, help=hint)
         hint = _("A name, a mobile number, an e-mail address.")
         contact = form.add_text("contact", _("Press contact"), (row or defaults).contact, help=hint)
@@ -181,7 +181,7 @@ class PressReleaseList(ListPage[ReleaseRow]):
         embargo_time = form.add_time("embargo_time", _("Hour"), embargo.time() if embargo else None, span=4)
         self.open_dialog(
             form,
-            _("Change the release") if row else _("New press release"),
+            _("Edit the release") if row else _("New press release"),
             lambda: SavePressRelease(
                 id=form.record_id,
                 version=form.version,
@@ -218,10 +218,10 @@ class PressContactList(ListPage[PressContactRow]):
     permission = Permission.SECRETARIAT
     title = N_("Contacts")
     new_label = N_("New contact")
-    search_hint = N_("Medium, name, area")
+    search_hint = N_("Outlet, name, area")
     empty_icon = "people"
     empty_title = N_("No contact yet")
-    empty_hint = N_("Add the journalists and partners who are to get your releases.")
+    empty_hint = N_("Add the journalists and partners who will receive your releases.")
 
     def __init__(self, context: UiContext, press: PressPage) -> None:
         super().__init__(context)
@@ -235,34 +235,32 @@ class PressContactList(ListPage[PressContactRow]):
         app.service(PressService).remove_contact(row.id)
 
     def add_columns(self, columns: Columns[PressContactRow]) -> None:
-        columns.add_name("medium", _("Medium or partner"), lambda row: row.medium, width=180, min_width=48, stretch=2)
+        columns.add_name("medium", _("Outlet or partner"), lambda row: row.medium, width=180, min_width=48, stretch=2)
         columns.add_text("name", _("Name"), lambda row: row.name, width=140, stretch=1, is_brief=True)
         columns.add_text("area", _("Area covered"), lambda row: row.area, width=140, stretch=1)
-        columns.add_text(
-            "subjects", _("Subjects followed"), lambda row: row.subjects, kind="muted", width=160, stretch=2
-        )
+        columns.add_text("subjects", _("Topics covered"), lambda row: row.subjects, kind="muted", width=160, stretch=2)
         columns.add_status("state", _("Press releases"), _build_contact_pill)
         columns.add_text("email", _("E-mail"), lambda row: row.email, width=220, is_hidden=True)
         columns.add_text("phone", _("Phone"), _format_contact_phone, is_hidden=True)
-        columns.add_text("rhythm", _("Rhythm and closing"), lambda row: row.rhythm, width=200, is_hidden=True)
+        columns.add_text("rhythm", _("Frequency and deadline"), lambda row: row.rhythm, width=200, is_hidden=True)
         columns.add_date("last_on", _("Last exchange"), lambda row: row.last_on, width=130, is_hidden=True)
 
     def list_filters(self) -> list[tuple[str, str, Callable[[PressContactRow], bool]]]:
         return [
             ("press", _("Journalists"), lambda row: row.kind is ContactKind.JOURNALIST),
             ("partners", _("Partners"), lambda row: row.kind is ContactKind.PARTNER),
-            ("stale", _("Silent for 3 years"), lambda row: row.is_stale),
+            ("stale", _("Inactive for 3 years"), lambda row: row.is_stale),
         ]
 
     def format_footer(self, rows: Sequence[PressContactRow]) -> str:
         return ngettext("{count} contact", "{count} contacts", len(rows))
 
     def summarize(self, row: PressContactRow) -> RecordSummary:
-        warning = _("Delete this contact, or note a newer exchange.") if row.is_stale else ""
+        warning = _("Delete this contact, or update the date of the last exchange.") if row.is_stale else ""
         sections = {
             _("Contact details"): f"{row.email}\n{_format_contact_phone(row)}".strip(),
-            _("Subjects followed"): row.subjects,
-            _("Rhythm and closing"): row.rhythm,
+            _("Topics covered"): row.subjects,
+            _("Frequency and deadline"): row.rhythm,
             _("Last exchange"): f"{format_date(row.last_on)}\n{warning}".strip(),
             **self._press.summarize_coverage(lambda article: is_same_name(article.author, row.name)),
         }
@@ -277,20 +275,24 @@ class PressContactList(ListPage[PressContactRow]):
         form = RecordForm(self.context, "press-contact", row)
         media, areas = [contact.medium for contact in self.rows], [contact.area for contact in self.rows]
         medium = form.add_text(
-            "medium", _("Medium or partner"), row.medium if row else "", required=True, suggestions=media
+            "medium", _("Outlet or partner"), row.medium if row else "", required=True, suggestions=media
         )
         name = form.add_text("name", _("Name"), row.name if row else "", span=6)
         kind = form.add_enum("kind", _("Kind"), row.kind if row else ContactKind.JOURNALIST, span=6)
         email = form.add_text("email", _("E-mail"), row.email if row else "")
         phone = form.add_text("phone", _("Phone"), _format_contact_phone(row) if row else "", span=6)
         area = form.add_text("area", _("Area covered"), row.area if row else "", suggestions=areas, span=6)
-        subjects = form.add_text("subjects", _("Subjects followed"), row.subjects if row else "", span=6)
-        rhythm = form.add_text("rhythm", _("Rhythm and closing"), row.rhythm if row else "", span=6)
+        subjects = form.add_text("subjects", _("Topics covered"), row.subjects if row else "", span=6)
+        rhythm = form.add_text("rhythm", _("Frequency and deadline"), row.rhythm if row else "", span=6)
         accepts_embargo = form.add_checkbox(
-            "accepts_embargo", _("Embargoes"), row.accepts_embargo if row else False, text=_("Accepts them"), span=6
+            "accepts_embargo",
+            _("Embargoes"),
+            row.accepts_embargo if row else False,
+            text=_("Accepts embargoes"),
+            span=6,
         )
         refuses = form.add_checkbox(
-            "refuses", _("Press releases"), bool(row and row.refused_on), text=_("Wants no more"), span=6
+            "refuses", _("Press releases"), bool(row and row.refused_on), text=_("No longer wanted"), span=6
         )
         day = row.heard_on if row else self.context.today()
         heard_on = form.add_date("heard_on", _("Last exchange"), day, required=True, tense=DateTense.PAST, span=8)
@@ -305,7 +307,7 @@ class PressContactList(ListPage[PressContactRow]):
             form.get_control("medium", QLineEdit).editingFinished.connect(fill_from_colleague)
         self.open_form(
             form,
-            _("Change the contact") if row else _("New contact"),
+            _("Edit this press contact") if row else _("New contact"),
             lambda: SavePressContact(
                 id=form.record_id,
                 version=form.version,
@@ -322,7 +324,7 @@ class PressContactList(ListPage[PressContactRow]):
                 heard_on=heard_on(),
             ),
             self.context.opened.service(PressService).save_contact,
-            hint=_("At work only; without any exchange, kept for three years."),
+            hint=_("Enter work contact details only. Delete a contact after three years without any exchange."),
         )
 
 
@@ -332,10 +334,10 @@ class PressCoverageList(ListPage[CoverageRow]):
     permission = Permission.SECRETARIAT
     title = N_("Press mentions")
     new_label = N_("New press mention")
-    search_hint = N_("Title, medium")
+    search_hint = N_("Title, outlet")
     empty_icon = "globe"
     empty_title = N_("No press mention yet")
-    empty_hint = N_("Note each article or broadcast: the report counts them.")
+    empty_hint = N_("Add each article or broadcast. They are counted in the activity report.")
 
     def __init__(self, context: UiContext, press: PressPage) -> None:
         super().__init__(context)
@@ -349,12 +351,12 @@ class PressCoverageList(ListPage[CoverageRow]):
 
     def add_columns(self, columns: Columns[CoverageRow]) -> None:
         columns.add_date("published_on", _("Date"), lambda row: row.published_on)
-        columns.add_text("medium", _("Medium"), lambda row: row.medium, width=170, stretch=1, is_brief=True)
+        columns.add_text("medium", _("Media outlet"), lambda row: row.medium, width=170, stretch=1, is_brief=True)
         columns.add_name("title", _("Title"), lambda row: row.title)
         columns.add_text("author", _("Written by"), lambda row: row.author, kind="muted", width=130, stretch=1)
-        columns.add_text("dispatch", _("Dispatch taken up"), lambda row: row.dispatch, kind="muted", width=140)
+        columns.add_text("dispatch", _("Agency story used"), lambda row: row.dispatch, kind="muted", width=140)
         columns.add_text("link", _("Link"), lambda row: row.link, width=240, is_hidden=True)
-        columns.add_text("note", _("In one sentence"), lambda row: row.note, width=240, is_hidden=True)
+        columns.add_text("note", _("One-sentence summary"), lambda row: row.note, width=240, is_hidden=True)
         columns.add_text("release", _("Press release"), lambda row: row.release, width=240, is_hidden=True)
 
     def get_all_label(self) -> str:
@@ -372,8 +374,8 @@ class PressCoverageList(ListPage[CoverageRow]):
 
     def summarize(self, row: CoverageRow) -> RecordSummary:
         sections = {
-            _("In one sentence"): row.note,
-            _("Dispatch taken up"): row.dispatch,
+            _("One-sentence summary"): row.note,
+            _("Agency story used"): row.dispatch,
             _("Press release"): row.release,
         }
         return RecordSummary(row.title, [row.medium, format_date(row.published_on), row.author], sections)
@@ -389,7 +391,7 @@ class PressCoverageList(ListPage[CoverageRow]):
         releases = [(None, NOTHING), *((release.id, release.title) for release in self._press.releases.rows)]
         title = form.add_text("title", _("Title"), row.title if row else "", required=True)
         medium = form.add_text(
-            "medium", _("Medium"), row.medium if row else "", required=True, suggestions=media, span=6
+            "medium", _("Media outlet"), row.medium if row else "", required=True, suggestions=media, span=6
         )
         day = row.published_on if row else self.context.today()
         published_on = form.add_date(
@@ -398,13 +400,13 @@ class PressCoverageList(ListPage[CoverageRow]):
         link = form.add_text("link", _("Link"), row.link if row else "")
         author = form.add_text("author", _("Written by"), row.author if row else "", suggestions=authors, span=6)
         dispatch = form.add_text(
-            "dispatch", _("Dispatch taken up"), row.dispatch if row else "", suggestions=dispatches, span=6
+            "dispatch", _("Agency story used"), row.dispatch if row else "", suggestions=dispatches, span=6
         )
-        note = form.add_text("note", _("In one sentence"), row.note if row else "")
+        note = form.add_text("note", _("One-sentence summary"), row.note if row else "")
         release = form.add_choice("release_id", _("Press release"), row.release_id if row else release_id, releases)
         self.open_form(
             form,
-            _("Change the press mention") if row else _("New press mention"),
+            _("Edit the press mention") if row else _("New press mention"),
             lambda: SavePressCoverage(
                 id=form.record_id,
                 version=form.version,
@@ -418,16 +420,16 @@ class PressCoverageList(ListPage[CoverageRow]):
                 release_id=release(),
             ),
             self.context.opened.service(PressService).save_coverage,
-            hint=_("The link and a sentence of your own: passing on a copy of the article needs a licence."),
+            hint=_("Enter the link and a summary. Sharing a copy of the article requires permission."),
         )
 
 
 def _build_release_pill(row: ReleaseRow) -> PillSpec:
     if row.waiting:
-        text = ngettext("{count} still to leave", "{count} still to leave", row.waiting)
+        text = ngettext("{count} queued for sending", "{count} queued for sending", row.waiting)
         return PillSpec(text=text, tone="info", sign="part")
     if row.sent:
-        return PillSpec(text=_("Sent to {count}", count=row.sent), tone="ok", sign="done")
+        return PillSpec(text=_("Sent to {count} recipients", count=row.sent), tone="ok", sign="done")
     if format_quote_warning(row):
         return PillSpec(text=_("Quotation to approve"), tone="warn", sign="act")
     return PillSpec(text=_("Not sent yet"), sign="wait")
@@ -435,12 +437,14 @@ def _build_release_pill(row: ReleaseRow) -> PillSpec:
 
 def _build_contact_pill(row: PressContactRow) -> PillSpec:
     if row.refused_on is not None:
-        return PillSpec(text=_("Wants none"), sign="none")
+        return PillSpec(text=_("Opted out of releases"), sign="none")
     if not row.email:
         return PillSpec(text=_("No e-mail"), tone="bad", sign="act")
     if row.is_stale:
-        return PillSpec(text=_("Silent for 3 years"), tone="warn", sign="part")
-    return PillSpec(text=_("Under embargo too") if row.accepts_embargo else _("Gets them"), tone="ok", sign="done")
+        return PillSpec(text=_("Inactive for 3 years"), tone="warn", sign="part")
+    return PillSpec(
+        text=_("Accepted, with embargoes") if row.accepts_embargo else _("Receives releases"), tone="ok", sign="done"
+    )
 
 
 def _format_contact_phone(row: PressContactRow) -> str:

@@ -24,8 +24,10 @@ if TYPE_CHECKING:
 
 def add_commands(commands: Any) -> None:
     """Register ``projects`` and its subcommands."""
-    list_parser = add_command(commands, "projects", list_projects, _("projects that ask for the label"), has_json=True)
-    list_parser.add_argument("--year", type=parse_year_argument, help=_("those whose call closes in that year"))
+    list_parser = add_command(
+        commands, "projects", list_projects, _("list the projects that apply for the label"), has_json=True
+    )
+    list_parser.add_argument("--year", type=parse_year_argument, help=_("only projects whose call closes in that year"))
     subcommands = list_parser.add_subparsers(dest="action")
 
     def add(name: str, run: Any, help_text: str) -> Any:
@@ -34,15 +36,17 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("--json", action="store_true", default=SUPPRESS)
         return parser
 
-    show_parser = add("show", show_project, _("one project, with its marks and its opinions"))
-    attestation_parser = add("attestation", print_attestation, _("the attestation of a label, as a PDF"))
-    grid_parser = add("grid", print_grid, _("the grid of a project, as a PDF"))
+    show_parser = add("show", show_project, _("show a project with its scores and opinions"))
+    attestation_parser = add("attestation", print_attestation, _("save the label certificate as a PDF"))
+    grid_parser = add("grid", print_grid, _("save a project’s scoring grid as a PDF"))
     for subparser in (show_parser, attestation_parser, grid_parser):
         subparser.add_argument("id", type=parse_positive_int, metavar="N")
     for subparser in (attestation_parser, grid_parser):
         subparser.add_argument("file", metavar="FILE.pdf")
-    add("dates", show_deadlines, _("the days counted back from a closing day")).add_argument("closing", metavar="DATE")
-    add("issue", issue_attestations, _("number the attestations of a meeting")).add_argument(
+    add("dates", show_deadlines, _("calculate the deadlines from a closing date")).add_argument(
+        "closing", metavar="DATE"
+    )
+    add("issue", issue_attestations, _("number the certificates of a meeting")).add_argument(
         "meeting", metavar="REFERENCE"
     )
 
@@ -63,7 +67,7 @@ def list_projects(context: CommandContext, arguments: Any) -> None:
         echo(_("No project yet"))
     else:
         echo_table(
-            (_("No."), _("Project"), _("Carrier"), _("Closing"), _("State"), _("Attestation of the label")),
+            (_("No."), _("Project"), _("Project leader"), _("Closing"), _("State"), _("Label certificate")),
             [
                 (
                     row.id,
@@ -159,9 +163,9 @@ def show_deadlines(context: CommandContext, arguments: Any) -> None:
         return
     milestones = (
         (_("Complete file"), days.file_on),
-        (_("Marks of the rapporteurs"), days.review_on),
+        (_("Rapporteurs' scores"), days.review_on),
         (_("Committee"), days.committee_on),
-        (_("Closing day of the call"), closes_on),
+        (_("Call closing date"), closes_on),
     )
     for title, day in milestones:
         echo(_("{title}: {text}", title=title, text=format_long_date(day)))
@@ -201,7 +205,9 @@ def _load_project(context: CommandContext, project_id: int) -> ProjectRow:
     try:
         return _get_service(context).project(project_id)
     except NotFoundError as error:
-        raise NotFoundError(N_("No project has the number {number}: look at “projects”."), number=project_id) from error
+        raise NotFoundError(
+            N_("There is no project {number}. Run “projects” to list them."), number=project_id
+        ) from error
 
 
 def _serialize_project(row: ProjectRow) -> dict[str, Any]:

@@ -49,12 +49,12 @@ class SaveProject:
         check = FieldValidator(self)
         check.collapse_spaces("title", "call_title")
         check.require("title", N_("Give the project a title."))
-        check.require("carrier_id", N_("Choose the member who carries the project."))
+        check.require("carrier_id", N_("Choose the member who leads the project."))
         for name in ("budget", "asked"):
             if (amount := getattr(self, name)) is not None and amount <= 0:
                 check.add_error(name, _NEGATIVE)
         if self.budget is not None and self.asked is not None and self.asked > self.budget:
-            check.add_error("asked", N_("More is asked than the project costs: check the two amounts."))
+            check.add_error("asked", N_("The aid requested exceeds the project’s budget. Check both amounts."))
         check.check_years()
         check.finish()
 
@@ -90,7 +90,7 @@ class SaveReviewScores:
         check = FieldValidator(self)
         for rank, mark in enumerate(self.marks):
             if mark is None or not 0 <= mark <= MAX_MARK:
-                check.add_error(f"mark_{rank}", N_("Type a mark from 0 to 5."))
+                check.add_error(f"mark_{rank}", N_("Enter a whole score from 0 to 5."))
         check.finish()
 
 
@@ -112,7 +112,7 @@ class ScheduleProjectReview:
         check = FieldValidator(self)
         if self.meeting_id is None:
             check.require("held_on", N_("Enter the date of the meeting."))
-            check.require("starts", N_("Give the hour at which the meeting starts."))
+            check.require("starts", N_("Enter the start time of the meeting."))
         for member in self.members:
             if isinstance(member, str) and len(member.split()) < 2:
                 message = N_("Choose “{name}” in the list, or type the first name and the family name.")
@@ -134,9 +134,9 @@ class WriteOpinion:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.require("opinion", N_("Choose the opinion."))
-        check.require("reasons", N_("Write the reasons: the carrier reads them in the notification."))
+        check.require("reasons", N_("Enter the reasons. They will be sent to the project leader."))
         if self.opinion is Opinion.RESERVES:
-            check.require("advice", N_("Write the reserves."))
+            check.require("advice", N_("Enter the committee’s reservations."))
         check.finish()
 
 
@@ -152,7 +152,7 @@ class StopProject:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         check.parse_choice("stop", ProjectStopReason)
-        check.require("reason", N_("Say why the project goes no further."))
+        check.require("reason", N_("Enter the reason for stopping the project."))
         check.check_years()
         check.finish()
 
@@ -175,15 +175,15 @@ class SaveFollowUp:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.require("noted_on", N_("Give the day of the news."))
+        check.require("noted_on", N_("Enter the date of this update."))
         check.parse_choice("advance", ProjectProgress)
         check.check_range("jobs", 0, 99_999)
         if self.aid is not None:
-            check.require("aid_on", N_("Give the day on which the funder notified the aid: it counts in that year."))
+            check.require("aid_on", N_("Enter the date the funder notified the aid."))
             if self.aid <= 0:
                 check.add_error("aid", _NEGATIVE)
         elif self.aid_on is not None:
-            check.add_error("aid", N_("Type the amount of the aid, or empty its day."))
+            check.add_error("aid", N_("Enter the amount of the aid, or clear its date."))
         check.check_years()
         check.finish()
 
@@ -212,9 +212,9 @@ class SaveLabelRules:
             if key and not (weight and weight > 0):
                 check.add_error(f"weight_{rank}", N_("Give the criterion a weight above zero."))
             if weight is not None and not key:
-                check.add_error(f"name_{rank}", N_("Name the criterion, or empty its weight."))
+                check.add_error(f"name_{rank}", N_("Name the criterion, or clear its weight."))
             if key in seen:
-                check.add_error(f"name_{rank}", N_("This criterion stands there twice: keep one."))
+                check.add_error(f"name_{rank}", N_("This criterion appears twice. Keep only one."))
             seen |= {key} - {""}
         if not 1 <= len(seen) <= MAX_CRITERIA:
             check.add_error("name_0", N_("A grid has one to {most} criteria."), most=MAX_CRITERIA)
@@ -222,7 +222,7 @@ class SaveLabelRules:
         for name in THRESHOLD_FIELDS:
             threshold = getattr(self, name)
             if threshold is None or not 0 <= threshold <= upper_bound or threshold * 100 % 1:
-                check.add_error(name, N_("Type a note from 0 to 5, no higher than the one before it."))
+                check.add_error(name, N_("Enter a score from 0 to 5, no higher than the previous one."))
             else:
                 upper_bound = threshold
         for field in fields(ProjectLeadTimes):

@@ -59,6 +59,9 @@ def build_opinion_notices(unit: WriteUnit) -> Iterator[str]:
     if (vote_id := unit.session.scalar(examined.limit(1))) is None:
         return
     if unit.get(Meeting, rejected[vote_id]).state in ENDED_MEETING_STATES:
-        yield _("The project has no opinion now: put it to another sitting in “Labelled projects”.")
+        yield _("The project no longer has an opinion. Add it to another meeting in “Labelled projects”.")
     else:
-        yield _("The project has no opinion yet: before closing, write another in “Labelled projects” and vote it.")
+        yield _(
+            "The project has no opinion yet. Before closing the meeting, write a refusal or a postponement in "
+            "“Labelled projects” and put it to the vote."
+        )

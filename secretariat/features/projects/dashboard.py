@@ -18,10 +18,10 @@ from secretariat.hookspecs.dashboard import (
 
 _AHEAD_DAYS, _URGENT_DAYS = 7, 2
 _TITLE_BY_STAGE = {
-    ProjectStage.RECEIVED: N_("Check the file of “{title}”"),
-    ProjectStage.REVIEW: N_("Get the marks of “{title}”"),
-    ProjectStage.READY: N_("Put “{title}” to the committee"),
-    ProjectStage.SCHEDULED: N_("Get the marks of “{title}”"),
+    ProjectStage.RECEIVED: N_("Check the application for “{title}”"),
+    ProjectStage.REVIEW: N_("Get the scores for “{title}”"),
+    ProjectStage.READY: N_("Submit “{title}” to the committee"),
+    ProjectStage.SCHEDULED: N_("Get the scores for “{title}”"),
 }
 
 
@@ -45,9 +45,7 @@ def iter_project_todos(all_projects: Iterable[ProjectRow], today: date) -> Itera
                 )
     for projects in to_notify.values():
         first = min(projects, key=lambda row: row.closes_on or date.max)
-        title = ngettext(
-            "Notify {count} opinion of the committee", "Notify {count} opinions of the committee", len(projects)
-        )
+        title = ngettext("Send {count} committee opinion", "Send {count} committee opinions", len(projects))
         yield _build_project_todo(
             first, title, _summarize_titles([row.title for row in projects]), first.closes_on or today, today
         )
@@ -57,7 +55,9 @@ def iter_project_todos(all_projects: Iterable[ProjectRow], today: date) -> Itera
             urgency=Urgency.WEEK,
             icon="mail",
             tone="info",
-            title=ngettext("Ask for news of {count} project", "Ask for news of {count} projects", len(to_follow_up)),
+            title=ngettext(
+                "Request an update on {count} project", "Request an update on {count} projects", len(to_follow_up)
+            ),
             detail=_summarize_titles([row.title for row in to_follow_up]),
             verb=_("Write"),
             route=RequestProjectNewsRoute(),

@@ -78,31 +78,31 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
     assert label.opinion is not None
     facts = (
         (_("Project"), project.title),
-        (_("Carrier"), project.carrier),
+        (_("Project leader"), project.carrier),
         (_("Partners"), format_list(project.partners)),
         (_("Call for projects"), projects_text.format_project_call(project)),
-        (_("Examined by"), _("{body}, sitting of {date}", body=label.body, date=format_date(label.given_on))),
+        (_("Examined by"), _("{body}, meeting of {date}", body=label.body, date=format_date(label.given_on))),
         (_("Opinion"), _(label.opinion.label)),
     )
     terms = [
         _(
-            "The carrier may name the label and show the logo of the association in the papers of this project, as long"
-            " as the label is not withdrawn."
+            "The project leader may mention the label and use the association’s logo in the project’s documents, "
+            "unless the label is withdrawn."
         ),
     ]
     if project.call_title:
         only_this_call = _(
-            "The label is the support of the network for this call only: another submission needs another examination."
+            "The label expresses the network’s support for this call only. Any other submission requires a new review."
         )
         terms.insert(0, only_this_call)
     if label.opinion is Opinion.RESERVES:
-        terms.insert(0, _("The reserves of the committee were notified to the carrier."))
+        terms.insert(0, _("The project leader was notified of the committee’s reservations."))
     return Attestation(
         letterhead=build_letterhead(association, stationery.logo),
-        title=_("Attestation of the label"),
+        title=_("Label certificate"),
         number=_("No. {number}", number=label.number),
         statement=_(
-            "The association {name} attests that it has given its label to this project.", name=association.name
+            "The association {name} certifies that it awarded its label to this project.", name=association.name
         ),
         facts=tuple(fact for fact in facts if fact[1]),
         terms=tuple(terms),
@@ -126,13 +126,13 @@ def build_score_document(stationery: Stationery, project: ProjectRow) -> Section
             name,
             str(weight),
             *(str(marks[rank]) if marks else "" for marks in mark_sets),
-            _("To talk over") if rank in disputed_indexes else "",
+            _("To discuss") if rank in disputed_indexes else "",
         )
         for rank, (name, weight) in enumerate(grid.criteria)
     ]
     weights = str(sum(weight for _name, weight in grid.criteria))
     scores = (projects_text.format_score(grid.compute_score(marks)) if marks else "" for marks in mark_sets)
-    rows.append((_("Note out of 5"), weights, *scores, ""))
+    rows.append((_("Score out of 5"), weights, *scores, ""))
     columns = (
         PdfColumn(title=_("Criterion"), width=3),
         PdfColumn(title=_("Weight"), align=Align.RIGHT),
@@ -142,7 +142,7 @@ def build_score_document(stationery: Stationery, project: ProjectRow) -> Section
     facts = [(_("Partners"), format_list(project.partners))]
     facts += [
         (title, format_money(amount, currency))
-        for title, amount in ((_("Budget"), project.budget), (_("Aid asked"), project.asked))
+        for title, amount in ((_("Budget"), project.budget), (_("Aid requested"), project.asked))
         if amount
     ]
     description = (*(_("{title}: {text}", title=title, text=text) for title, text in facts if text), project.summary)
@@ -150,7 +150,7 @@ def build_score_document(stationery: Stationery, project: ProjectRow) -> Section
     parts = (
         SummarySection(title=_("The project"), texts=tuple(filter(None, description))),
         SummarySection(
-            title=_("The grid"), columns=columns, rows=rows, leads=(projects_text.format_grid_proposal(project),)
+            title=_("Scoring grid"), columns=columns, rows=rows, leads=(projects_text.format_grid_proposal(project),)
         ),
         *(SummarySection(title=review.name, texts=(review.comment,)) for review in project.reviews if review.comment),
         SummarySection(
@@ -174,18 +174,22 @@ def build_confidentiality_undertaking(
 ) -> SectionedSummaryContent:
     """Build the confidentiality form: a meeting's projects and a signature line per member."""
     terms = _(
-        "By signing, each member undertakes to keep secret the files, the marks and the debates of this meeting, to"
-        " use them for nothing else, and to step aside for a project of which he is a carrier, a partner or a direct"
-        " competitor."
+        "By signing, each member agrees to keep the applications, scores and discussions of this meeting "
+        "confidential, to use them for no other purpose, and to withdraw from any project of which they are a leader,"
+        " partner or direct competitor."
     )
     return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
-        title=_("Undertaking of confidentiality"),
+        title=_("Confidentiality agreement"),
         notes=(_("{meeting} of {date}", meeting=meeting, date=format_date(held_on)), terms),
         parts=(
             SummarySection(
                 title=_("Projects"),
-                columns=(PdfColumn(title=_("Project")), PdfColumn(title=_("Carrier")), PdfColumn(title=_("Partners"))),
+                columns=(
+                    PdfColumn(title=_("Project")),
+                    PdfColumn(title=_("Project leader")),
+                    PdfColumn(title=_("Partners")),
+                ),
                 rows=[(project.title, project.carrier, ", ".join(project.partners)) for project in projects],
             ),
             SummarySection(

@@ -150,13 +150,13 @@ def _list_palette_commands() -> list[PaletteCommand]:
             title=N_("New project"), keywords=N_("projects labelling file call"), icon="plus", route=NewProjectRoute()
         ),
         PaletteCommand(
-            title=N_("Grid of the projects"),
+            title=N_("Project scoring grid"),
             keywords=N_("criteria weights marks labelling"),
             icon="table",
             route=LabelRulesRoute(),
         ),
         PaletteCommand(
-            title=N_("Ask for news of the projects"),
+            title=N_("Request project updates"),
             keywords=N_("yearly carriers aid obtained"),
             icon="mail",
             route=RequestProjectNewsRoute(),

@@ -134,7 +134,7 @@ PERSONAL_DATA_SPECS = (
     ),
     PersonalDataSpec(
         Review,
-        N_("Projects read as a rapporteur"),
+        N_("Projects reviewed as rapporteur"),
         (
             kept_column(Project.title, N_("Project")),
             kept_column(Review.marks),

@@ -61,7 +61,7 @@ def lock_active_project(unit: WriteUnit, project_id: int, message: str) -> tuple
     row = load_project(unit, project_id)
     unit.label(message, title=row.title)
     if row.stop is not None:
-        raise ProjectStageError(N_("“{title}” was ended: take it up again first."), title=row.title)
+        raise ProjectStageError(N_("“{title}” was stopped. Resume it first."), title=row.title)
     return unit.get(Project, project_id), row
 
 
@@ -71,7 +71,8 @@ def check_project_undecided(row: ProjectRow) -> None:
     is_adjourned = current is not None and current.is_given and current.opinion is Opinion.ADJOURNED
     if row.granted_on is not None or (current is not None and current.is_voted and not is_adjourned):
         raise ProjectStageError(
-            N_("The committee has given its opinion on “{title}”: for another call, present it again."), title=row.title
+            N_("The committee has already given its opinion on “{title}”. Submit it again for another call."),
+            title=row.title,
         )
 
 

@@ -83,7 +83,7 @@ class Opinion(TextChoices):
     """Committee's verdict on a project (domain 2.5), from best to worst."""
 
     LABELLED = "labelled", N_("Labelled")
-    RESERVES = "reserves", N_("Labelled with reserves")
+    RESERVES = "reserves", N_("Labelled with reservations")
     ADJOURNED = "adjourned", N_("Adjourned")
     REFUSED = "refused", N_("Label refused")
 
@@ -95,7 +95,7 @@ class ProjectStopReason(TextChoices):
     """Reason, other than the committee's opinion, for which a project ends."""
 
     INADMISSIBLE = "inadmissible", N_("Not admissible")
-    GIVEN_UP = "given_up", N_("Withdrawn by its carrier")
+    GIVEN_UP = "given_up", N_("Withdrawn by its leader")
     WITHDRAWN = "withdrawn", N_("Label withdrawn")
     SUPERSEDED = "superseded", N_("Presented again")
 
@@ -103,9 +103,9 @@ class ProjectStopReason(TextChoices):
 class ProjectProgress(TextChoices):
     """Progress of a labelled project, as reported by its carrier."""
 
-    AWAITING = "awaiting", N_("Awaits the funder’s answer")
+    AWAITING = "awaiting", N_("Awaiting the funder’s answer")
     RUNNING = "running", N_("Under way")
-    FINISHED = "finished", N_("Carried through")
+    FINISHED = "finished", N_("Project completed")
     UNFUNDED = "unfunded", N_("Not funded")
     ABANDONED = "abandoned", N_("Abandoned")
 
@@ -116,11 +116,11 @@ FINAL_PROGRESS_STATES = frozenset({ProjectProgress.FINISHED, ProjectProgress.UNF
 class ProjectStage(TextChoices):
     """Workflow stage of a project (NET-32); derived, never stored."""
 
-    RECEIVED = "received", N_("File to check")
-    REVIEW = "review", N_("With the rapporteurs")
-    READY = "ready", N_("To put to the committee")
+    RECEIVED = "received", N_("Application to check")
+    REVIEW = "review", N_("Under review")
+    READY = "ready", N_("To submit to the committee")
     SCHEDULED = "scheduled", N_("On the agenda")
-    TO_NOTIFY = "to_notify", N_("To notify")
+    TO_NOTIFY = "to_notify", N_("Opinion to send")
     FOLLOWED = "followed", N_("Followed up")
     CLOSED = "closed", N_("Project closed")
 

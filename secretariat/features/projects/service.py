@@ -109,7 +109,7 @@ class ProjectsService(LetterServiceBase):
 
     def save_rules(self, command: SaveLabelRules) -> None:
         """Save the scoring grid and lead times; projects that already have marks keep their grid."""
-        with self._store.write(N_("Rules of the label changed")) as unit:
+        with self._store.write(N_("Label rules changed")) as unit:
             existing = queries.load_label_rules_record(unit.session)
             floors = (command.labelled_from, command.reserves_from, command.adjourned_from)
             grid = ScoringGrid(
@@ -152,13 +152,13 @@ class ProjectsService(LetterServiceBase):
         with self._store.write("") as unit:
             project, row = lock_active_project(unit, project_id, N_("Project “{title}” is admissible"))
             if row.admitted_on is not None:
-                raise ProjectStageError(N_("“{title}” was found admissible already."), title=row.title)
+                raise ProjectStageError(N_("“{title}” has already been declared admissible."), title=row.title)
             state = unit.session.scalar(
                 select_current_memberships(Membership.state).where(Membership.party_id == project.carrier_id)
             )
             if state is not State.ACTIVE and queries.load_label_rules(unit.session).members_only:
                 raise ProjectLeadNotMemberError(
-                    N_("{name} is not an active member: admit it first, or change the rules of the label."),
+                    N_("{name} is not an active member. Admit them first, or change the label rules."),
                     name=row.carrier,
                 )
             project.admitted_on = self._today(unit)
@@ -166,16 +166,18 @@ class ProjectsService(LetterServiceBase):
     def name_rapporteurs(self, command: NameRapporteurs) -> None:
         """Appoint the two reviewers, rejecting anybody linked to the carrier or a partner (NET-35)."""
         with self._store.write("") as unit:
-            project, row = lock_active_project(unit, command.project_id, N_("Rapporteurs of “{title}” named"))
+            project, row = lock_active_project(unit, command.project_id, N_("Rapporteurs appointed for “{title}”"))
             check_project_undecided(row)
             if row.admitted_on is None:
-                raise ProjectStageError(N_("Say first whether the file of “{title}” is admissible."), title=row.title)
+                raise ProjectStageError(
+                    N_("First decide whether the application for “{title}” is admissible."), title=row.title
+                )
             check_value_unchanged(command.over, frozenset(review.person_id for review in row.reviews))
             reviewer_ids = {"first_id": command.first_id or 0, "second_id": command.second_id or 0}
             conflicts = load_conflicted_people(unit.session, project, self._today(unit))
             errors = {
                 key: UserError(
-                    N_("{name} belongs to {firm}, which is in the project: choose somebody else."),
+                    N_("{name} is linked to {firm}, which takes part in the project. Choose somebody else."),
                     name=unit.get(Party, person_id).name,
                     firm=conflicts[person_id][0],
                 )
@@ -201,11 +203,11 @@ class ProjectsService(LetterServiceBase):
         """Record one reviewer's marks; the first marks freeze the project's scoring grid."""
         with self._store.write("") as unit:
             project_id = unit.get(Review, command.review_id).project_id
-            project, row = lock_active_project(unit, project_id, N_("Marks of “{title}” recorded"))
+            project, row = lock_active_project(unit, project_id, N_("Scores for “{title}” saved"))
             check_project_undecided(row)
             if len(command.marks) != len(row.grid.criteria):
                 raise ProjectStageError(
-                    N_("The grid has {count} criteria: give one mark for each."), count=len(row.grid.criteria)
+                    N_("The grid has {count} criteria. Enter a score for each."), count=len(row.grid.criteria)
                 )
             project.grid = row.grid.to_json()
             unit.save(Review, command.review_id, command, marks=list(command.marks))
@@ -214,7 +216,7 @@ class ProjectsService(LetterServiceBase):
     def save_follow_up(self, command: SaveFollowUp) -> int:
         """Add or correct a labelled project's progress report and funding; return the report's id."""
         with self._store.write("") as unit:
-            project, row = lock_active_project(unit, command.project_id, N_("News of “{title}” recorded"))
+            project, row = lock_active_project(unit, command.project_id, N_("Update on “{title}” saved"))
             if row.labelled_on is None:
                 raise ProjectStageError(
                     N_("“{title}” is not labelled: there is nothing to follow up."), title=row.title
@@ -222,10 +224,10 @@ class ProjectsService(LetterServiceBase):
             _check_amounts(unit, command, "aid")
             if command.aid is not None and project.budget is not None and command.aid > project.budget:
                 raise ValidationError(
-                    {"aid": UserError(N_("The aid is more than the project costs: check the two amounts."))}
+                    {"aid": UserError(N_("The aid exceeds the project’s budget. Check both amounts."))}
                 )
             error = UserError(
-                N_("Give a day between the opinion of {date} and today."), date=format_date(row.labelled_on)
+                N_("Enter a date between the opinion ({date}) and today."), date=format_date(row.labelled_on)
             )
             days, today = {"noted_on": command.noted_on, "aid_on": command.aid_on}, self._today(unit)
             if errors := {key: error for key, day in days.items() if day and not row.labelled_on <= day <= today}:
@@ -238,7 +240,7 @@ class ProjectsService(LetterServiceBase):
         """Delete a progress report; deleting the only one also clears the project's funding."""
         with self._store.write("") as unit:
             follow_up = unit.load(FollowUp, follow_up_id, version)
-            project, row = lock_active_project(unit, follow_up.project_id, N_("News of “{title}” removed"))
+            project, row = lock_active_project(unit, follow_up.project_id, N_("Update on “{title}” deleted"))
             if len(row.follow_ups) == 1:
                 project.aid = project.aid_on = None
             unit.delete(follow_up)
@@ -246,13 +248,17 @@ class ProjectsService(LetterServiceBase):
     def stop(self, command: StopProject) -> None:
         """End a project as inadmissible, withdrawn by its carrier, or stripped of its label."""
         with self._store.write("") as unit:
-            project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” ended"))
+            project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” stopped"))
             if row.stage is ProjectStage.SCHEDULED:
-                raise ProjectStageError(N_("“{title}” is on an agenda: take it off first."), title=row.title)
+                raise ProjectStageError(
+                    N_("“{title}” is on a meeting’s agenda. Remove it from the agenda first."), title=row.title
+                )
             if row.labelled_on is None:
                 check_project_undecided(row)
             if (command.stop is ProjectStopReason.WITHDRAWN) != (row.labelled_on is not None):
-                error = UserError(N_("A label is withdrawn from a labelled project, and from no other: choose again."))
+                error = UserError(
+                    N_("Choose “Label withdrawn” for a labelled project, and another reason for any other project.")
+                )
                 raise ValidationError({"stop": error})
             project.stop, project.stop_reason = command.stop, command.reason.strip()
             project.stopped_on = command.on or self._today(unit)
@@ -261,9 +267,9 @@ class ProjectsService(LetterServiceBase):
         """Reopen a project that was ended."""
         with self._store.write("") as unit:
             project = unit.get(Project, project_id)
-            unit.label(N_("Project “{title}” taken up again"), title=project.title)
+            unit.label(N_("Project “{title}” resumed"), title=project.title)
             if project.stop is None:
-                raise ProjectStageError(N_("“{title}” was not ended."), title=project.title)
+                raise ProjectStageError(N_("“{title}” has not been stopped."), title=project.title)
             project.stop, project.stopped_on, project.stop_reason = None, None, ""
 
     def remove(self, project_id: int, version: int | None = None) -> None:
@@ -273,7 +279,10 @@ class ProjectsService(LetterServiceBase):
             unit.label(N_("Project “{title}” removed"), title=project.title)
             if load_project(unit, project_id).opinions:
                 raise ProjectStageError(
-                    N_("“{title}” was put to a committee: it is kept. Take it off the agenda, or end it."),
+                    N_(
+                        "“{title}” was submitted to a committee and cannot be deleted. Remove it from the agenda,"
+                        " or stop it."
+                    ),
                     title=project.title,
                 )
             for kind in (ProjectPartner, Review, Examination, FollowUp):
@@ -295,15 +304,19 @@ class ProjectsService(LetterServiceBase):
             _project, row = lock_active_project(unit, command.project_id, N_("Project “{title}” put on the agenda"))
             check_project_undecided(row)
             if row.admitted_on is None:
-                raise ProjectStageError(N_("Say first whether the file of “{title}” is admissible."), title=row.title)
+                raise ProjectStageError(
+                    N_("First decide whether the application for “{title}” is admissible."), title=row.title
+                )
             if row.current_opinion is not None and row.current_opinion.is_awaited:
-                raise ProjectStageError(N_("“{title}” is on an agenda: take it off first."), title=row.title)
+                raise ProjectStageError(
+                    N_("“{title}” is on a meeting’s agenda. Remove it from the agenda first."), title=row.title
+                )
             meeting = _get_or_create_meeting(unit, command)
             if row.closes_on is not None and meeting.held_on > row.closes_on:
                 error = UserError(
                     N_(
-                        "The call closes on {date}, before this meeting: choose an earlier one, or correct the closing"
-                        " day."
+                        "The call closes on {date}, before this meeting. Choose an earlier meeting, or correct the "
+                        "closing date."
                     ),
                     date=format_date(row.closes_on),
                 )
@@ -320,7 +333,7 @@ class ProjectsService(LetterServiceBase):
             current = _require_awaited_opinion(row)
             if current.state is not ResolutionState.PENDING:
                 raise ProjectStageError(
-                    N_("The committee has voted on “{title}”: put another opinion to it."), title=row.title
+                    N_("The committee has already voted on “{title}”. Submit another opinion."), title=row.title
                 )
             meeting, vote = unit.get(Meeting, current.meeting_id), unit.get(Resolution, current.resolution_id)
             check_meeting_editable(meeting)
@@ -384,14 +397,14 @@ class ProjectsService(LetterServiceBase):
             projects = load_projects(unit.session)
             unnumbered = [project.label for project in projects if project.label and project.awaits_number(meeting_id)]
             if not unnumbered:
-                raise ProjectStageError(N_("No project of this meeting waits for its attestation."))
+                raise ProjectStageError(N_("No project of this meeting needs a certificate."))
             today, numbers = self._today(unit), []
             for opinion in sorted(unnumbered, key=lambda label: unit.get(Resolution, label.resolution_id).number):
                 numbers.append(_assign_label_number(unit, opinion, today))
             if len(numbers) == 1:
-                unit.label(N_("Attestation {number} issued"), number=numbers[0])
+                unit.label(N_("Certificate {number} issued"), number=numbers[0])
             else:
-                unit.label(N_("Attestations {first} to {last} issued"), first=numbers[0], last=numbers[-1])
+                unit.label(N_("Certificates {first} to {last} issued"), first=numbers[0], last=numbers[-1])
             return tuple(numbers)
 
     # Letters and papers
@@ -413,7 +426,7 @@ class ProjectsService(LetterServiceBase):
             ]
             letters = self._build_letters(unit, NOTIFICATION, projects, _assess_notification, project_id)
             has_label = any(project.label for project in projects)
-            attestations = (Enclosure(key=ATTESTATION, label=_("Attestation of the label")),) if has_label else ()
+            attestations = (Enclosure(key=ATTESTATION, label=_("Label certificate")),) if has_label else ()
             subtitle = _("{meeting} of {date}", meeting=meeting.title, date=format_date(meeting.held_on))
             return replace(
                 letters,
@@ -443,7 +456,7 @@ class ProjectsService(LetterServiceBase):
             row = load_project(unit, project_id)
             if row.label is None or not row.label.number or row.stop is not None:
                 raise ProjectStageError(
-                    N_("“{title}” has no attestation: it comes with the notification of a label."), title=row.title
+                    N_("“{title}” has no certificate. It is issued when a favourable opinion is sent."), title=row.title
                 )
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
         write_attestation(target, documents.build_label_attestation(letter_stationery, row))
@@ -513,13 +526,16 @@ def _check_settled_fields(before: ProjectRow, command: SaveProject) -> bool:
         changed.add("partners")
     if current.is_label and current.number:
         error = UserError(
-            N_("Attestation {number} says this: it no longer changes. For another call, present the project again."),
+            N_(
+                "This information is on certificate {number} and cannot be changed. Submit the project again for "
+                "another call."
+            ),
             number=current.number,
         )
     elif current.opinion is Opinion.ADJOURNED and current.is_written:
         return False
     else:
-        error = UserError(N_("The committee voted on this: to change it, present the project again."))
+        error = UserError(N_("The committee voted on this point. To change it, submit the project again."))
         amended = (
             key for key in ("title", "call_title") if name_key(getattr(before, key)) not in name_key(current.voted_text)
         )
@@ -533,11 +549,11 @@ def _check_granted_label(before: ProjectRow | None, command: SaveProject, today:
     """Check the date of a label that is only noted."""
     if command.granted_on is None:
         is_followed = before is not None and before.granted_on is not None and before.follow_ups
-        message = N_("This project has news: remove them first, or withdraw the label.") if is_followed else ""
+        message = N_("This project has updates. Delete them first, or withdraw the label.") if is_followed else ""
     elif before is not None and before.current_opinion is not None:
-        message = N_("This project was put to the committee: its vote gives the label.")
+        message = N_("This project was submitted to the committee. Only its vote can award the label.")
     else:
-        message = N_("This day has not come yet.") if command.granted_on > today else ""
+        message = N_("This date is still in the future.") if command.granted_on > today else ""
     if message:
         raise ValidationError({"granted_on": UserError(message)})
 
@@ -567,7 +583,7 @@ def _check_reviewer_conflicts(before: ProjectRow, conflicts: dict[int, tuple[str
     for review in before.reviews if before.stage in _UNJUDGED else ():
         firm, carries = conflicts.get(review.person_id, (before.carrier, True))
         if firm not in (before.carrier, *before.partners):
-            message = N_("{name} is a rapporteur and belongs to {firm}: name another one first.")
+            message = N_("{name} is a rapporteur and is linked to {firm}. Appoint another rapporteur first.")
             raise ValidationError(
                 {"carrier_id" if carries else "partners": UserError(message, name=review.name, firm=firm)}
             )
@@ -620,25 +636,31 @@ def _assign_label_number(unit: WriteUnit, opinion: OpinionRow, today: date) -> s
 def _require_awaited_opinion(row: ProjectRow) -> OpinionRow:
     current = row.current_opinion
     if current is None or not current.is_awaited:
-        raise ProjectStageError(N_("“{title}” is on no agenda: choose its committee first."), title=row.title)
+        raise ProjectStageError(
+            N_("“{title}” is not on any agenda. Submit it to the committee first."), title=row.title
+        )
     if current.state is ResolutionState.OPEN:
-        raise ProjectStageError(N_("The vote on “{title}” is open: proclaim its result first."), title=row.title)
+        raise ProjectStageError(N_("The vote on “{title}” is in progress. Announce its result first."), title=row.title)
     return current
 
 
 def _check_matches_vote(adopted: OpinionRow, command: WriteOpinion) -> None:
     if adopted.is_given and adopted.is_written:
-        raise ProjectStageError(N_("The opinion on “{title}” was notified: it no longer changes."), title=adopted.title)
+        raise ProjectStageError(
+            N_("The opinion on “{title}” was sent and can no longer be changed."), title=adopted.title
+        )
     if adopted.is_given and command.opinion is not adopted.opinion:
         error = UserError(
-            N_("The committee voted “{opinion}”: only another vote changes that."),
+            N_("The committee voted “{opinion}”. Only a new vote can change this opinion."),
             opinion=_(adopted.opinion.label) if adopted.opinion else "",
         )
         raise ValidationError({"opinion": error})
     voted = projects_text.get_adopted_parts(adopted)
     if changed_keys := [key for key, text in voted.items() if getattr(command, key).split() != text.split()]:
         raise ValidationError(
-            dict.fromkeys(changed_keys, UserError(N_("The committee voted this text: it no longer changes.")))
+            dict.fromkeys(
+                changed_keys, UserError(N_("The committee voted on this text, so it can no longer be changed."))
+            )
         )
 
 
@@ -665,7 +687,7 @@ def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProjectReview) -> M
             unit.get(Meeting, planned.id).starts == command.starts
         ):
             error = UserError(
-                N_("“{title}” sits at that hour already: choose this meeting above, or another day."),
+                N_("“{title}” already meets at that time. Choose that meeting above, or another date."),
                 title=planned.title,
             )
             raise ValidationError({"held_on": error})
@@ -730,7 +752,11 @@ def _assess_notification(project: ProjectRow) -> LetterEligibility:
     if not opinion.is_complete:
         return opinion.reference, (N_("has an opinion to complete on the page of its project"), {}), False
     if opinion.is_label and not opinion.number:
-        return opinion.reference, (N_("has no attestation yet: click “Notify” on the page of its project"), {}), False
+        return (
+            opinion.reference,
+            (N_("has no certificate yet: click “Send the opinion” on the project’s page"), {}),
+            False,
+        )
     return opinion.reference, _build_already_sent_reason(opinion.notified_on) if opinion.is_written else None, True
 
 

@@ -20,21 +20,25 @@ _FIELDS = add_common_fields(
     {
         "project": _build_personal_field(N_("Title of the project")),
         "project_call": _build_personal_field(
-            N_("Call that it answers"), N_("the project answers a call"), N_("it answers no call")
+            N_("Call applied to"), N_("the project responds to a call"), N_("the project responds to no call")
         ),
         "project_closing": _build_personal_field(
-            N_("Closing day of the call"), N_("the call has a closing day"), N_("it has no closing day")
+            N_("Call closing date"), N_("the call has a closing date"), N_("the call has no closing date")
         ),
-        "committee_day": _build_personal_field(N_("Day of the committee")),
+        "committee_day": _build_personal_field(N_("Committee date")),
         "opinion": _build_personal_field(N_("Opinion of the committee")),
-        "opinion_reasons": _build_personal_field(N_("Reasons of the opinion")),
+        "opinion_reasons": _build_personal_field(N_("Reasons for the opinion")),
         "opinion_advice": _build_personal_field(
-            N_("Reserves or advice"), N_("the committee has reserves or advice"), N_("the committee adds nothing")
+            N_("Reservations or advice"),
+            N_("the committee has reservations or advice"),
+            N_("the committee has no reservations or advice"),
         ),
         "label_number": _build_personal_field(
-            N_("Number of the attestation"), N_("the project is labelled"), N_("it is not labelled")
+            N_("Certificate number"), N_("the project is labelled"), N_("the project is not labelled")
         ),
-        "has_reserves": _build_personal_field("", N_("the label has reserves"), N_("there are no reserves")),
+        "has_reserves": _build_personal_field(
+            "", N_("the label comes with reservations"), N_("there are no reservations")
+        ),
         "is_adjourned": _build_personal_field("", N_("the project is adjourned"), N_("the project is not adjourned")),
     }
 )
@@ -45,28 +49,35 @@ NOTIFICATION = TemplateType(
     fields=_FIELDS,
     required_fields=(("project",), ("opinion",)),
 )
-NEWS = TemplateType(name="project_news", label=N_("Request for news"), fields=_FIELDS, required_fields=(("project",),))
+NEWS = TemplateType(
+    name="project_news", label=N_("Request for an update"), fields=_FIELDS, required_fields=(("project",),)
+)
 TEMPLATES = (NOTIFICATION, NEWS)
 
 _DECISION_SENTENCES = {
-    Opinion.LABELLED: N_("The committee labels the project “{title}”, carried by {carrier}, for the call “{call}”."),
+    Opinion.LABELLED: N_(
+        "The committee awards the label to the project “{title}”, led by {carrier}, for the call “{call}”."
+    ),
     Opinion.RESERVES: N_(
-        "The committee labels with reserves the project “{title}”, carried by {carrier}, for the call “{call}”."
+        "The committee awards the label, with reservations, to the project “{title}”, led by {carrier}, for the call "
+        "“{call}”."
     ),
     Opinion.ADJOURNED: N_(
-        "The committee adjourns the project “{title}”, carried by {carrier}, presented for the call “{call}”."
+        "The committee postpones the project “{title}”, led by {carrier}, submitted for the call “{call}”."
     ),
     Opinion.REFUSED: N_(
-        "The committee refuses the label to the project “{title}”, carried by {carrier}, for the call “{call}”."
+        "The committee refuses the label to the project “{title}”, led by {carrier}, for the call “{call}”."
     ),
-    None: N_("The committee examines the project “{title}”, carried by {carrier}, for the call “{call}”."),
+    None: N_("The committee reviews the project “{title}”, led by {carrier}, for the call “{call}”."),
 }
 _SENTENCES_WITHOUT_CALL = {
-    Opinion.LABELLED: N_("The committee labels the project “{title}”, carried by {carrier}."),
-    Opinion.RESERVES: N_("The committee labels with reserves the project “{title}”, carried by {carrier}."),
-    Opinion.ADJOURNED: N_("The committee adjourns the project “{title}”, carried by {carrier}."),
-    Opinion.REFUSED: N_("The committee refuses the label to the project “{title}”, carried by {carrier}."),
-    None: N_("The committee examines the project “{title}”, carried by {carrier}."),
+    Opinion.LABELLED: N_("The committee awards the label to the project “{title}”, led by {carrier}."),
+    Opinion.RESERVES: N_(
+        "The committee awards the label, with reservations, to the project “{title}”, led by {carrier}."
+    ),
+    Opinion.ADJOURNED: N_("The committee postpones the project “{title}”, led by {carrier}."),
+    Opinion.REFUSED: N_("The committee refuses the label to the project “{title}”, led by {carrier}."),
+    None: N_("The committee reviews the project “{title}”, led by {carrier}."),
 }
 
 
@@ -119,8 +130,8 @@ def get_adopted_parts(opinion: OpinionRow) -> dict[str, str]:
 def format_conflict_reason(name: str, is_carrier: bool) -> str:
     """Format the reason for a recusal: a link with the project's carrier or a partner."""
     if is_carrier:
-        return _("tie with {name}, carrier of the project", name=name)
-    return _("tie with {name}, partner of the project", name=name)
+        return _("linked to {name}, the project leader", name=name)
+    return _("linked to {name}, a project partner", name=name)
 
 
 def format_opinion_vote(opinion: OpinionRow) -> str:
@@ -139,7 +150,7 @@ def format_project_state(project: ProjectRow) -> str:
     if project.stop is not None:
         return _(project.stop.label)
     if stage is ProjectStage.TO_NOTIFY and current is not None and current.is_written:
-        return _("Opinion still to leave")
+        return _("Opinion queued for sending")
     if stage is ProjectStage.CLOSED and project.follow_ups:
         return _(project.follow_ups[-1].advance.label)
     if project.granted_on is not None:
@@ -150,7 +161,7 @@ def format_project_state(project: ProjectRow) -> str:
         and current.opinion is not None
     ):
         return _(current.opinion.label)
-    return _("Rapporteurs to name") if stage is ProjectStage.REVIEW and not project.reviews else _(stage.label)
+    return _("Rapporteurs to appoint") if stage is ProjectStage.REVIEW and not project.reviews else _(stage.label)
 
 
 def format_project_call(project: ProjectRow) -> str:
@@ -168,16 +179,16 @@ def format_grid_proposal(project: ProjectRow) -> str:
     """Explain the opinion that the scores suggest, or that marks are awaited, with the thresholds."""
     first, second, third = (format_score(Fraction(threshold, 100)) for threshold in project.grid.floors)
     thresholds_text = _(
-        "Label from {first}, with reserves from {second}, adjourned from {third}.",
+        "Label from {first}, with reservations from {second}, adjourned from {third}.",
         first=first,
         second=second,
         third=third,
     )
     if project.note is None or project.proposal is None:
-        text = _("Each rapporteur marks each criterion from 0 to 5.")
+        text = _("Each rapporteur scores each criterion from 0 to 5.")
     else:
         text = _(
-            "Mean {note}: the grid proposes “{opinion}”, the committee decides.",
+            "With an average of {note}, the suggested opinion is “{opinion}”. The committee decides.",
             note=format_score_out_of_five(project.note),
             opinion=_(project.proposal.label),
         )

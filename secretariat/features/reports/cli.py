@@ -23,24 +23,26 @@ if TYPE_CHECKING:
 def add_commands(commands: Any) -> None:
     """Register the ``report`` command."""
     parser = add_command(
-        commands, "report", run_report_command, _("the figures of a year, its report, its freezing"), has_json=True
+        commands, "report", run_report_command, _("show, export or freeze a year’s activity report"), has_json=True
     )
     parser.add_argument(
-        "--year", type=parse_year_argument, metavar="Y", help=_("the year of the next assembly unless told")
+        "--year", type=parse_year_argument, metavar="Y", help=_("default: the year presented at the next assembly")
     )
-    parser.add_argument("--compare", type=parse_year_argument, metavar="Y", help=_("the year before unless told"))
-    parser.add_argument("--number", type=parse_positive_int, metavar="N", help=_("this version, and not the latest"))
-    parser.add_argument("--lines", metavar="KEY", help=_("what stands behind the figure of this key"))
-    parser.add_argument("--pdf", metavar="FILE", help=_("write the report for the assembly"))
-    parser.add_argument("--docx", metavar="FILE", help=_("write the report as a Word document"))
-    parser.add_argument("--portrait", metavar="FILE", help=_("write the one page for the press and the region"))
-    parser.add_argument("--xlsx", metavar="FILE", help=_("write the figures for a spreadsheet"))
+    parser.add_argument("--compare", type=parse_year_argument, metavar="Y", help=_("default: the previous year"))
+    parser.add_argument(
+        "--number", type=parse_positive_int, metavar="N", help=_("version number (default: the latest)")
+    )
+    parser.add_argument("--lines", metavar="KEY", help=_("show the details of the figure with this key"))
+    parser.add_argument("--pdf", metavar="FILE", help=_("save the report for the assembly"))
+    parser.add_argument("--docx", metavar="FILE", help=_("save the report as a Word document"))
+    parser.add_argument("--portrait", metavar="FILE", help=_("save the one-page summary"))
+    parser.add_argument("--xlsx", metavar="FILE", help=_("save the figures as a spreadsheet"))
     exclusive_group = parser.add_mutually_exclusive_group()
+    exclusive_group.add_argument("--freeze", action="store_true", help=_("freeze the report’s figures and text"))
     exclusive_group.add_argument(
-        "--freeze", action="store_true", help=_("keep its figures and sentences as they are now")
+        "--join", metavar="REFERENCE", help=_("freeze the report and attach it to this assembly")
     )
-    exclusive_group.add_argument("--join", metavar="REFERENCE", help=_("freeze it, and join it to this assembly"))
-    exclusive_group.add_argument("--again", action="store_true", help=_("begin the next version of one that is frozen"))
+    exclusive_group.add_argument("--again", action="store_true", help=_("create a new version of a frozen report"))
 
 
 def run_report_command(context: CommandContext, arguments: Any) -> None:
@@ -55,7 +57,7 @@ def run_report_command(context: CommandContext, arguments: Any) -> None:
     _apply_version_option(context, arguments, year)
     detail = service.detail(year, compared_year=arguments.compare, number=arguments.number)
     if arguments.lines and arguments.lines not in detail.lines:
-        raise NotFoundError(N_("No figure has the key “{key}”: “report” lists them."), key=arguments.lines)
+        raise NotFoundError(N_("No figure has the key “{key}”. Run “report” to list the keys."), key=arguments.lines)
     for name, target in outputs:
         if name == "xlsx":
             service.write_workbook(detail.report, target, ConsoleProgress())
@@ -77,7 +79,7 @@ def run_report_command(context: CommandContext, arguments: Any) -> None:
 def _apply_version_option(context: CommandContext, arguments: Any, year: int) -> None:
     app = context.app
     if arguments.number and (arguments.freeze or arguments.join or arguments.again):
-        raise UserError(N_("Only the latest version is frozen, joined or made again: leave --number out."))
+        raise UserError(N_("This action only applies to the latest version. Remove --number."))
     if arguments.freeze:
         app.reports.freeze(year, compared_year=arguments.compare)
     elif arguments.join:

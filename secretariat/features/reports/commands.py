@@ -24,7 +24,7 @@ class SaveReportSentence:
         if len(self.text) > LONGEST_SENTENCE:
             check.add_error(
                 "text",
-                N_("Under a figure there is room for {most} letters: shorten this sentence."),
+                N_("This comment is longer than {most} characters. Shorten it."),
                 most=LONGEST_SENTENCE,
             )
         check.finish()

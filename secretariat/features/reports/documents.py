@@ -37,10 +37,10 @@ _WORKING_FIGURES = frozenset(
 )
 """Figures that tell a reader little, or mislead without their definition. They stay on screen and in the workbook."""
 _PRINTED_LABELS = {
-    "came": N_("Members who came to one event at least"),
+    "came": N_("Members who attended at least one event"),
     "people": N_("Different people at the events"),
     "organisations": N_("Different organisations at the events"),
-    "sittings": N_("Meetings of the association’s bodies"),
+    "sittings": N_("Board and committee meetings"),
 }
 """Labels that must be understood without the title of their card."""
 _BREAKDOWN_CARDS = (
@@ -194,9 +194,9 @@ def _iter_breakdowns(report: AnnualReport, listed_cards: Collection[ReportCard |
             continue
         title = reports_text.format_card_title(report, card)
         if card is ReportCard.FIRMS:
-            title = _("Members who came most often")
+            title = _("Most active members")
         elif card is ReportCard.DOMAINS and len(figures) > _MAX_ENTRIES[card]:
-            title = _("Main domains of the members")
+            title = _("Members' main fields")
         entries = (
             f"{figure.name}{NO_BREAK}({reports_text.format_figure_value(report, figure)})"
             for figure in figures[: _MAX_ENTRIES.get(card)]

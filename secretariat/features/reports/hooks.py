@@ -99,13 +99,13 @@ PAGES.add(
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(
-            title=N_("Year’s report"),
+            title=N_("Annual activity report"),
             keywords=N_("activity report yearly figures statistics indicators jobs"),
             icon="table",
             route=YearReportRoute(),
         ),
         PaletteCommand(
-            title=N_("Portrait in figures"),
+            title=N_("One-page summary"),
             keywords=N_("key figures one page press region network"),
             icon="file",
             route=YearPortraitRoute(),

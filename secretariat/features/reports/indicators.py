@@ -12,13 +12,13 @@ from secretariat.features.reports.hookspecs import REPORT_FIGURES
 from secretariat.features.reports.rules import FigureUnit, Indicator, ReportCard
 
 _MEMBERS, _JOBS, _CAME = N_("Members"), N_("Jobs represented"), N_("Participations")
-_MEMBER = N_("Member: admitted, and neither gone nor suspended on the last day of the period; late with dues or not.")
-_JOB = N_("Jobs represented: the sum of the members’ headcounts, the latest known on the last day.")
-_PARTICIPATION = N_(
-    "Participation: a person noted present or connected, once per event. Cancelled events do not count."
+_MEMBER = N_(
+    "Member: admitted, and neither departed nor suspended at the end of the period, whether or not their dues are paid."
 )
-_COLLECTED = N_("Dues collected: what was paid of the dues of the year by the last day of the period.")
-_SITTING = N_("Sitting: a meeting of a body that was held, with or without its quorum.")
+_JOB = N_("Jobs represented: the total of the members' latest known headcounts at the end of the period.")
+_PARTICIPATION = N_("Participation: one person present or connected at one event. Cancelled events are not counted.")
+_COLLECTED = N_("Dues collected: the amount of the year’s dues paid by the end of the period.")
+_SITTING = N_("Meetings held by the board and committees, with or without a quorum.")
 
 _INDICATORS = {
     "members": Indicator(ReportCard.HEAD, _MEMBERS, _MEMBER),
@@ -26,14 +26,17 @@ _INDICATORS = {
     "events": Indicator(
         ReportCard.HEAD,
         N_("Events held"),
-        N_("Event held: over, and neither cancelled, postponed nor a draft. Sittings of bodies are counted apart."),
+        N_(
+            "Past events, excluding cancelled, postponed and draft events. Board and committee meetings are "
+            "counted separately."
+        ),
         caption=N_("events"),
     ),
     "participations": Indicator(ReportCard.HEAD, _CAME, _PARTICIPATION, caption=N_("participations")),
     "came": Indicator(
         ReportCard.HEAD,
         N_("Members who came"),
-        N_("Members who came: those of the last day with one participation at least, out of all of them."),
+        N_("Share of the members at the end of the period who attended at least one event."),
         FigureUnit.RATE,
         caption=N_("members who came"),
     ),
@@ -41,113 +44,118 @@ _INDICATORS = {
     "area": Indicator(
         ReportCard.AREAS,
         _CAME,
-        N_("A member’s participations count where its record places it. Guests were not members on the day."),
+        N_("Participations are counted at the member’s address. Guests are people who were not members on the day."),
     ),
     "firm": Indicator(
-        ReportCard.FIRMS, _CAME, N_("A firm counts the participations of its people while it is a member.")
+        ReportCard.FIRMS, _CAME, N_("Participations by a company’s staff are counted while it is a member.")
     ),
     "comers": Indicator(
         ReportCard.COMERS,
         _MEMBERS,
-        N_("Who comes: the members of the last day, by their number of participations in the period."),
+        N_("Members at the end of the period, grouped by their number of participations."),
     ),
     "first_members": Indicator(
-        ReportCard.MEMBERS, N_("Members at the start"), N_("The members on the eve of the period.")
+        ReportCard.MEMBERS, N_("Members at the start"), N_("Number of members the day before the period starts.")
     ),
     "joined": Indicator(ReportCard.MEMBERS, N_("New members"), N_("The memberships that began in the period.")),
     "left": Indicator(
         ReportCard.MEMBERS,
-        N_("Members gone"),
-        N_("Resignations, members struck off or excluded, and those that ceased to exist in the period."),
+        N_("Members who left"),
+        N_("Resignations, removals, exclusions, deaths and closures during the period."),
     ),
     "balance": Indicator(
-        ReportCard.MEMBERS, N_("Net arrivals"), N_("New members less members gone."), FigureUnit.BALANCE
+        ReportCard.MEMBERS, N_("Net change in members"), N_("New members minus members who left."), FigureUnit.BALANCE
     ),
     "loyalty": Indicator(
         ReportCard.MEMBERS,
-        N_("Loyalty rate"),
-        N_("The members at the start who are still members at the end, out of all those at the start."),
+        N_("Retention rate"),
+        N_("Share of the members at the start of the period who are still members at the end."),
         FigureUnit.RATE,
     ),
     "up_to_date": Indicator(
-        ReportCard.MEMBERS, N_("Members up to date"), N_("The members who had no dues past their term on the last day.")
+        ReportCard.MEMBERS,
+        N_("Members up to date"),
+        N_("Number of members with no overdue dues at the end of the period."),
     ),
     "jobs_known": Indicator(
         ReportCard.MEMBERS,
-        N_("Headcount known for"),
-        N_("The members whose headcount is known: the others count for no job."),
+        N_("Members with a known headcount"),
+        N_("Number of members whose headcount is known. The others are not counted in the jobs."),
     ),
     "areas": Indicator(
         ReportCard.MEMBERS,
         N_("Départements covered"),
-        N_("The parts of the association’s territory where it has one member at least."),
+        N_("Number of areas in the association’s territory with at least one member."),
     ),
     "year": Indicator(
-        ReportCard.YEARS, _MEMBERS, N_("The members on the last day of each year, among those whom the file knows.")
+        ReportCard.YEARS, _MEMBERS, N_("Number of members at the end of each year, according to your records.")
     ),
     "place": Indicator(ReportCard.PLACES, _MEMBERS, _MEMBER),
     "job": Indicator(ReportCard.JOBS, _JOBS, _JOB),
-    "size": Indicator(
-        ReportCard.SIZES, _MEMBERS, N_("The size of a member is the headcount that counts among the jobs.")
-    ),
+    "size": Indicator(ReportCard.SIZES, _MEMBERS, N_("A member’s size is its number of employees.")),
     "category": Indicator(ReportCard.CATEGORIES, _MEMBERS, _MEMBER),
     "domain": Indicator(
         ReportCard.DOMAINS,
         _MEMBERS,
-        N_("A member counts in each of its domains: these lines do not add up to the members."),
+        N_("A member is counted in each of its fields, so the total may exceed the number of members."),
     ),
     "month": Indicator(ReportCard.MONTHS, _CAME, _PARTICIPATION),
     "people": Indicator(
         ReportCard.AUDIENCE,
         N_("Different people"),
-        N_("Who came once at least; guests without a record are told apart by their names."),
+        N_("Number of people who attended at least once. Guests without a record are identified by name."),
     ),
     "organisations": Indicator(
         ReportCard.AUDIENCE,
         N_("Different organisations"),
-        N_("The organisations, members or not, that somebody came for."),
+        N_("Number of organisations, members or not, represented at an event."),
     ),
     "presence": Indicator(
         ReportCard.AUDIENCE,
-        N_("Rate of presence"),
-        N_("Who came, out of who had a place; cancelled registrations and the waiting list apart."),
+        N_("Attendance rate"),
+        N_("Share of registered people who attended, excluding cancellations and the waiting list."),
         FigureUnit.RATE,
     ),
-    "trainings": Indicator(ReportCard.AUDIENCE, N_("Trainings held"), N_("The events held of the kind “Training”.")),
+    "trainings": Indicator(
+        ReportCard.AUDIENCE, N_("Training sessions held"), N_("Number of past events of type “Training”.")
+    ),
     "actions": Indicator(
         ReportCard.NETWORK,
         N_("Actions completed"),
-        N_("The tasks with an objective or a term that were done in the period."),
+        N_("Number of tasks with an objective or a term that were completed during the period."),
     ),
     "helped": Indicator(
         ReportCard.NETWORK,
-        N_("Firms accompanied"),
-        N_("The organisations whose journal has one appointment at least in the period; a call or an event is none."),
+        N_("Companies supported"),
+        N_(
+            "Number of organisations with at least one appointment during the period. Phone calls and events are "
+            "not counted."
+        ),
     ),
-    "sitting": Indicator(ReportCard.MEETINGS, N_("Sittings held"), _SITTING),
-    "sittings": Indicator(ReportCard.BODIES, N_("Sittings held"), _SITTING),
+    "sitting": Indicator(ReportCard.MEETINGS, N_("Committee meetings held"), _SITTING),
+    "sittings": Indicator(ReportCard.BODIES, N_("Committee meetings held"), _SITTING),
     "board": Indicator(
         ReportCard.BODIES,
-        N_("Presence at the board"),
-        N_("The directors present or connected, out of those who had a seat; a proxy is no presence."),
+        N_("Board attendance"),
+        N_("Share of board members who were present or connected. Proxies are not counted."),
         FigureUnit.RATE,
     ),
     "resolutions": Indicator(
         ReportCard.BODIES,
         N_("Resolutions adopted"),
-        N_("The resolutions that were put to the vote and adopted, in all bodies."),
+        N_("Number of resolutions adopted at all meetings."),
     ),
     "called": Indicator(
         ReportCard.MONEY,
-        N_("Dues called in all"),
-        N_("The dues of the year that were called by the last day, with their reductions; cancelled ones apart."),
+        N_("Total dues requested"),
+        N_("The year’s dues requested by the end of the period, after discounts. Cancelled dues are excluded."),
         FigureUnit.MONEY,
     ),
     "collected": Indicator(ReportCard.MONEY, N_("Dues collected"), _COLLECTED, FigureUnit.MONEY),
     "collection": Indicator(
         ReportCard.MONEY,
-        N_("Rate of collection"),
-        N_("Dues collected, out of dues called."),
+        N_("Collection rate"),
+        N_("Share of the dues requested that were paid."),
         FigureUnit.RATE,
         FigureUnit.MONEY,
     ),

@@ -45,7 +45,7 @@ def require_draft_version(unit: WriteUnit, year: int) -> ReportVersion:
 def _refuse_if_frozen(unit: WriteUnit, version: ReportVersion) -> None:
     if version.frozen_at is not None:
         raise ReportFrozenError(
-            N_("The report of {year} is frozen. Choose “Make the report again” to change it."),
+            N_("The {year} report is frozen. Choose “Create a new version” to edit it."),
             year=load_year_starting_in(unit.session, version.year).label,
         )
 

@@ -227,7 +227,7 @@ def _draw_header(document: PdfWriter, ink: PdfCanvas, portrait: PortraitDocument
     ink.tag(PARAGRAPH)
     ink.draw_text(RIGHT, 20.4, portrait.year, face=Face.BOLD, size=14.0, fill=ACCENT, align="right")
     ink.tag(PARAGRAPH)
-    ink.draw_text(RIGHT, 26.2, _("Portrait in figures"), size=8.5, fill=INK_SOFT, align="right")
+    ink.draw_text(RIGHT, 26.2, _("One-page summary"), size=8.5, fill=INK_SOFT, align="right")
     if head.is_demonstration:
         draw_demonstration_tag(ink, x=RIGHT, y=7.5, size=7.0, align="right")
 

@@ -206,7 +206,7 @@ class ReportsService(BaseService):
             return unit.add(ReportPhoto(chapter_id=chapter.id, digest=digest)).id
 
     def set_photo_caption(self, photo_id: int, caption: str) -> None:
-        with self._store.write(N_("Caption of a photo changed")) as unit:
+        with self._store.write(N_("Photo caption changed")) as unit:
             mutations.require_draft_photo(unit, photo_id).caption = collapse_spaces(caption)
 
     def delete_photo(self, photo_id: int) -> None:
@@ -218,23 +218,19 @@ class ReportsService(BaseService):
 
         Raises ``ReportFrozenError``, or ``StaleRecordError`` carrying the ``text`` that a colleague saved.
         """
-        with self._store.write(
-            N_("Sentence of the report of {year} corrected"), year=self._format_year(command.year)
-        ) as unit:
+        with self._store.write(N_("Comment in the {year} report edited"), year=self._format_year(command.year)) as unit:
             version = mutations.require_draft_version(unit, command.year)
             row = mutations.load_version_texts(unit, version).get(command.card) or ReportText(
                 report_id=version.id, card=command.card
             )
             if command.over is not None and row.text and row.text not in (command.over, command.text):
-                raise StaleRecordError(N_("Recorded meanwhile: “{text}”"), text=row.text)
+                raise StaleRecordError(N_("Somebody else saved: “{text}”"), text=row.text)
             row.text = command.text
             unit.add(row)
 
     def reset_sentence(self, year: int, card: ReportCard) -> None:
         """Replace a card's typed sentence by the suggested one. Raises ``ReportFrozenError``."""
-        with self._store.write(
-            N_("Sentence of the report of {year} proposed again"), year=self._format_year(year)
-        ) as unit:
+        with self._store.write(N_("Comment in the {year} report reset"), year=self._format_year(year)) as unit:
             if (
                 row := mutations.load_version_texts(unit, mutations.require_draft_version(unit, year)).get(card)
             ) is not None:
@@ -247,7 +243,7 @@ class ReportsService(BaseService):
             names_firms: Name the most present organisations in the PDF.
             counts_managers: Count a member without employees as one job.
         """
-        with self._store.write(N_("Report of {year} set"), year=self._format_year(year)) as unit:
+        with self._store.write(N_("Options of the {year} report changed"), year=self._format_year(year)) as unit:
             version = mutations.require_draft_version(unit, year)
             if names_firms is not None:
                 version.names_firms = names_firms
@@ -265,7 +261,7 @@ class ReportsService(BaseService):
         Raises ``UserError`` unless the meeting is a coming ordinary assembly, or if the report is empty.
         """
         with self._store.write(
-            N_("Report of {year} frozen and joined to the assembly"), year=self._format_year(year)
+            N_("Report of {year} frozen and attached to the assembly"), year=self._format_year(year)
         ) as unit:
             session, meeting, version = (
                 unit.session,
@@ -277,10 +273,10 @@ class ReportsService(BaseService):
                 or meeting.state in ENDED_MEETING_STATES
             ):
                 raise UserError(
-                    N_("A report is joined to an ordinary general meeting that is still to come: plan one.")
+                    N_("The report can only be attached to an upcoming ordinary general assembly. Create one first.")
                 )
             if version.approved_on is not None:
-                raise UserError(N_("This version was approved already. Choose “Make the report again” for another."))
+                raise UserError(N_("This version is already approved. Choose “Create a new version” to make changes."))
             if (
                 version.meeting_id == meeting.id
                 and draft_and_frozen_reports.load_report_assembly(session, meeting).is_joined
@@ -289,8 +285,8 @@ class ReportsService(BaseService):
             if version.meeting_id != meeting.id and mutations.is_outdated_partial_version(unit, version):
                 raise UserError(
                     N_(
-                        "This version stops before the end of the year. Choose “Make the report again” to "
-                        "take in the rest."
+                        "This version stops before the end of the year. Choose “Create a new version” to cover the "
+                        "whole year."
                     )
                 )
             if version.frozen_at is None:
@@ -322,8 +318,8 @@ class ReportsService(BaseService):
             last = mutations.get_or_create_report_version(unit, year)
             label = association.load_year_starting_in(unit.session, year).label
             if last.frozen_at is None:
-                raise UserError(N_("The report of {year} is a draft: it is counted anew each time."), year=label)
-            unit.label(N_("Version {number} of the report of {year} begun"), number=last.number + 1, year=label)
+                raise UserError(N_("The {year} report is a draft. Its figures are updated automatically."), year=label)
+            unit.label(N_("Version {number} of the {year} report created"), number=last.number + 1, year=label)
             return mutations.add_next_version(unit, last).number
 
     def write_pdf(self, report: AnnualReport, target: Target) -> int:

@@ -27,7 +27,7 @@ from secretariat.features.reports.rules import (
     compute_percent_change,
 )
 
-NO_FIGURES = N_("The file holds no figures for {year}.")
+NO_FIGURES = N_("There are no figures for {year}.")
 _FULL_TIME_MINUTES = FULL_TIME_HOURS * 60
 _PROVINCE_LABELS = {
     ReportCard.AREAS.label: N_("Participations by province"),
@@ -39,21 +39,21 @@ _CLUB_TEXTS = {
     ReportCard.FIRMS.label: N_("By member"),
     ReportCard.CATEGORIES.label: N_("Members by rate"),
     ReportCard.DUES.label: N_("Dues collected by rate"),
-    ReportCard.NETWORK.label: N_("What the association did"),
+    ReportCard.NETWORK.label: N_("Activities of the association"),
     N_("The network in {year}"): N_("The association in {year}"),
-    N_("In {year}, the network gathered {members}"): N_("In {year}, the association had {members}"),
-    N_("A firm counts the participations of its people while it is a member."): N_(
+    N_("In {year}, the network had {members}"): N_("In {year}, the association had {members}"),
+    N_("Participations by a company’s staff are counted while it is a member."): N_(
         "The number of events at which each member was present."
     ),
-    N_("The members who had no dues past their term on the last day."): N_(
+    N_("Number of members with no overdue dues at the end of the period."): N_(
         "The members who had paid their dues, or had nothing to pay, on the last day."
     ),
-    N_("Dues called in all"): N_("Dues expected in all"),
-    N_("The dues of the year that were called by the last day, with their reductions; cancelled ones apart."): N_(
+    N_("Total dues requested"): N_("Total dues expected"),
+    N_("The year’s dues requested by the end of the period, after discounts. Cancelled dues are excluded."): N_(
         "The dues of the year, paid or not."
     ),
-    N_("Dues collected, out of dues called."): N_("Dues collected, out of dues expected."),
-    N_("{share} of the dues that were called had come in on {day}."): N_("{share} of the dues had been paid on {day}."),
+    N_("Share of the dues requested that were paid."): N_("Share of the dues expected that were paid."),
+    N_("{share} of the dues requested had been paid by {day}."): N_("{share} of the dues had been paid on {day}."),
 }
 _SECONDARY_TITLES = {
     ReportCard.KINDS: N_("events"),
@@ -84,7 +84,7 @@ def format_kind_with_article(figure: IndicatorFigure) -> str:
 def format_size_bracket(lower_bound: int | None) -> str:
     """Name a headcount bracket (« 10 à 49 emplois »); None means an unknown headcount."""
     if not lower_bound:
-        return _("Headcount not known") if lower_bound is None else _("Without any employee")
+        return _("Headcount not known") if lower_bound is None else _("No employees")
     next_bound = dict(pairwise(HEADCOUNT_BRACKETS)).get(lower_bound)
     return (
         _("{least} to {most} jobs", least=lower_bound, most=next_bound - 1)
@@ -252,7 +252,7 @@ def format_line_contribution(line: FigureSourceLine, unit: FigureUnit, currency:
 
 def format_changed_figure_count(count: int) -> str:
     """Format the number of figures changed since freezing: « 3 chiffres ont changé depuis »."""
-    return ngettext("{count} figure has changed since", "{count} figures have changed since", count)
+    return ngettext("{count} figure has changed", "{count} figures have changed", count)
 
 
 def format_report_period(report: AnnualReport) -> str:
@@ -285,7 +285,7 @@ def format_report_status(report: AnnualReport) -> str:
             text += " " + _("Version {number} of this report.", number=report.number)
     if restated := [f"{figure.label.lower()} {format_figure_value(report, figure)}" for figure in report.restated]:
         text += " " + _(
-            "The year {year} is counted anew here; its frozen report gave: {figures}.",
+            "The figures for {year} have been recalculated. Its frozen report showed: {figures}.",
             year=report.compared_label,
             figures=", ".join(restated),
         )
@@ -295,7 +295,7 @@ def format_report_status(report: AnnualReport) -> str:
 def format_figures_note(report: AnnualReport) -> str:
     """State the period of the printed figures, what they are compared with, and whether they are frozen."""
     is_compared_in_part = report.has_comparison and not report.is_whole
-    same_days = _("Compared with the same days of {year}.", year=report.compared_label) if is_compared_in_part else ""
+    same_days = _("Compared with the same period of {year}.", year=report.compared_label) if is_compared_in_part else ""
     return " ".join(filter(None, (f"{format_report_period(report)}.", same_days, format_report_status(report))))
 
 
@@ -390,7 +390,7 @@ def _describe_event_kinds(report: AnnualReport, figures: Sequence[IndicatorFigur
         f"{parts[0]}."
         if parts
         else _(
-            "{kinds} gather most: {participations}.",
+            "{kinds} are the most attended: {participations}.",
             kinds=format_kind_with_article(figures[0]),
             participations=format_participations(figures[0].value),
         )
@@ -412,19 +412,19 @@ def _describe_areas(report: AnnualReport, figures: Sequence[IndicatorFigure]) ->
 def _describe_top_members(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
     if sum(figure.value > 0 for figure in figures) <= _TOP_MEMBER_COUNT:
         return _(
-            "The members count {participations} in all.",
+            "Members account for {participations} in total.",
             participations=format_participations(sum(figure.value for figure in figures)),
         )
     share = Fraction(sum(figure.value for figure in figures[:_TOP_MEMBER_COUNT]), report.value("participations"))
     return _(
-        "The ten members who come most make {share} of the participations.",
+        "The ten most active members account for {share} of participations.",
         share=locale_formatting.format_percent(share),
     )
 
 
 def _describe_absent_members(report: AnnualReport, figures: Sequence[IndicatorFigure]) -> str:
     never = figures[0]
-    text = _("Every member came once at least")
+    text = _("Every member came at least once")
     if never.value:
         text = ngettext("{count} member never came", "{count} members never came", never.value)
     if not never.before:
@@ -446,7 +446,7 @@ def _describe_membership(report: AnnualReport, _figures: Sequence[IndicatorFigur
     assert members is not None
     text = translate_for_report(
         report,
-        N_("In {year}, the network gathered {members}"),
+        N_("In {year}, the network had {members}"),
         year=report.label,
         members=_format_members(members.value),
     )
@@ -488,8 +488,8 @@ def _describe_audience(report: AnnualReport, _figures: Sequence[IndicatorFigure]
     if not (people := report.value("people")):
         return ""
     return ngettext(
-        "{count} person came once at least.",
-        "{count} different people came once at least.",
+        "{count} person came at least once.",
+        "{count} different people came at least once.",
         people,
         shown=format_number(people),
     )
@@ -497,14 +497,12 @@ def _describe_audience(report: AnnualReport, _figures: Sequence[IndicatorFigure]
 
 def _describe_volunteering(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
     hours = report.get("hours")
-    return (
-        _("Time given without pay: {hours}.", hours=format_figure_value(report, hours)) if hours and hours.value else ""
-    )
+    return _("Volunteer time: {hours}.", hours=format_figure_value(report, hours)) if hours and hours.value else ""
 
 
 def _describe_committees(report: AnnualReport, _figures: Sequence[IndicatorFigure]) -> str:
     meeting_count, adopted = report.value("sittings"), report.value("resolutions")
-    text = ngettext("The bodies held {count} sitting", "The bodies held {count} sittings", meeting_count)
+    text = ngettext("The committees held {count} meeting", "The committees held {count} meetings", meeting_count)
     if adopted:
         text += " " + ngettext("and adopted {count} resolution", "and adopted {count} resolutions", adopted)
     return f"{text}."
@@ -516,7 +514,7 @@ def _describe_collection(report: AnnualReport, _figures: Sequence[IndicatorFigur
         return ""
     return translate_for_report(
         report,
-        N_("{share} of the dues that were called had come in on {day}."),
+        N_("{share} of the dues requested had been paid by {day}."),
         share=format_figure_value(report, rate),
         day=locale_formatting.format_date(report.span.last_on),
     )

@@ -97,10 +97,12 @@ def _build_sentences_worksheet(report: AnnualReport) -> WorksheetData:
     if not report.figures:
         rows.append((_(ReportCard.HEAD.label), reports_text.format_no_figures_notice(report)))
     if report.frozen_on is not None:
-        rows.append((_("Raw data"), _("As they are known today: a correction made since the freezing shows there.")))
+        rows.append(
+            (_("Raw data"), _("This is the current data, including corrections made since the report was frozen."))
+        )
     rows += [
         (reports_text.format_card_title(report, card), sentence.text)
         for card, sentence in report.sentences.items()
         if sentence.text
     ]
-    return WorksheetData(_("Sentences"), (_("Subject"), _("Text")), rows)
+    return WorksheetData(_("Report comments"), (_("Subject"), _("Text")), rows)

@@ -260,12 +260,13 @@ class MemberYearsService(BaseService):
         summaries = self.load_summaries(year, None if party_id is None else (party_id,))
         if not summaries.year.has_presences:
             raise YearSummaryUnavailableError(
-                N_("No presence is noted for {year}: note who came to the events first."), year=summaries.labels.year
+                N_("No attendance is recorded for {year}. Record attendance at your events first."),
+                year=summaries.labels.year,
             )
         member_ids = [id_ for id_, member in summaries.members.items() if member.is_counted or party_id is not None]
         if not member_ids:
             raise YearSummaryUnavailableError(
-                N_("This page is for those who were members in {year}."), year=summaries.labels.year
+                N_("This summary is only available for members in {year}."), year=summaries.labels.year
             )
         return write_year_summaries(
             target, summaries.labels, [summaries.build_page(member_id) for member_id in member_ids], progress

@@ -355,16 +355,15 @@ def format_summary_opening(member: MemberYear, span: AccountingPeriod) -> str:
             ),
         )
         if hours_clause:
-            return _("Thank you: {given}. Our gatherings are open to you too.", given=hours_clause)
+            return _("Thank you: {given}. You are also welcome at our events.", given=hours_clause)
         if member.was_seen:
             return _(
-                "We have not {seen} you in {year}. Our gatherings are open to you: it would be a pleasure to "
-                "welcome you there.",
+                "We have not {seen} you in {year}. We would be glad to welcome you at our events.",
                 seen=seen,
                 year=format_report_year(span.first_on),
             )
         return _(
-            "We have not {seen} you yet. Our gatherings are open to you: it would be a pleasure to welcome you there.",
+            "We have not {seen} you yet. We would be glad to welcome you at our events.",
             seen=seen,
         )
     came = _pick_gender_form(
@@ -491,10 +490,10 @@ def build_summary_labels(year: AllMembersYear, stationery: Stationery) -> YearSu
         title=_("Your year with us"),
         year=format_report_year(year.span.first_on),
         months=tuple(locale_formatting.format_short_month(add_months(year.span.first_on, rank)) for rank in range(12)),
-        people_title=_("Who came from your side"),
-        costs_title=_("What it cost you"),
+        people_title=_("Your participants"),
+        costs_title=_("Your costs"),
         cost_columns=(pgettext("who pays", "you"), pgettext("who pays", "a guest")),
-        correction=_("A mistake, a visit left out? Answer this letter and we will correct it."),
+        correction=_("If you notice a mistake or a missing visit, reply to this letter and we will correct it."),
         signer=format_signer_with_title(signer.name, signer.title) if signer else stationery.association.name,
     )
 
@@ -519,7 +518,7 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
         else _("{name}, your year with us", name=member.name),
         coming_title=_("In {year}, for you", year=format_report_year(first_day.replace(year=min(years))))
         if len(years) == 1
-        else _("Soon, for you"),
+        else _("Upcoming events for you"),
         coming_remark=remark,
         coming=tuple(
             (format_weekday_and_time(event.starts_at), ", ".join(filter(None, (event.title, event.city))))
@@ -540,7 +539,7 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
     if len(visits) <= _MAX_LISTED_VISITS:
         events = Counter((visit.event_id, visit.on, visit.title) for visit in visits)
         listed = tuple((locale_formatting.format_date(on), title, count) for (_id, on, title), count in events.items())
-        return replace(page, events_title=_("Your gatherings"), events=listed)
+        return replace(page, events_title=_("Your events"), events=listed)
     rows = [(format_visit_group_name(group), group) for group in kinds[:MAX_KIND_ROWS]]
     if others := [visit for group in kinds[MAX_KIND_ROWS:] for visit in group]:
         rows.append((pgettext("gatherings", "Others"), others))
@@ -550,7 +549,7 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
         for visit in group:
             months[visit.on.month - first_month] += 1
         matrix.append((name, tuple(months)))
-    return replace(page, events_title=_("Your gatherings, month by month"), matrix=tuple(matrix))
+    return replace(page, events_title=_("Your events, month by month"), matrix=tuple(matrix))
 
 
 def _group_visits(visits: Sequence[MemberEventVisit]) -> list[list[MemberEventVisit]]:
@@ -607,7 +606,7 @@ def _build_cost_table(
         if (priced_visits := [visit for visit in group if visit.price or visit.guest_price])
     ]
     if not priced:
-        return (), _("Nothing more than your dues.") if dues else _("All of it was free of charge.")
+        return (), _("Nothing more than your dues.") if dues else _("Everything was free of charge.")
     rows = [(format_visit_count(group), group) for group in priced[:MAX_COST_ROWS]]
     if others := [visit for group in priced[MAX_COST_ROWS:] for visit in group]:
         rows.append((ngettext("{count} other place", "{count} other places", len(others)), others))
@@ -625,12 +624,12 @@ def _build_cost_table(
     if guest - paid > _MIN_NOTABLE_SAVING[currency]:
         remark = (
             _(
-                "That is {less} less, for dues of {dues}.",
+                "That is a saving of {less}, for dues of {dues}.",
                 less=saving,
                 dues=locale_formatting.format_short_money(dues, currency),
             )
             if dues
-            else _("That is {less} less.", less=saving)
+            else _("That is a saving of {less}.", less=saving)
         )
     return tuple(
         (
@@ -662,9 +661,9 @@ def _suggest_events(member: MemberYear, coming: Sequence[OpenEvent]) -> tuple[li
         (event for event in coming if not event.is_by_admission or event.body_id in member.groups), key=rank
     )
     del chosen[_MAX_SUGGESTED_EVENTS:]
-    remark = _("chosen from your clubs") if chosen and rank(chosen[0])[0] == 0 else ""
+    remark = _("suggested from your clubs") if chosen and rank(chosen[0])[0] == 0 else ""
     if domains := [
         domain for domain in member.domains if any(_domain_search_key(domain) in event.words for event in chosen)
     ]:
-        remark = _("chosen from your domains: {domains}", domains=", ".join(domains[:3]))
+        remark = _("suggested from your fields: {domains}", domains=", ".join(domains[:3]))
     return sorted(chosen, key=lambda event: event.starts_at), remark

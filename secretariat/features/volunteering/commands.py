@@ -29,13 +29,13 @@ class SaveHours:
     def __post_init__(self) -> None:
         check = FieldValidator(self)
         if self.person_id is None:
-            check.add_error("person_id", N_("Choose the person who gave the time."))
+            check.add_error("person_id", N_("Choose the volunteer."))
         if self.given_on is None:
-            check.add_error("given_on", N_("Give the day."))
+            check.add_error("given_on", N_("Enter the date of the work."))
         if self.minutes is None or not 0 < self.minutes <= _MAX_MINUTES:
             check.add_error("minutes", N_("Type a duration, for example 2 h 30 or 1,5."))
         if self.body_id is None and self.event_id is None and not self.task.strip():
-            check.add_error("task", N_("Say what the time was given to: a body, an event or a task."))
+            check.add_error("task", N_("Choose a committee or an event, or enter a task."))
         check.finish()
 
 
@@ -48,8 +48,8 @@ class SetHourRate:
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
-        check.require("since", N_("Give the day."))
+        check.require("since", N_("Enter the date of the work."))
         check.check_years()
         if self.amount is not None and self.amount <= 0:
-            check.add_error("amount", N_("An hour is worth more than nothing: type its amount."))
+            check.add_error("amount", N_("Enter an hourly rate above zero."))
         check.finish()

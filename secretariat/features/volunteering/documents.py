@@ -55,21 +55,25 @@ def build_timesheet(
     minutes, person = sum_volunteer_hours(entries).minutes, entries[0].person
     firms = dict.fromkeys(entry.organisation for entry in entries if entry.organisation)
     table = SummarySection(
-        title=_("Time given"),
-        columns=(PdfColumn(title=_("Date"), width=1.6), PdfColumn(title=_("Given to"), width=7), _build_time_column()),
+        title=_("Volunteer time"),
+        columns=(
+            PdfColumn(title=_("Date"), width=1.6),
+            PdfColumn(title=_("Volunteer activity"), width=7),
+            _build_time_column(),
+        ),
         rows=[
             *((when, what, format_duration(time)) for (_id, when, what), time in lines.items()),
             (_("Total"), "", format_duration(minutes)),
         ],
     )
     declaration = _(
-        "I certify that I gave the association {time} without pay between {first} and {last}, as detailed above.",
+        "I certify that I volunteered {time} for the association between {first} and {last}, as detailed above.",
         time=format_hours(minutes),
         **_format_period(entries, year, stationery.on),
     )
     return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
-        title=_("Sheet of hours given in {year}", year=year.label),
+        title=_("Volunteer time sheet for {year}", year=year.label),
         notes=(" · ".join((person, *firms)),),
         parts=(table,),
         closing=(declaration, _("Place and date:")),
@@ -88,21 +92,21 @@ def build_volunteer_certificate(
     for entry in entries:
         lines[entry.body or entry.event or entry.task] += entry.minutes
     statement = _(
-        "{association} certifies that {person} gave it {time} without pay between {first} and {last}.",
+        "{association} certifies that {person} volunteered {time} between {first} and {last}.",
         association=association.name,
         time=format_hours(sum_volunteer_hours(entries).minutes),
         person=entries[0].person,
         **_format_period(entries, year, stationery.on),
     )
     table = SummarySection(
-        title=_("Time given"),
-        columns=(PdfColumn(title=_("Given to"), width=8.6), _build_time_column()),
+        title=_("Volunteer time"),
+        columns=(PdfColumn(title=_("Volunteer activity"), width=8.6), _build_time_column()),
         rows=[(what, format_duration(time)) for what, time in sorted(lines.items(), key=lambda line: -line[1])],
     )
     dated = _("{city}, {date}", city=association.city, date=format_date(stationery.on))
     return SectionedSummaryContent(
         letterhead=build_letterhead(association, stationery.logo),
-        title=_("Attestation of volunteering, {year}", year=year.label),
+        title=_("Volunteering certificate, {year}", year=year.label),
         notes=(entries[0].person,),
         parts=(table,),
         closing=(statement, dated if association.city else format_date(stationery.on)),
@@ -116,7 +120,7 @@ def build_volunteering_annex(
     """Build the annex to the accounts on contributions in kind, without names (ANC 2018-06, NET-51)."""
     totals, code = sum_volunteer_hours(year.entries), year.currency
     worth, people = format_money(totals.worth, code), len({entry.person_id for entry in year.entries})
-    amount = PdfColumn(title=pgettext("hours", "Worth"), width=1.8, align=Align.RIGHT)
+    amount = PdfColumn(title=pgettext("hours", "Value of the time"), width=1.8, align=Align.RIGHT)
     purposes = defaultdict(list)
     for entry in year.entries:
         purposes[entry.body or (_("Events") if entry.event else _("Other tasks"))].append(entry)
@@ -126,8 +130,8 @@ def build_volunteering_annex(
     last = (_("Total"), format_duration(totals.minutes), worth)
     parts = (
         SummarySection(
-            title=_("Time given"),
-            columns=(PdfColumn(title=_("Given to"), width=6.8), _build_time_column(), amount),
+            title=_("Volunteer time"),
+            columns=(PdfColumn(title=_("Volunteer activity"), width=6.8), _build_time_column(), amount),
             rows=[
                 *(
                     (name, format_duration(subtotal.minutes), format_money(subtotal.worth, code))
@@ -156,7 +160,7 @@ def build_volunteering_annex(
             texts=tuple(filter(None, (_describe_valuation(year), format_rate_warning(year)))),
         ),
         SummarySection(
-            title=_("Entry proposed to the accountant"),
+            title=_("Suggested accounting entry"),
             columns=(
                 PdfColumn(title=pgettext("books", "Account"), width=6.4),
                 *(
@@ -169,8 +173,8 @@ def build_volunteering_annex(
             else [],
             texts=(
                 _(
-                    "Both stand at the foot of the income statement and leave the result as it is. Whether the time "
-                    "of somebody whom a company pays is volunteering is for the accountant to say."
+                    "Both accounts appear at the foot of the income statement and do not affect the result. Ask your "
+                    "accountant whether time paid by an employer counts as volunteering."
                 ),
             )
             if totals.worth
@@ -188,7 +192,7 @@ def build_volunteering_annex(
     return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         parts=parts,
-        title=_("Annex of the accounts: volunteering in {year}", year=label),
+        title=_("Notes to the accounts: volunteering in {year}", year=label),
         notes=(counted, _("Drawn up on {date}.", date=format_date(stationery.on))),
     )
 
@@ -196,8 +200,8 @@ def build_volunteering_annex(
 def _describe_valuation(year: AnnualVolunteerHours) -> str:
     kinds = {entry.rate.is_own for entry in year.entries if entry.rate}
     sentences = (
-        _("One rate for all, that of the day on which the time was given.") if kinds else "",
-        _("Where the association set no rate, it is the gross minimum wage.") if False in kinds else "",
+        _("The same rate applies to everyone: the rate in force on the day worked.") if kinds else "",
+        _("If the association set no rate, the gross minimum wage is used.") if False in kinds else "",
     )
     return " ".join(filter(None, sentences))
 

@@ -146,7 +146,7 @@ def _list_palette_commands() -> list[PaletteCommand]:
             route=CommitteeRoute(),
         ),
         PaletteCommand(
-            title=N_("Hours given"),
+            title=N_("Volunteer hours"),
             keywords=N_("hour volunteers volunteering time"),
             icon="clock",
             route=VolunteerHoursRoute(),

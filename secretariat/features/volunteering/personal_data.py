@@ -13,10 +13,10 @@ from secretariat.hookspecs.people import RowCounter
 PERSONAL_DATA_SPECS = (
     PersonalDataSpec(
         VolunteerHours,
-        N_("Hours given"),
+        N_("Volunteer hours"),
         (
             kept_column(VolunteerHours.given_on, N_("Day")),
-            kept_column(VolunteerHours.minutes, N_("Length in minutes")),
+            kept_column(VolunteerHours.minutes, N_("Duration in minutes")),
             kept_column(VolunteerHours.task, N_("Task")),
         ),
         whose=(VolunteerHours.person_id,),
@@ -29,5 +29,5 @@ PERSONAL_DATA_SPECS = (
 HOURS_COUNTER = RowCounter(
     VolunteerHours,
     "clock",
-    lambda count: ngettext("{count} line of hours given", "{count} lines of hours given", count),
+    lambda count: ngettext("{count} volunteer hours entry", "{count} volunteer hours entries", count),
 )

@@ -27,7 +27,7 @@ class NoHoursError(UserError):
     """Raised when there are no volunteer hours to print."""
 
     def __init__(self, year: str) -> None:
-        super().__init__(N_("No hours are noted for {year}: note some first."), year=year)
+        super().__init__(N_("No volunteer hours are recorded for {year}. Enter some first."), year=year)
 
 
 class NoHoursToRecordError(UserError):
@@ -52,7 +52,7 @@ class VolunteeringService(BaseService):
     def add_hours_in_bulk(self, entries: Sequence[SaveHours]) -> None:
         """Insert many new volunteer hours entries in one action."""
         names = [field.name for field in fields(SaveHours) if field.name not in ("hours_id", "version")]
-        with self._store.write(N_("Hours given")) as unit:
+        with self._store.write(N_("Volunteer hours")) as unit:
             unit.insert_rows(VolunteerHours, [{name: getattr(entry, name) for name in names} for entry in entries])
 
     def remove_hours(self, hours_id: int, version: int | None = None) -> None:
@@ -79,7 +79,9 @@ class VolunteeringService(BaseService):
                 row.amount = amount
                 unit.add(row)
             elif row is None:
-                raise ValidationError({"amount": UserError(N_("No rate of yours begins on that day: type an amount."))})
+                raise ValidationError(
+                    {"amount": UserError(N_("No rate starts on that date. Enter an amount to create one."))}
+                )
             else:
                 unit.delete(row)
 
@@ -154,7 +156,7 @@ class VolunteeringService(BaseService):
                 if occasion.key in keys and (occasion.minutes or default_minutes > 0)
             ]
             if not chosen:
-                raise NoHoursToRecordError(N_("These hours are noted already, or their sitting has no hour of end."))
+                raise NoHoursToRecordError(N_("These hours are already recorded, or their meeting has no end time."))
             unit.insert_rows(
                 VolunteerHours,
                 [
@@ -173,5 +175,5 @@ class VolunteeringService(BaseService):
                 ],
             )
             minutes = sum(occasion.total_minutes for occasion in chosen)
-            unit.label(N_("{time} noted from presences"), time=format_duration(minutes))
+            unit.label(N_("{time} recorded from attendance"), time=format_duration(minutes))
             return minutes

@@ -32,11 +32,11 @@ def format_hours_summary(year: AnnualVolunteerHours) -> str:
     totals = sum_volunteer_hours(year.entries)
     days = minutes_to_workdays(totals.minutes, len(year.sums))
     parts = (
-        _("Worth {amount}", amount=format_money(totals.worth, year.currency)) if totals.worth else "",
+        _("Value: {amount}", amount=format_money(totals.worth, year.currency)) if totals.worth else "",
         _("{figure} full-time equivalent", figure=format_number(totals.fte)),
         ngettext(
-            "{figure} day of 7 hours by member who gave time",
-            "{figure} days of 7 hours by member who gave time",
+            "{figure} day of 7 hours per volunteering member",
+            "{figure} days of 7 hours per volunteering member",
             int(days),
             figure=format_number(days),
         ),
@@ -48,11 +48,11 @@ def format_rate_warning(year: AnnualVolunteerHours) -> str:
     """Return a warning if some hours have no rate or use a possibly outdated minimum wage; else empty."""
     if unvalued := sum_volunteer_hours(year.entries).unvalued_minutes:
         return _(
-            "No hourly rate is known for {time}: this time is counted, and not valued.", time=format_duration(unvalued)
+            "No hourly rate applies to {time}, so this time is counted but not valued.", time=format_duration(unvalued)
         )
     if any(entry.rate and not entry.rate.is_own and entry.given_on > WAGE_KNOWN_UNTIL for entry in year.entries):
         return _(
-            "The minimum wage is that of {date}, the last that the program knows: check it.",
+            "The minimum wage used is that of {date}. Check whether it has changed.",
             date=format_date(WAGE_KNOWN_UNTIL),
         )
     return ""

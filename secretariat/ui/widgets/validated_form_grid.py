@@ -263,7 +263,7 @@ class FormWidget(QWidget):
             else:
                 set_control_value(control, value)
             if key in before and recorded.get(key) not in (before[key], value):
-                self._conflict_messages[key] = _("Recorded meanwhile: “{text}”", text=present or "—")
+                self._conflict_messages[key] = _("Somebody else saved: “{text}”", text=present or "—")
                 self._unconfirmed_conflicts[key] = before[key]
                 field.set_state("warning", self._conflict_messages[key])
 

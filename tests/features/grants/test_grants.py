@@ -165,7 +165,7 @@ def test_several_years_are_accounted_for_after_the_last_financial_one(app: Appli
 _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "no funder": (lambda app, _id: asked(app, funder=" "), "funder"),
     "a long name": (lambda app, _id: asked(app, action="x" * 201), "action"),
-    "nothing asked": (lambda app, _id: asked(app, 0), "asked"),
+    "nothing of aid requested": (lambda app, _id: asked(app, 0), "asked"),
     "years backwards": (lambda app, _id: asked(app, year_to=2025), "year_to"),
     "granted and refused": (
         lambda _app, id_: RecordGrantDecision(subsidy_id=id_, granted=Decimal(1), refusal="x"),

@@ -136,7 +136,7 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
         "a resolution": lambda: add_resolution(app, meeting, "Changée", resolution_id=waiting),
         "a resolution not put": lambda: app.voting.mark_not_put_to_vote(waiting, "Faute de temps"),
         "a way of voting": lambda: app.voting.set_method(waiting, VoteProcedure.ROLL_CALL),
-        "who steps aside": lambda: app.voting.recuse(waiting, people["Léa"]),
+        "who is recused": lambda: app.voting.recuse(waiting, people["Léa"]),
         "an opened vote": lambda: app.voting.open_vote(waiting),
         "counts": lambda: app.voting.record_counts(RecordCounts(resolution_id=running, counts=())),
         "a mark": lambda: app.voting.mark_voted(mark),

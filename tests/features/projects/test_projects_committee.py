@@ -344,7 +344,7 @@ def test_an_opinion_is_notified_once_its_letter_has_left(app: Application, commi
     letters = app.service(ProjectsService).build_notifications(committee.current_opinion(project).meeting_id)
     mailing = queue_mailing(app, letters, {committee.firms["Joran"]: (Channel.EMAIL,)}, enclosures=(), held_s=0)
     row = app.service(ProjectsService).project(project)
-    assert (row.stage, format_project_state(row)) == (ProjectStage.TO_NOTIFY, "Avis en partance")
+    assert (row.stage, format_project_state(row)) == (ProjectStage.TO_NOTIFY, "Avis en cours d’envoi")
     app.outbox.mark_sent(mailing)
     assert app.service(ProjectsService).project(project).stage is ProjectStage.CLOSED
 

@@ -336,7 +336,7 @@ def test_joining_fills_the_expected_document_once_and_is_undone_at_once(app: App
     with app.store.read() as unit:
         text = collapse_spaces(extract_pdf_text(load_attachment_content(unit.session, document.digest or ""), 1))
     assert "Assemblée générale du 17 juin 2027" in text
-    assert "Chiffres figés le 1er juin 2027." in text
+    assert "Chiffres définitifs, arrêtés le 1er juin 2027." in text
     app.undo()
     assert (app.meetings.detail(meeting).documents[0].digest, app.reports.report(2026).frozen_on) == (None, None)
 
@@ -479,7 +479,7 @@ def test_a_report_tells_where_last_year_is_no_longer_what_was_frozen(app: Applic
     app.members.set_headcount(SetHeadcount(party_id=firms[0], count=20, counted_on=date(2025, 1, 1)))
     app.reports.freeze(2026)
     assert collapse_spaces(reports_text.format_report_status(app.reports.report(2026))).endswith(
-        "L’année 2025 est recomptée ici ; son rapport figé donnait : emplois représentés 12."
+        "Les chiffres de 2025 ont été recalculés. Le rapport de cette année-là indiquait : emplois représentés 12."
     )
 
 
@@ -534,9 +534,9 @@ def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on:
     assert report.figures == ()
     for write in (app.reports.write_pdf, app.reports.write_portrait):
         assert write(report, pdf := io.BytesIO()) == 1
-        assert "Le fichier ne contient aucun chiffre pour 2026." in extract_pdf_text(pdf.getvalue())
+        assert "Il n’y a aucun chiffre pour 2026." in extract_pdf_text(pdf.getvalue())
     app.reports.write_workbook(report, tmp_path / "bilan.xlsx")
-    assert CalamineWorkbook.from_path(tmp_path / "bilan.xlsx").sheet_names == ["Données", "Phrases"]
+    assert CalamineWorkbook.from_path(tmp_path / "bilan.xlsx").sheet_names == ["Données", "Commentaires"]
     with pytest.raises(UserError, match="aucun chiffre"):
         app.reports.attach_to_assembly(2026, app.meetings.save_meeting(build_assembly()))
 

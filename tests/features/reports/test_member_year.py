@@ -147,7 +147,7 @@ def test_the_page_thanks_counts_and_tells_what_a_guest_would_have_paid(app: Appl
         "Luc Morin 3 Nadia Nasri 2",
         "Petits-déjeuners, 4 places compris 60,00 € Formation RGPD, 1 place 120,00 € 240,00 €",
         "En tout 120,00 € 300,00 €",
-        "Soit 180,00 € de moins, pour une cotisation de 600,00 €.",
+        "Soit 180,00 € d’économie, pour une cotisation de 600,00 €.",
     ):
         assert phrase in text
     assert not re.search("retard|impayé|reste à", text)  # it has paid nothing
@@ -224,7 +224,7 @@ def test_who_never_came_gets_three_dates_and_a_number_and_no_zeros(app: Applicat
     text = page(app, ids["Nuage"])
     assert "Nous ne vous avons pas encore vus." in text
     assert (
-        "En 2027, pour vous choisi d’après vos domaines : Santé jeudi 10 juin, 14 h Couru "
+        "En 2027, pour vous suggéré d’après vos domaines : Santé jeudi 10 juin, 14 h Couru "
         "jeudi 1er juillet, 14 h Données de santé vendredi 3 septembre, 14 h Entre nous "
         "Pour en parler, appelez Camille Morel au 05 36 49 00 00."
     ) in text
@@ -236,7 +236,7 @@ def test_a_person_is_spoken_to_alone_and_a_newcomer_of_a_first_year(app: Applica
     event(app, "Soirée", MARCH, (None, "Awa", ids["Awa"]))
     event(app, "Vœux", date(2027, 1, 20), (ids["Écume"], "Léa Carlier"))
     assert "Vous êtes venue une fois." in page(app, ids["Awa"])
-    assert "Qui est venu" not in page(app, ids["Awa"])
+    assert "Vos participants" not in page(app, ids["Awa"])
     assert "Écume, votre première année avec nous" in page(app, ids["Écume"], None)
     assert "Nous ne vous avons pas vue en 2027." in page(app, ids["Awa"], 2027)
     with pytest.raises(YearSummaryUnavailableError, match="adhérents en 2026"):

@@ -1,4 +1,4 @@
-"""Time given: its worth at the rate of its day, hours noted from presences, the sheets and the annex."""
+"""Time given: its worth at the rate of its day, hours recorded from attendance, the sheets and the annex."""
 
 from __future__ import annotations
 

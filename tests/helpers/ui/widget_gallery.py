@@ -147,7 +147,7 @@ def _notices() -> CardPanel:
     warned.show_message(
         "Le relevé a été importé, sauf 2 lignes illisibles",
         kind="warning",
-        action="Voir les lignes",
+        action="Tout voir (lignes)",
         on_action=warned.dismiss,
     )
     return card

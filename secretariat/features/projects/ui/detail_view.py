@@ -88,7 +88,9 @@ def build_application_card(project: ProjectRow, currency: str, on_action: Projec
     partners = _("with {names}", names=format_list(project.partners)) if project.partners else ""
     card.add(_build_icon_row("building", "text2", project.carrier, partners))
     if project.budget or project.asked:
-        requested_text = _("{amount} asked", amount=format_money(project.asked, currency)) if project.asked else ""
+        requested_text = (
+            _("{amount} of aid requested", amount=format_money(project.asked, currency)) if project.asked else ""
+        )
         if project.budget is None:
             card.add(_build_icon_row("euro", "text2", requested_text))
         else:
@@ -105,11 +107,14 @@ def build_scores_card(project: ProjectRow, on_action: ProjectActionHandler) -> C
     """Build the card comparing the reviewers' marks; a reviewer's name opens the marks form."""
     is_open = project.stage in (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
     card, heading = _build_card(
-        _("The grid"), _("Rapporteurs") if is_open else "", partial(on_action, ProjectPageAction.RAPPORTEURS), "people"
+        _("Scoring grid"),
+        _("Rapporteurs") if is_open else "",
+        partial(on_action, ProjectPageAction.RAPPORTEURS),
+        "people",
     )
     if project.proposal is not None:
         text, tone, sign = workflow_display.get_opinion_pill(project.proposal)
-        heading.insert(Pill(_("Proposes: {opinion}", opinion=text.lower()), tone, sign, small=True))
+        heading.insert(Pill(_("Suggested: {opinion}", opinion=text.lower()), tone, sign, small=True))
     table, grid, disputed_indexes = QGridLayout(), project.grid, find_disputed_criteria(project.mark_sets)
     set_layout_spacing(table, spacing=3)
     table.setHorizontalSpacing(16)
@@ -118,11 +123,11 @@ def build_scores_card(project: ProjectRow, on_action: ProjectActionHandler) -> C
     table.addWidget(label(_("Weight"), "small"), 0, 1, _RIGHT)
     last = len(grid.criteria) + 2
     for rank, (name, weight) in enumerate(grid.criteria):
-        flag = (Pill(_("To talk over"), "warn", "act", small=True),) if rank in disputed_indexes else ()
+        flag = (Pill(_("To discuss"), "warn", "act", small=True),) if rank in disputed_indexes else ()
         table.addLayout(row(ElidedLabel(name), *flag, None), rank + 1, 0)
         table.addWidget(label(str(weight), "muted"), rank + 1, 1, _RIGHT)
     table.addWidget(divider_line(), last - 1, 0, 1, 2 + len(project.reviews))
-    table.addWidget(label(_("Note out of 5"), "strong"), last, 0)
+    table.addWidget(label(_("Score out of 5"), "strong"), last, 0)
     for column_index, review in enumerate(project.reviews, start=2):
         table.addWidget(_build_reviewer_header(review, on_action if is_open else None), 0, column_index, _RIGHT)
         for rank, (name, _weight) in enumerate(grid.criteria):
@@ -167,7 +172,7 @@ def build_opinion_card(project: ProjectRow, opinion: OpinionRow, on_action: Proj
     )
     heading.insert(Pill(*workflow_display.get_opinion_vote_pill(opinion), small=True))
     if opinion.is_amended or (opinion.is_voted and opinion.opinion is None):
-        message = _("The resolution was worded in the meeting: say which opinion it gives.")
+        message = _("The resolution was written during the meeting. Choose the matching opinion.")
         card.add(_build_icon_row("alert", "warn", message, opinion.voted_text))
     elif not opinion.is_given and opinion.opinion is not None:
         card.add(_build_titled_label(_("Put to the vote"), _(opinion.opinion.label).lower()))
@@ -225,11 +230,11 @@ def build_follow_up_card(
         )
         card.add(row((_build_icon_row("note", "text2", title, news.text), 1), *(tools if is_open else ()), spacing=0))
     if project.follow_up_on is not None:
-        message = _("Next news by {date}.", date=format_date(project.follow_up_on))
+        message = _("Next update due by {date}.", date=format_date(project.follow_up_on))
         if project.asked_on is not None:
-            message = " ".join((message, _("Asked for on {date}.", date=format_date(project.asked_on))))
+            message = " ".join((message, _("Update requested on {date}.", date=format_date(project.asked_on))))
         elif project.has_news_request:
-            message = " ".join((message, _("The request is still to leave.")))
+            message = " ".join((message, _("The request is queued for sending.")))
         card.add(label(message, "small", wrap=True))
     return card
 
@@ -240,9 +245,9 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
     assert project.closes_on is not None
     explanation = label(
         _(
-            "The committee sits {committee} days before the closing. The marks are due {marks} days "
-            "before the committee,"
-            " the complete file {file} days before it. A day that is not worked gives way to the one before.",
+            "The committee meets {committee} days before the closing date. Scores are due {marks} days before the "
+            "meeting, and the complete application {file} days before it. A deadline on a non-working day moves to "
+            "the previous working day.",
             committee=delays.committee_days,
             marks=delays.review_days,
             file=delays.file_days,
@@ -256,16 +261,16 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
         assert heading.link is not None
         heading.link.setText(_("Show the calculation") if explanation.isHidden() else _("Hide the calculation"))
 
-    card, heading = _build_card(_("Days to keep"), _("Show the calculation"), toggle)
+    card, heading = _build_card(_("Project deadlines"), _("Show the calculation"), toggle)
     days, current = project.days, project.current_opinion if project.stage is not ProjectStage.READY else None
     is_voted = current is not None and current.is_voted
     is_over = is_voted or project.stop is not None
     meeting_note = ""
     if current is not None and current.given_on != days.committee_on:
-        meeting_note = _("it sits on {date}", date=format_long_date(current.given_on))
+        meeting_note = _("meeting on {date}", date=format_long_date(current.given_on))
     for title, day, is_met, more in (
         (_("Complete file"), days.file_on, project.admitted_on is not None, ""),
-        (_("Marks of the rapporteurs"), days.review_on, project.note is not None, ""),
+        (_("Rapporteurs' scores"), days.review_on, project.note is not None, ""),
         (_("Committee, at the latest"), days.committee_on, is_voted, meeting_note),
     ):
         look = ("checkcircle", "ok") if is_met else ("alert", "bad") if day < today and not is_over else None
@@ -275,7 +280,7 @@ def build_project_deadlines_card(project: ProjectRow, delays: ProjectLeadTimes, 
             )
         )
     card.add(
-        _build_icon_row("calendar", "text2", _("Closing day of the call"), format_long_date(project.closes_on)),
+        _build_icon_row("calendar", "text2", _("Call closing date"), format_long_date(project.closes_on)),
         explanation,
     )
     explanation.hide()
@@ -302,13 +307,14 @@ def build_committee_card(opinion: OpinionRow, on_action: ProjectActionHandler) -
         card.add(_build_icon_row(*look, _("Quorum"), message))
     card.add(
         *(
-            _build_icon_row("door", "text2", _("{name} steps aside", name=name), reason)
+            _build_icon_row("door", "text2", _("{name} is recused", name=name), reason)
             for name, reason in opinion.recused
         )
     )
     if opinion.is_awaited:
         message = _(
-            "Who belongs to the carrier or to a partner steps aside by itself. Name a competitor in the sitting."
+            "Members linked to the project leader or a partner are recused automatically. Record a competitor’s "
+            "recusal during the meeting."
         )
         card.add(label(message, "small", wrap=True))
     return card

@@ -59,7 +59,7 @@ class ProjectsPage(MasterDetailPage):
         super().__init__(context, parent)
         self._loaded: ProjectsPageData | None = None
         self._pending_id: int | None = None
-        self.search = SearchField(_("Project, carrier…"))
+        self.search = SearchField(_("Project, leader…"))
         self.add = icon_button("plus", _("New project"), on=self.new_record, kind="secondary", key="Ctrl+N")
         self.model = RowTableModel(
             (workflow_display.build_project_list_column(),),
@@ -71,7 +71,7 @@ class ProjectsPage(MasterDetailPage):
         self._stack = make_stack(make_centred_panel(self.empty, "window"), self.view)
         top = Panel("surface", margins=(12,), spacing=0)
         top.add(row(self.search, self.add))
-        self.rules = button(_("Grid and days"), "link", on=self.edit_rules, tip=_("Rules of the label"))
+        self.rules = button(_("Grid and deadlines"), "link", on=self.edit_rules, tip=_("Label rules"))
         self.build_layout(top, self.table, self._stack, self.rules)
         self._live = LiveQuery(self, context, _load_page_data, self._show_data)
         self.search.connect_table(self.table)
@@ -160,7 +160,7 @@ class ProjectsPage(MasterDetailPage):
         else:
             self.empty.set_texts(
                 _("No project yet"),
-                _("Note a project that asks for your label, or one that already has it."),
+                _("Add a project that is applying for your label, or that already has it."),
             )
             self.empty.set_actions([button(_("New project"), on=self.new_record)])
         self._stack.setCurrentIndex(0 if project is None else 1)
@@ -261,7 +261,7 @@ class ProjectsPage(MasterDetailPage):
             return menu
         stage = project.stage
         menu.addAction(_(ProjectPageAction.EDIT.value), self.edit_record)
-        menu.addAction(_("Show the carrier"), lambda: go(MemberRoute(project.carrier_id)))
+        menu.addAction(_("Show the project leader"), lambda: go(MemberRoute(project.carrier_id)))
         if stage is ProjectStage.REVIEW:
             menu.addAction(
                 _(ProjectPageAction.SCHEDULE.value),
@@ -275,10 +275,10 @@ class ProjectsPage(MasterDetailPage):
             )
         if stage is ProjectStage.FOLLOWED:
             menu.addAction(
-                _("Ask for news…"), lambda: go(RequestProjectNewsRoute(project.id)), needs=Permission.SECRETARIAT
+                _("Request an update…"), lambda: go(RequestProjectNewsRoute(project.id)), needs=Permission.SECRETARIAT
             )
         menu.addAction(
-            _("Present it for another call…"),
+            _("Submit for another call…"),
             lambda: self.run_project_action(ProjectPageAction.AGAIN),
             needs=Permission.SECRETARIAT,
         )
@@ -286,7 +286,7 @@ class ProjectsPage(MasterDetailPage):
         if project.stop is None and project.labelled_on is not None:
             menu.addAction(_("Withdraw the label"), self.end_project)
         elif stage in (ProjectStage.RECEIVED, ProjectStage.REVIEW, ProjectStage.READY):
-            menu.addAction(_("Not admissible, or withdrawn…"), self.end_project)
+            menu.addAction(_("Stop the project…"), self.end_project)
         if not project.opinions:
             menu.addAction(_("Remove (typed by mistake)"), self._remove)
         return menu
@@ -313,14 +313,14 @@ class ProjectsPage(MasterDetailPage):
         label, current = project.label, project.current_opinion
         meeting_id = current.meeting_id if current is not None else 0
         add_document(
-            _("Attestation of the label"),
+            _("Label certificate"),
             project.title,
             partial(service.print_attestation, project.id),
             label and label.number and project.stop is None,
         )
         add_document(_("Grid for the committee"), project.title, partial(service.print_grid, project.id))
         add_document(
-            _("Undertaking of confidentiality"),
+            _("Confidentiality agreement"),
             current.given_on.isoformat() if current else "",
             partial(service.print_undertaking, meeting_id),
             current,
@@ -345,13 +345,13 @@ def _find_obstacle(project: ProjectRow, action: ProjectPageAction) -> str:
     ):
         return ""
     if project.stop is not None:
-        return _("“{title}” was ended: take it up again first.", title=project.title)
+        return _("“{title}” was stopped. Resume it first.", title=project.title)
     if stage is ProjectStage.RECEIVED:
-        return _("Say first whether the file of “{title}” is admissible.", title=project.title)
+        return _("First decide whether the application for “{title}” is admissible.", title=project.title)
     if action in (ProjectPageAction.RAPPORTEURS, ProjectPageAction.MARKS) and stage not in _SCORABLE_STAGES:
-        return _("The committee has voted: the grid stays as it saw it.")
+        return _("The committee has voted, so the scores can no longer be changed.")
     if action is ProjectPageAction.OPINION and (current is None or stage is ProjectStage.READY):
-        return _("“{title}” is on no agenda: choose its committee first.", title=project.title)
+        return _("“{title}” is not on any agenda. Submit it to the committee first.", title=project.title)
     if action is ProjectPageAction.NEWS and project.labelled_on is None:
         return _("“{title}” is not labelled: there is nothing to follow up.", title=project.title)
     return ""

@@ -21,18 +21,18 @@ from secretariat.ui.widgets.table_column import TableColumn
 class ProjectPageAction(enum.StrEnum):
     """Action on the displayed project; the value is its button label."""
 
-    EDIT = N_("Edit the file")
-    ADMIT = N_("The file is admissible")
-    RAPPORTEURS = N_("Name the rapporteurs")
-    MARKS = N_("Type the marks")
-    SCHEDULE = N_("Put it to the committee")
+    EDIT = N_("Edit the application")
+    ADMIT = N_("Mark as admissible")
+    RAPPORTEURS = N_("Appoint the rapporteurs")
+    MARKS = N_("Enter the scores")
+    SCHEDULE = N_("Submit to the committee")
     OPINION = N_("Write the opinion")
     MEETING = N_("Show the meeting")
-    SITTING = N_("Go to the sitting")
-    NOTIFY = N_("Notify")
+    SITTING = N_("Go to the live meeting")
+    NOTIFY = N_("Send the opinion")
     MAILING = N_("See the mailing")
-    NEWS = N_("Note some news")
-    AGAIN = N_("Present it again")
+    NEWS = N_("Add an update")
+    AGAIN = N_("Submit again")
     RESUME = N_("Take up again")
 
     @property
@@ -47,13 +47,13 @@ _OPINION_STYLES = {
     Opinion.REFUSED: ("neutral", "none"),
 }
 _GROUPS = {
-    ProjectStage.TO_NOTIFY: (0, N_("To notify")),
+    ProjectStage.TO_NOTIFY: (0, N_("Opinion to send")),
     ProjectStage.RECEIVED: (1, N_("Being examined")),
     ProjectStage.REVIEW: (1, N_("Being examined")),
     ProjectStage.READY: (1, N_("Being examined")),
     ProjectStage.SCHEDULED: (2, N_("On the agenda")),
     ProjectStage.FOLLOWED: (3, N_("Labelled projects")),
-    ProjectStage.CLOSED: (4, N_("Projects that are closed")),
+    ProjectStage.CLOSED: (4, N_("Closed projects")),
 }
 
 
@@ -167,11 +167,11 @@ def build_project_steps(project: ProjectRow, today: date) -> list[ProgressStep]:
             ProjectPageAction.RAPPORTEURS,
             _("Rapporteurs"),
             count >= RAPPORTEUR_COUNT,
-            ngettext("{count} named", "{count} named", count) if count else _("to be named"),
+            ngettext("{count} appointed", "{count} appointed", count) if count else _("to be appointed"),
         ),
         (
             ProjectPageAction.MARKS,
-            _("Grid"),
+            _("Scoring"),
             score is not None,
             format_deadline(days.review_on if days else None)
             if score is None
@@ -239,12 +239,12 @@ def _build_export_columns() -> tuple[TableColumn, ...]:
     """Build the export columns, without the marks, which are confidential to the committee."""
     return (
         TableColumn(key="title", title=lambda: _("Project"), width=220),
-        TableColumn(key="carrier", title=lambda: _("Carrier"), width=160),
+        TableColumn(key="carrier", title=lambda: _("Project leader"), width=160),
         TableColumn(key="partners", title=lambda: _("Partners"), text=lambda row: ", ".join(row.partners), width=180),
         TableColumn(key="call_title", title=lambda: _("Call for projects"), width=160),
         TableColumn(
             key="closes_on",
-            title=lambda: _("Closing day of the call"),
+            title=lambda: _("Call closing date"),
             width=90,
             text=lambda row: format_short_date(row.closes_on) if row.closes_on else "",
             value=lambda row: row.closes_on,

@@ -52,7 +52,7 @@ from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, Enum
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
-_MARK_ERROR = N_("Type a mark from 0 to 5.")
+_MARK_ERROR = N_("Enter a whole score from 0 to 5.")
 
 
 class ScoreEdit(ValueEdit[Decimal]):
@@ -61,7 +61,7 @@ class ScoreEdit(ValueEdit[Decimal]):
     def _parse(self, text: str) -> Decimal:
         whole, _point, part = text.strip().replace(",", ".").partition(".")
         if not (f"{whole}{part}".isascii() and f"{whole}{part}".isdecimal()) or len(whole) > 1 or len(part) > 2:
-            raise UserError(N_("Type a note from 0 to 5, no higher than the one before it."))
+            raise UserError(N_("Enter a score from 0 to 5, no higher than the previous one."))
         return Decimal(f"{whole or 0}.{part or 0}")
 
     def _format(self, value: Decimal) -> str:
@@ -130,17 +130,17 @@ class ProjectForms:
 
         call.editingFinished.connect(fill_closing_date)
         form.add("title", _("Title of the project"), QLineEdit(), 7, required=True)
-        form.add("carrier_id", _("Carrier"), carrier, 5, required=True)
+        form.add("carrier_id", _("Project leader"), carrier, 5, required=True)
         form.add("call_title", _("Call for projects"), call, 7, help=_("Optional"))
-        form.add("closes_on", _("Closing day of the call"), closing, 5, check=build_deadline_hint)
+        form.add("closes_on", _("Call closing date"), closing, 5, check=build_deadline_hint)
         form.add(
             "partners",
             _("Partners"),
             TagsEdit(suggestions=[member.name for member in members], name=_("Partners")),
-            help=_("Members, or any name"),
+            help=_("Members or other organisations"),
         )
         form.add("budget", _("Budget"), self._build_money_edit(), 4)
-        form.add("asked", _("Aid asked"), self._build_money_edit(), 4)
+        form.add("asked", _("Aid requested"), self._build_money_edit(), 4)
         form.add("received_on", _("Received on"), self._build_date_edit(DateTense.PAST), 4)
         form.add("summary", _("In a few lines"), QPlainTextEdit())
         if is_copy or project is None or project.current_opinion is None:
@@ -165,7 +165,7 @@ class ProjectForms:
                 **typed, **build_identity_kwargs("project_id", existing), follows_id=follows.id if follows else None
             ),
             self._service.save_project,
-            title=_("Edit the file") if existing else _("New project"),
+            title=_("Edit the application") if existing else _("New project"),
             then=then,
             draft=f"project:{existing.id}" if existing else f"project:new:{project.id if project else ''}",
         )
@@ -183,7 +183,10 @@ class ProjectForms:
             values[key] = next((person for person in people if review and person.person_id == review.person_id), None)
         form.add_widget(
             label(
-                _("Neither may belong to the carrier or a partner. Who is replaced loses his marks."),
+                _(
+                    "A rapporteur must not be linked to the project leader or a partner. Replacing a rapporteur "
+                    "deletes their scores."
+                ),
                 "small",
                 wrap=True,
             )
@@ -217,7 +220,7 @@ class ProjectForms:
                 check=lambda mark: ("error", _(_MARK_ERROR)) if mark > MAX_MARK else None,
             )
         form.add_widget(score_label)
-        form.add("comment", _("What the rapporteur says"), QPlainTextEdit())
+        form.add("comment", _("Rapporteur’s comment"), QPlainTextEdit())
 
         def update_score() -> None:
             marks = [form.value(key) for key in keys]
@@ -225,7 +228,7 @@ class ProjectForms:
             score_label.setText(
                 projects_text.format_score_out_of_five(grid.compute_score(marks))
                 if is_complete
-                else _("Each criterion from 0 to 5")
+                else _("Score each criterion from 0 to 5")
             )
 
         form.changed.connect(update_score)
@@ -239,7 +242,7 @@ class ProjectForms:
                 marks=tuple(typed[key] for key in keys),
             ),
             self._service.give_marks,
-            title=_("Marks of {name}", name=review.name),
+            title=_("Scores from {name}", name=review.name),
             subtitle=project.title,
             draft=f"project-marks:{review.id}",
         )
@@ -270,7 +273,7 @@ class ProjectForms:
         hint = ""
         if project.closes_on is not None and latest is not None:
             hint = _(
-                "The call closes on {closing}: the committee sits by {date}.",
+                "The call closes on {closing}. The committee must meet by {date}.",
                 closing=format_date(project.closes_on),
                 date=format_long_date(latest),
             )
@@ -284,8 +287,8 @@ class ProjectForms:
         people_by_label = {format_person_choice(person): person for person in people}
         members_field = form.add(
             "members",
-            _("Who sits on it?"),
-            TagsEdit(suggestions=list(people_by_label), name=_("Who sits on it?")),
+            _("Committee members"),
+            TagsEdit(suggestions=list(people_by_label), name=_("Committee members")),
             help=_("This committee has no member yet. Choose people in the list, or type the name of an outsider."),
         )
         seated_ids = {committee.id for committee in committees if committee.sitting_count}
@@ -325,7 +328,7 @@ class ProjectForms:
             values,
             build_command,
             self._service.schedule,
-            title=_("Put it to the committee"),
+            title=_("Submit to the committee"),
             subtitle=project.title,
             draft=f"project-meeting:{project.id}",
         )
@@ -347,13 +350,13 @@ class ProjectForms:
             help=projects_text.format_grid_proposal(project) if project.proposal else "",
         )
         settled = projects_text.get_adopted_parts(current)
-        for key, title in (("reasons", _("Reasons")), ("advice", _("Reserves, or what to improve"))):
+        for key, title in (("reasons", _("Reasons")), ("advice", _("Reservations or improvements"))):
             form.add(
                 key,
                 title,
                 QPlainTextEdit(readOnly=key in settled),
                 required=key == "reasons",
-                help=_("The committee voted this text: it no longer changes.") * (key in settled),
+                help=_("The committee voted on this text, so it can no longer be changed.") * (key in settled),
             )
         values = {key: getattr(current, key) for key in form.fields} | settled
         if current.is_amended:  # the carrier is notified of the text as voted
@@ -374,13 +377,11 @@ class ProjectForms:
         """Open the form that adds or corrects a project's progress report."""
         form, last = FormWidget(), existing or next(reversed(project.follow_ups), None)
         form.add("noted_on", _("Day"), self._build_date_edit(DateTense.PAST), 4, required=True)
-        form.add(
-            "advance", _("Where the project stands"), EnumField(ProjectProgress, get_choice_labels(ProjectProgress)), 8
-        )
-        form.add("aid", _("Aid obtained, in all"), self._build_money_edit(), 4)
+        form.add("advance", _("Project progress"), EnumField(ProjectProgress, get_choice_labels(ProjectProgress)), 8)
+        form.add("aid", _("Total aid obtained"), self._build_money_edit(), 4)
         form.add("aid_on", _("Notified on"), self._build_date_edit(DateTense.PAST), 4)
         form.add("jobs", _("Jobs created so far"), CountEdit(minimum=0, max_digits=5), 4)
-        form.add("text", _("What the carrier says"), QPlainTextEdit())
+        form.add("text", _("Project leader’s comment"), QPlainTextEdit())
         values = {
             "noted_on": existing.noted_on if existing else self._loaded.today,
             "text": existing.text if existing else "",
@@ -399,7 +400,7 @@ class ProjectForms:
                 over=(project.aid, project.aid_on),
             ),
             self._service.save_follow_up,
-            title=_("News of the project"),
+            title=_("Project update"),
             subtitle=project.title,
             # Not a "new" draft, which would keep every field: the aid must stay in step with the project.
             draft=f"project-news:{existing.id}" if existing else f"project-news:of:{project.id}",
@@ -421,7 +422,7 @@ class ProjectForms:
             {"stop": stops[0 if project.admitted_on is None else -1], "on": self._loaded.today},
             lambda typed: StopProject(project_id=project.id, **typed),
             self._service.stop,
-            title=_("Withdraw the label") if project.labelled_on else _("End the project"),
+            title=_("Withdraw the label") if project.labelled_on else _("Stop the project"),
             subtitle=project.title,
             draft=f"project-stop:{project.id}",
         )
@@ -429,7 +430,7 @@ class ProjectForms:
     def open_rules_form(self) -> None:
         """Open the form of the scoring grid, its thresholds and the lead times."""
         form, rules, values = FormWidget(), self._loaded.rules, dict[str, Any]()
-        form.add_section(_("The grid"))
+        form.add_section(_("Scoring grid"))
         ranks = range(MAX_CRITERIA)
         for rank, (name, weight) in zip(ranks, (*rules.grid.criteria, *[("", None)] * MAX_CRITERIA), strict=False):
             form.add(f"name_{rank}", _("Criterion {rank}", rank=rank + 1), QLineEdit(), 4)
@@ -437,20 +438,20 @@ class ProjectForms:
             control.setAccessibleName(_("Weight of criterion {rank}", rank=rank + 1))
             form.add(f"weight_{rank}", _("Weight"), control, 2)
             values |= {f"name_{rank}": name, f"weight_{rank}": weight}
-        form.add_section(_("What the note proposes"))
-        titles = (_("Labelled from"), _("With reserves from"), _("Adjourned from"))
+        form.add_section(_("Minimum score for each opinion"))
+        titles = (_("Labelled from"), _("With reservations from"), _("Adjourned from"))
         for key, title, threshold in zip(THRESHOLD_FIELDS, titles, rules.grid.floors, strict=True):
             form.add(key, title, ScoreEdit(), 4)
             values[key] = Decimal(threshold) / 100
-        form.add_section(_("Days counted back"))
+        form.add_section(_("Deadlines, in days"))
         for key, title in (
-            ("committee_days", _("Committee before the closing")),
-            ("review_days", _("Marks before the committee")),
-            ("file_days", _("File before the committee")),
+            ("committee_days", _("Committee, before closing")),
+            ("review_days", _("Scores, before the committee")),
+            ("file_days", _("Application, before the committee")),
         ):
             form.add(key, title, CountEdit(minimum=0), 4)
             values[key] = getattr(rules.delays, key)
-        form.add("members_only", _("Carrier"), QCheckBox(_("Only an active member may carry a project")))
+        form.add("members_only", _("Project leader"), QCheckBox(_("Only active members may lead a project")))
 
         def build_command(typed: dict[str, Any]) -> SaveLabelRules:
             criteria = tuple((typed.pop(f"name_{rank}"), typed.pop(f"weight_{rank}")) for rank in ranks)
@@ -461,8 +462,8 @@ class ProjectForms:
             values | {"members_only": rules.members_only},
             build_command,
             self._service.save_rules,
-            title=_("Rules of the label"),
-            subtitle=_("Projects that have marks keep their grid."),
+            title=_("Label rules"),
+            subtitle=_("Projects that are already scored keep their grid."),
             draft="label-rules",
         )
         form.focus("name_0")

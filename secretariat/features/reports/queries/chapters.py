@@ -238,7 +238,7 @@ _SOURCES = (
     ChapterSource("events", N_("The year’s events"), list_events, order=10, card=ReportCard.KINDS),
     ChapterSource("actions", N_("Actions completed"), list_actions, order=30),
     ChapterSource("commissions", N_("Commissions and working groups"), list_commissions, order=40),
-    ChapterSource("bodies", N_("The life of the association"), list_governing_bodies, 60, ReportCard.MEETINGS),
+    ChapterSource("bodies", N_("Life of the association"), list_governing_bodies, 60, ReportCard.MEETINGS),
     ChapterSource(FIGURES_CHAPTER, ReportCard.HEAD.label, None, order=100),
 )
 

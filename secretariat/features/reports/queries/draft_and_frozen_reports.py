@@ -82,7 +82,7 @@ def load_elapsed_span(session: Session, year: int, today: date) -> AccountingPer
     span = load_year_span(session, year)
     if today < span.first_on:
         raise UserError(
-            N_("{year} has not begun: choose this year or an earlier one."), year=format_report_year(span.first_on)
+            N_("{year} has not started. Choose this year or an earlier one."), year=format_report_year(span.first_on)
         )
     return AccountingPeriod(span.first_on, min(span.last_on, today))
 
@@ -100,7 +100,7 @@ def compute_report(
         span = load_elapsed_span(session, year, to_association_date(session, now))
     compared_year = year - 1 if compared_year is None else compared_year
     if compared_year >= year:
-        message = N_("A year is compared with an earlier one: choose one before {year}.")
+        message = N_("Choose a year before {year} for the comparison.")
         raise UserError(message, year=format_report_year(span.first_on))
     context = ReportContext(session, now, counts_managers=bool(version and version.counts_managers))
     figures, lines = compute_report_figures(context, span, _shift_years_back(span, year - compared_year))

@@ -146,5 +146,9 @@ FigureSource = Callable[[ReportContext, AccountingPeriod], Iterator[CountedFigur
 
 def area_name(area: str) -> str:
     """Return the display name of an area code: « Haute-Loire », « Hors territoire »."""
-    names = {OUTSIDE: _("Outside the territory"), UNKNOWN: _("Place not given"), GUESTS: _("Guests, not members")}
+    names = {
+        OUTSIDE: _("Outside the territory"),
+        UNKNOWN: _("Location not specified"),
+        GUESTS: _("Guests, not members"),
+    }
     return names.get(area) or departement_name(area)

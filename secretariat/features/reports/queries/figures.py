@@ -203,7 +203,7 @@ def _count_domains(context: ReportContext, lines: dict[int, FigureSourceLine]) -
         yield build_count_figure(f"domain:{id_}", (lines[party_id] for party_id in ids), name=name)
     tagged = {row.party_id for row in tags}
     if tagged and (others := [line for id_, line in lines.items() if id_ not in tagged]):
-        yield build_count_figure(f"domain:{UNKNOWN}", others, name=_("Domain not given"))
+        yield build_count_figure(f"domain:{UNKNOWN}", others, name=_("Field not specified"))
 
 
 def count_events(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:

@@ -56,7 +56,7 @@ class ReportPhotoLine(QWidget):
             pixmap.scaled(_THUMBNAIL, Qt.AspectRatioMode.KeepAspectRatio, Qt.TransformationMode.SmoothTransformation)
         )
         thumbnail.setFixedSize(_THUMBNAIL)
-        self.caption = make_placeholder_edit(_("Caption of the photo"))
+        self.caption = make_placeholder_edit(_("Photo caption"))
         self.caption.setText(photo.caption)
         self.caption.setReadOnly(not is_editable)
         restrict(Permission.COMMON, self.caption)
@@ -123,12 +123,12 @@ class ReportChapterEditor(QWidget):
         return panel
 
     def _build_form(self) -> QWidget:
-        self.title = make_placeholder_edit(_("Title of the chapter"))
+        self.title = make_placeholder_edit(_("Chapter title"))
         self.title.textEdited.connect(self._on_edited)
         self.included = QCheckBox(_("Include in the report"))
         self.included.clicked.connect(self._set_included)
         self.delete_button = icon_button("trash", _("Delete the chapter"), on=self._delete)
-        self.text = with_accessible_name(RichTextEdit(), _("Text of the chapter"))
+        self.text = with_accessible_name(RichTextEdit(), _("Chapter text"))
         self.text.setMinimumHeight(90)
         self.text.edited.connect(self._on_edited)
         self.title.returnPressed.connect(self.text.setFocus)
@@ -234,9 +234,7 @@ class ReportChapterEditor(QWidget):
             self.listing.set_markdown(listing)
         self.listing.setVisible(bool(listing))
         if not is_draft:
-            note = _(
-                "The report of {year} is frozen. Choose “Make the report again” to change it.", year=self._report.label
-            )
+            note = _("The {year} report is frozen. Choose “Create a new version” to edit it.", year=self._report.label)
         elif listing:
             note = _("Added automatically after your text:")
         else:

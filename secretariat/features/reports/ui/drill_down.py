@@ -53,7 +53,7 @@ _LINK_TARGETS: dict[str, tuple[str, Callable[[int], Route]]] = {
 _AMOUNTS = {FigureUnit.MONEY: (N_("Sum"), 104), FigureUnit.MINUTES: (N_("Duration"), 84)}
 _COUNTS = {
     **dict.fromkeys(("jobs", "job", "size"), (N_("Headcount"), 84)),
-    **dict.fromkeys(("participations", "events", "kind", "month", "firm", "presence"), (N_("Who were there"), 84)),
+    **dict.fromkeys(("participations", "events", "kind", "month", "firm", "presence"), (N_("People who attended"), 84)),
     **dict.fromkeys(("came", "area", "comers", "people", "organisations"), (N_("Participations"), 116)),
 }
 
@@ -155,7 +155,7 @@ class DrillDownPanel(Panel):
     def show_key(self, detail: ReportDetail, key: str) -> bool:
         """Show the rows for a figure, card or ``CHANGED`` key; return False if the report has none."""
         report = detail.report
-        self.empty.set_texts(_("Nothing was counted here"), "")
+        self.empty.set_texts(_("No data for this figure"), "")
         if key == CHANGED:
             self._show_changed(detail)
             return bool(detail.changed)
@@ -179,10 +179,10 @@ class DrillDownPanel(Panel):
             reports_text.format_compared_value_with_year(report, figure),
         )
         recounted = reports_text.format_figure_value(report, today) if detail.today.get(figure.key) else NOTHING
-        recount_notice = _("Counted again today: {figure}. These are today’s rows.", figure=recounted)
+        recount_notice = _("The current figure is {figure}. The list shows the current data.", figure=recounted)
         indicator_label = reports_text.format_figure_label(report, replace(figure, name=""))
         self._set_header(
-            _("Behind this figure"),
+            _("Details of this figure"),
             _("{name}: {figures}", name=indicator_label, figures=value),
             " · ".join(filter(None, about)),
             reports_text.format_figure_definition(report, figure),
@@ -204,7 +204,7 @@ class DrillDownPanel(Panel):
     def _show_all(self, report: AnnualReport, card: ReportCard) -> None:
         figures, title = report.get_card_figures(card), reports_text.format_card_title(report, card)
         definition = reports_text.format_figure_definition(report, figures[0])
-        self._set_header(_("The whole list"), title, _("A click on the title of a column sorts by it."), definition)
+        self._set_header(_("Full list"), title, _("Click a column heading to sort the list."), definition)
         is_compared = any(item.before is not None for item in figures)
         rows = [
             DrillDownRow(
@@ -239,9 +239,9 @@ class DrillDownPanel(Panel):
             name = f"{figure.name} · {indicator_label.lower()}" if figure.name else indicator_label
             rows.append(DrillDownRow(id=key, key=key, label=name, amount=was, value=old, other=now, other_value=new))
         self._set_header(
-            _("Since the report was frozen"),
+            _("Changes since the report was frozen"),
             reports_text.format_changed_figure_count(len(rows)),
-            _("The report stays as it was frozen. “Make the report again” begins another version."),
+            _("A frozen report does not change. Choose “Create a new version” to update it."),
         )
         metrics = QFontMetrics(theme.current().font("body"))
         frozen_width, today_width = (
@@ -287,7 +287,7 @@ class DrillDownPanel(Panel):
         self.setTabOrder(table, self.open_button)
         self.setTabOrder(self.open_button, self.export)
         lead = next((item.lead for item in rows if item.lead), None)
-        self.open_button.setText(_(self._links[lead][0]) if lead else _("See its rows"))
+        self.open_button.setText(_(self._links[lead][0]) if lead else _("Show the underlying rows"))
         if had_focus:
             table.setFocus()
 

@@ -61,12 +61,12 @@ class ReportSentenceField(QWidget):
     def __init__(self, parent: QWidget) -> None:
         super().__init__(parent)
         self.sending = FormSubmission(self)
-        self.text = with_accessible_name(QPlainTextEdit(), _("Sentence under these figures"))
+        self.text = with_accessible_name(QPlainTextEdit(), _("Comment on these figures"))
         self.text.setTabChangesFocus(True)
         self.text.setFixedHeight(self.text.fontMetrics().lineSpacing() * 3 + 22)
         self.foot = FieldMessage()
         self.propose_button = button(
-            _("Propose again"), "link", icon="refresh", compact=True, on=self.proposal_requested.emit
+            _("Restore the suggested text"), "link", icon="refresh", compact=True, on=self.proposal_requested.emit
         )
         cancel, save = (
             button(_("Cancel"), "quiet", compact=True),
@@ -114,7 +114,7 @@ class ReportSentenceBox(QWidget):
         self._base_text = self._last_seen_text = ""  # stored text when editing began, and as of the last conflict
         self.text_label = label("", wrap=True)
         self.text_label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
-        self.pencil = icon_button("edit", _("Correct the sentence"), on=self.start_editing, key="F2")
+        self.pencil = icon_button("edit", _("Edit the comment"), on=self.start_editing, key="F2")
         rule = divider_line()
         rule.setFixedHeight(1)
         self.outdated_warning = label("", "small", tone="warn", wrap=True)
@@ -148,12 +148,15 @@ class ReportSentenceBox(QWidget):
         self._year_label = report.label
         self._year, self.is_frozen = report.year, report.frozen_on is not None
         self._sentence = report.sentences.get(self._card, CardSentence(""))
-        self.text_label.setText(self._sentence.text or ("" if self.is_frozen else _("No sentence.")))
+        self.text_label.setText(self._sentence.text or ("" if self.is_frozen else _("No comment.")))
         set_prop(self.text_label, role="" if self._sentence.text else "faint")
         self.setVisible(bool(self.text_label.text()))
         needs_review = has_outdated_numbers(report, self._card)
         self.outdated_warning.setText(
-            _("To read over. The figures now say: {sentence}", sentence=suggest_card_sentence(report, self._card))
+            _(
+                "The figures have changed. Suggested text: {sentence}",
+                sentence=suggest_card_sentence(report, self._card),
+            )
             if needs_review
             else ""
         )
@@ -166,9 +169,7 @@ class ReportSentenceBox(QWidget):
     def start_editing(self) -> None:
         """Open and focus the sentence's editor, or explain that the report is frozen."""
         if self.is_frozen:
-            message = _(
-                "The report of {year} is frozen. Choose “Make the report again” to change it.", year=self._year_label
-            )
+            message = _("The {year} report is frozen. Choose “Create a new version” to edit it.", year=self._year_label)
             self._context.notify(message, kind="refused")
             return
         if not self.is_open:
@@ -371,7 +372,7 @@ class ReportFigureCard(Panel):
         self.lines.set_lines(self.title.whole_text(), chart_lines)
         link = _("See all {count}", count=len(figures)) if len(figures) > max_lines else ""
         if card is ReportCard.COMERS and (never := len(detail.lines.get(_NEVER_CAME_KEY, ()))):
-            link = ngettext("Write to that member", "Write to those {count}", never)
+            link = ngettext("Write to this member", "Write to these {count} members", never)
         self.link.setText(link)
         self.link.setVisible(bool(link))
         has_legend = card is ReportCard.KINDS and not link and any(figure.before is not None for figure in figures)
@@ -462,7 +463,7 @@ class ReportCardGrid(QWidget):
         elif not report.value("events"):
             self.empty.set_texts(
                 _("No event recorded in {year}", year=reports_text.format_report_period_name(report)),
-                _("Those that are recorded, with who came, are counted here."),
+                _("Events and their attendance will be counted here."),
             )
             self._visible_cards.append(self._empty_card)
         for card, widget in self.cards.items():

@@ -74,12 +74,12 @@ class ReportHeaderBar(Panel):
         self._subtitle_parts: tuple[str, ...] = ()
         self.years = icon_button("down", _("Other years and versions"), compact=True)
         self.changed = button("", "link", icon="alert", compact=True)
-        self.compared = with_accessible_name(ComboField(), _("Year compared"))
+        self.compared = with_accessible_name(ComboField(), _("Comparison year"))
         self.compared.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
         self.excel, self.pdf = button("Excel", icon="table"), button("PDF", icon="file")
         self.excel.setToolTip(_("Export to Excel"))
-        self.pdf.setToolTip(_("The activity report, to print or to keep"))
-        self.word = button("Word", icon="edit", tip=_("The activity report, to finish in a word processor"))
+        self.pdf.setToolTip(_("Print the activity report or save it as a PDF"))
+        self.word = button("Word", icon="edit", tip=_("Export the activity report to edit it in Word"))
         self.views = SegmentedControl(((TEXT_VIEW, _("Text")), (FIGURES_VIEW, _("Figures"))), name=_("Activity report"))
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.attach_button = button(
@@ -146,11 +146,11 @@ def _get_status_pill(report: AnnualReport) -> tuple[str, str, str]:
 
 def _build_subtitle_parts(report: AnnualReport) -> tuple[str, ...]:
     joined = report.assembly_on if report.meeting_id and report.approved_on is None else None
-    same_days = _("same days of {year}", year=report.compared_label)
+    same_days = _("compared with the same period of {year}", year=report.compared_label)
     return (
         reports_text.format_report_period(report),
         "" if report.is_whole or not report.has_comparison else same_days,
-        _("joined to the AGM of {day}", day=locale_formatting.format_short_day_month(joined)) if joined else "",
+        _("attached to the AGM of {day}", day=locale_formatting.format_short_day_month(joined)) if joined else "",
     )
 
 
@@ -337,7 +337,7 @@ class ReportPage(Page):
             _add_checkable_action(menu, name, year == report.year, partial(self.show_year, year))
         menu.addSeparator()
         for number, frozen_on in detail.versions if len(detail.versions) > 1 else ():
-            text = _("Version {number}, a draft", number=number)
+            text = _("Version {number}, draft", number=number)
             if frozen_on is not None:
                 text = _(
                     "Version {number}, frozen on {day}", number=number, day=locale_formatting.format_date(frozen_on)
@@ -356,18 +356,18 @@ class ReportPage(Page):
             lambda target, progress: service.print_pages(target, report.year, progress=progress),
             title=title,
             file_name=f"{title} {report.label}.pdf",
-            progress_title=_("One page for each member"),
+            progress_title=_("A personal summary for each member"),
         )
 
     def build_more_menu(self, detail: ReportDetail) -> QMenu:
         """Build the menu of other documents, report options, freezing and new versions."""
         menu, report, service = PlainMenu(self), detail.report, self.context.opened.reports
         year, is_draft = report.year, report.frozen_on is None
-        menu.addAction(_("One-page portrait, for your partners"), self.show_portrait)
-        menu.addAction(_("One page for each member"), lambda: self.show_member_pages(report))
+        menu.addAction(_("One-page summary for your partners"), self.show_portrait)
+        menu.addAction(_("A personal summary for each member"), lambda: self.show_member_pages(report))
         menu.addSeparator()
         options = (
-            ("names_firms", _("Name in the PDF the firms that come most")),
+            ("names_firms", _("Name the most active companies in the PDF")),
             ("counts_managers", _("Count one job for a member without employees")),
         )
         for name, text in options if report.member_kind.has_organisations else ():
@@ -381,7 +381,7 @@ class ReportPage(Page):
             menu.addAction(_("Freeze the report"), self.freeze)
         elif detail.is_latest:
             menu.addAction(
-                _("Make the report again"),
+                _("Create a new version"),
                 lambda: self._run(partial(service.start_new_version, year), year),
                 needs=Permission.COMMON,
             )
@@ -409,7 +409,7 @@ class ReportPage(Page):
         if report.is_whole or report.frozen_on is not None:
             return True
         text = _(
-            "Its figures will stop on {day}. “Make the report again” will take in the rest of the year.",
+            "The figures will stop on {day}. You can add the rest of the year later with “Create a new version”.",
             day=locale_formatting.format_date(report.span.last_on),
         )
         return self.context.ask(self, _("{year} is not over", year=report.label), text, verb=verb, is_final=False)
@@ -429,12 +429,12 @@ class ReportPage(Page):
         if assembly.other_file and not context.ask(
             self,
             _("Replace “{name}”?", name=assembly.other_file),
-            _("That file is the activity report of this assembly for now."),
+            _("This file is currently attached to the assembly as its activity report."),
             verb=_("Replace"),
             is_final=False,
         ):
             return
-        if self._confirm_freeze(report, _("Freeze and join")):
+        if self._confirm_freeze(report, _("Freeze and attach")):
             service = context.opened.reports
             self._run(partial(service.attach_to_assembly, report.year, assembly.id, compared_year=report.compared_year))
 

@@ -201,19 +201,22 @@ class ClubPage(QWidget):
                 (entry for entry in group.dates if entry.ends_at > group.now and not entry.is_cancelled), None
             )
             when = (
-                _("next on {date}", date=format_short_date(coming.starts_at.date())) if coming else _("no date ahead")
+                _("next on {date}", date=format_short_date(coming.starts_at.date())) if coming else _("no date planned")
             )
             self.about.setText(f"{when.capitalize()} · {_(JOINING_LABELS[body.is_by_admission])}")
         self._show_part()
 
     def _show_part(self, _key: str = "") -> None:
         key = self.parts.current()
-        self.add.setText(_("Add somebody") if key == PEOPLE else _("New event"))
+        self.add.setText(_("Add a participant") if key == PEOPLE else _("New event"))
         self.add.setVisible(key != DECISIONS)
         empty = {
-            PEOPLE: (_("No members in this committee yet"), _("Who comes to its events is shown here too.")),
-            DATES: (_("No event yet"), _("An event belongs here once “Club or commission” says so in its form.")),
-            DECISIONS: (_("No decision yet"), _("What its meetings decide is followed here.")),
+            PEOPLE: (_("No members in this committee yet"), _("People who attend its events will also be shown here.")),
+            DATES: (
+                _("No event yet"),
+                _("To show an event here, choose this group under “Club or commission” in the event’s form."),
+            ),
+            DECISIONS: (_("No decision yet"), _("The decisions of its meetings will be shown here.")),
         }[key]
         if self._group.body is None:
             empty = _("No club or commission yet"), ""
@@ -259,7 +262,7 @@ class ClubPage(QWidget):
             TableColumn(key="title", title=lambda: pgettext("mandate", "Function"), width=150, stretch=1),
             TableColumn(
                 key="count",
-                title=lambda: _("Came in 12 months"),
+                title=lambda: _("Attendance in 12 months"),
                 kind="number",
                 width=160,
                 text=format_attendance,
@@ -269,7 +272,7 @@ class ClubPage(QWidget):
 
 
 def _get_participant_group(person: ClubParticipant) -> tuple[int, str]:
-    return (0, _("In the group")) if person.mandate_id is not None else (1, _("Came without being in it"))
+    return (0, _("Group members")) if person.mandate_id is not None else (1, _("Other participants"))
 
 
 def _date_columns() -> tuple[TableColumn, ...]:

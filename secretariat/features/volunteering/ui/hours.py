@@ -79,9 +79,9 @@ class HoursSuggestionStrip(ResultStrip):
         super().__init__("info")
         self._context, self._year = context, 0
         self._occasions: Sequence[VolunteerOccasion] = ()
-        self.choose_button = button(_("One by one"), "link", compact=True, on=self.show_occasions_menu)
+        self.choose_button = button(_("Choose meetings"), "link", compact=True, on=self.show_occasions_menu)
         self.record_all_button = button(
-            _("Note them"),
+            _("Record these hours"),
             icon="check",
             compact=True,
             on=lambda: self._record_hours(self._occasions),
@@ -96,22 +96,22 @@ class HoursSuggestionStrip(ResultStrip):
         self._year, self._occasions = year, occasions
         minutes = sum(occasion.total_minutes for occasion in occasions)
         message = ngettext(
-            "The presences of {count} sitting give {time} that are not noted.",
-            "The presences of {count} sittings give {time} that are not noted.",
+            "Attendance at {count} meeting adds {time} of volunteering to record.",
+            "Attendance at {count} meetings adds {time} of volunteering to record.",
             sum(occasion.minutes > 0 for occasion in occasions),
             time=format_duration(minutes),
         )
         details = ""
         if not minutes:
             message = ngettext(
-                "The length of {count} sitting is not known: choose it.",
-                "The length of {count} sittings is not known: choose it for each.",
+                "The duration of {count} meeting is unknown. Choose it to count the hours.",
+                "The duration of {count} meetings is unknown. Choose it to count the hours.",
                 len(occasions),
             )
             names = [f"{occasion.title} ({format_short_date(occasion.on)})" for occasion in occasions[:_MAX_NAMES]]
             details = ", ".join(names + ["…"] * (len(occasions) > _MAX_NAMES))
         self.set_result("info", message if occasions else "", details)
-        self.choose_button.setText(_("One by one") if minutes else _("Choose the length"))
+        self.choose_button.setText(_("Choose meetings") if minutes else _("Choose the duration"))
         self.record_all_button.setVisible(minutes > 0)
 
     @needs(Permission.COMMON)
@@ -120,7 +120,7 @@ class HoursSuggestionStrip(ResultStrip):
         menu = PlainMenu(self)
         menu.aboutToHide.connect(menu.deleteLater)
         for occasion in self._occasions:
-            counted = _format_calculation(occasion, occasion.minutes) if occasion.minutes else _("length not known")
+            counted = _format_calculation(occasion, occasion.minutes) if occasion.minutes else _("duration unknown")
             entry = menu.addAction(" · ".join((format_short_date(occasion.on), occasion.title, counted)))
             if occasion.minutes:
                 entry.triggered.connect(lambda _checked=False, occasion=occasion: self._record_hours((occasion,)))
@@ -150,13 +150,13 @@ class RateEditor(RecordEditor):
     def __init__(self, context: UiContext) -> None:
         self.rates_label, self.amount = label("", "", wrap=True), MoneyEdit()
         form = FormWidget()
-        form.add("since", _("From the day"), DateEdit(DateTense.EITHER, today=context.today), 6, required=True)
-        form.add("amount", _("An hour is worth"), self.amount, 6)
+        form.add("since", _("Effective from"), DateEdit(DateTense.EITHER, today=context.today), 6, required=True)
+        form.add("amount", _("Value of one hour"), self.amount, 6)
         form.add_widget(
             label(
                 _(
-                    "Time is valued at the rate of the day on which it was given. To take a rate of yours "
-                    "away, give its day and no amount."
+                    "Hours are valued at the rate in force on their date. To delete a rate, enter its start date and "
+                    "leave the amount empty."
                 ),
                 "small",
                 wrap=True,
@@ -199,13 +199,13 @@ def build_hours_documents_menu(
     if entry is not None:
         add_entry(_("Sheet to sign: {name}", name=entry.person), partial(write_hours, person_id=entry.person_id))
         add_entry(
-            _("Attestation: {name}", name=entry.person),
+            _("Certificate: {name}", name=entry.person),
             partial(write_hours, person_id=entry.person_id, is_attestation=True),
         )
         menu.addSeparator()
     add_entry(_("Sheets to sign, one for each person"), write_hours)
-    add_entry(_("Attestations of volunteering"), partial(write_hours, is_attestation=True))
-    add_entry(_("Annex of the accounts"), lambda target, _progress: service.print_hours_annex(target, period.year))
+    add_entry(_("Volunteering certificates"), partial(write_hours, is_attestation=True))
+    add_entry(_("Notes to the accounts"), lambda target, _progress: service.print_hours_annex(target, period.year))
     return menu
 
 
@@ -239,7 +239,7 @@ def _columns() -> tuple[TableColumn, ...]:
             tip=lambda entry: f"{entry.person}\n{entry.organisation}".strip(),
         ),
         TableColumn(key="organisation", title=lambda: _("Member"), kind="muted", width=130, stretch=1),
-        TableColumn(key="to", title=lambda: _("Given to"), text=format_hours_purpose, width=160, stretch=2),
+        TableColumn(key="to", title=lambda: _("Volunteer activity"), text=format_hours_purpose, width=160, stretch=2),
         TableColumn(
             key="minutes",
             title=_time_title,
@@ -296,7 +296,7 @@ class HoursPage(QWidget):
         self.proposal, self.figures = HoursSuggestionStrip(context), label("", "small", wrap=True)
         self.rate = button(_("Hourly rate"), on=self.rate_requested.emit, needs=Permission.COMMON)
         self.documents_button = icon_button(
-            "printer", _("Papers of the hours"), kind="secondary", on=self._on_documents_clicked
+            "printer", _("Print time sheets and certificates"), kind="secondary", on=self._on_documents_clicked
         )
         self.year = with_accessible_name(ComboField(), _("Year"))
         self.year.activated.connect(lambda _index: self.year_chosen.emit(self.year.value()))
@@ -309,7 +309,7 @@ class HoursPage(QWidget):
             needs=Permission.COMMON,
         )
         self.model, self.sums = RowTableModel(_columns()), RowTableModel(_sum_columns())
-        self.table = RowTableView(self.model, row_height=32, name=_("Hours given"))
+        self.table = RowTableView(self.model, row_height=32, name=_("Volunteer hours"))
         self.sum_table = RowTableView(self.sums, row_height=32, name=_("Hours by member"))
         self.sum_table.setMinimumWidth(330)
         both = row(spacing=16)
@@ -379,7 +379,10 @@ class HoursPage(QWidget):
         self.figures.setText(summary)
         minutes = sum(entry.minutes for entry in entries)
         self.total = ngettext(
-            "{time} given, {count} entry", "{time} given, {count} entries", len(entries), time=format_duration(minutes)
+            "{time} volunteered, {count} entry",
+            "{time} volunteered, {count} entries",
+            len(entries),
+            time=format_duration(minutes),
         )
 
 
@@ -399,10 +402,10 @@ class HoursEditor(RecordEditor):
         form.add("person", _("Person"), self.person, required=True, check=self.person.check)
         self.day = DateEdit(DateTense.PAST, today=lambda: self._today)
         form.add("given_on", _("Day"), self.day, 6, required=True)
-        form.add("minutes", _time_title(), DurationEdit(), 6, required=True, help=_("2 h 30, 1,5 or 45 min"))
+        form.add("minutes", _time_title(), DurationEdit(), 6, required=True, help=_("For example 2 h 30 or 45 min"))
         form.add("body_id", _("Body"), self.body_field)
         form.add("event_id", _("Event"), self.event_field)
-        form.add("task", _("Task"), QLineEdit(), help=_("Preparing the assembly, hosting a stand…"))
+        form.add("task", _("Task"), QLineEdit(), help=_("Preparing the assembly, running a stand…"))
         super().__init__(
             form, self._build_command, title=_("Record hours"), verb=_("Save"), drafts=drafts, parent=parent
         )

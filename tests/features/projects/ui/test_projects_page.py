@@ -64,7 +64,7 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: Mai
     for marks in ("434352", "335443"):
         go_on("Saisir les notes")
         typed(*marks)
-    go_on("Inscrire au comité")
+    go_on("Soumettre au comité")
     typed()
     row = page.view.project
     assert row is not None
@@ -92,7 +92,7 @@ def test_a_step_that_is_not_due_says_what_comes_first(opened: MainWindow) -> Non
 
 def test_notifying_numbers_the_labels_and_opens_the_desk(opened: MainWindow, hands: SimulatedUser) -> None:
     page = show_project(opened, "Jumeau")
-    assert page.view.main.text() == "Notifier"
+    assert page.view.main.text() == "Envoyer l’avis"
     hands.double_click(page.view.main)
     settle(opened)
     labels = [row.label for row in opened.context.opened.service(ProjectsService).projects() if row.label]

@@ -73,7 +73,7 @@ def test_the_page_of_a_member_opens_from_its_menu_and_goes_with_a_letter(
 
 def test_the_report_gives_one_page_for_each_of_its_members(opened: MainWindow) -> None:
     page = page_at(opened, YearReportRoute(get_app(opened).today.year - 1))
-    choose(opened, page.build_more_menu(page.detail), "Une page par adhérent")
+    choose(opened, page.build_more_menu(page.detail), "Bilan personnel de chaque adhérent")
     assert len(texts(preview_shown()._content)) == page.detail.report.value("members")
     preview_shown().reject()
 

@@ -39,7 +39,7 @@ def test_hours_are_typed_and_summed_by_member(page: VolunteeringPage, app: Appli
     editor.submit()
     settle()
     assert [line.row.name for line in page.hours.sums.shown_rows()] == ["Abeille Data"]
-    assert page.header.subtitle.text() == "2\u00a0h\u00a030 données, 1 ligne"
+    assert page.header.subtitle.text() == "2\u00a0h\u00a030 de bénévolat, 1 ligne"
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
 
