@@ -30,7 +30,7 @@ def office() -> Iterator[OfficeServer]:
         Store.create(server.url("gestion", "amis")).close()
         for login in ("reader", "stranger", "outsider", "limited CONNECTION LIMIT 0"):
             server.execute(f"CREATE ROLE {login} LOGIN PASSWORD 'secret'")
-        server.execute("GRANT SELECT ON ALL TABLES IN SCHEMA public TO recipient", "amis")
+        server.execute("GRANT SELECT ON ALL TABLES IN SCHEMA public TO reader", "amis")
         yield server
 
 

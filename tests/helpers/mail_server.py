@@ -128,7 +128,7 @@ class _SmtpHandler(socketserver.StreamRequestHandler):
                 self._is_authenticated and behaviour.on_sender.startswith("250")
             )
             return (
-                self._reply("554 5.5.1 no recipient")
+                self._reply("554 5.5.1 no reader")
                 if is_for_nobody and not behaviour.takes_any_text
                 else self._receive_message()
             )

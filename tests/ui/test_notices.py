@@ -176,7 +176,7 @@ def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow,
     composer = show(opened, "desk")
     hands.wait(300)
     opened.context.notify(
-        "Vos modifications ne sont pas encore validées. Cliquez sur « Modifier le texte », puis sur « Valider le texte »."
+        "Vos modifications ne sont pas encore validées. Cliquez sur « Modifier le texte », puis validez-les."
     )
     hands.wait(300)
     assert opened.overlay.notice.geometry().bottom() > composer.foot.y() - 16  # type: ignore[attr-defined]

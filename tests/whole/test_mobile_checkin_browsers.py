@@ -118,7 +118,7 @@ def test_three_telephones_and_the_laptop_check_in_400_people_nobody_twice_nobody
             phone.set_network(is_online=at == 0)
             phone.evaluate(TOUCH_ALL.format(json.dumps(shares[at][50:])))
             if at:
-                phone.wait_until("part('network').innerText.includes('pointages attendent ici')")
+                phone.wait_until("part('network').innerText.includes('pointages sont en attente')")
             if at == 2:
                 phone.open(door.link)
             phone.set_network(is_online=True)

@@ -124,7 +124,7 @@ def test_members_left_out_are_called_once_they_can_be(app: Application) -> None:
 def test_undoing_brings_back_no_due_of_who_was_called_again_since(app: Application) -> None:
     member = prepare_with_dues(app)["Caillou"]
     (due,) = app.dues.member_dues(member)
-    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Envoyé"))
+    app.dues.cancel_due(CancelDue(id=due.id, version=due.version, reason="Parti"))
     cancelling = app.undo_log.next_undo()
     with app.store.write("Left") as unit:
         left = unit.session.query(Membership).filter_by(party_id=member).one()

@@ -193,8 +193,8 @@ def test_a_letter_names_whose_place_it_is_and_tells_the_whole_price(app: Applica
     confirmed, waiting = written(REGISTRATION.name)
     assert "Oscar Neuville" in waiting
     assert "cher adhérent" not in waiting
-    assert "la personne nommée ci-dessous est sur la liste d’attente" in waiting
-    assert "90,00 €, dont 45,00 € déjà reçus. Il reste 45,00 €. Merci de régler à payer" in confirmed
+    assert "Cette inscription est donc sur la liste d’attente" in waiting
+    assert "90,00 €, dont 45,00 € déjà reçus. Il reste 45,00 € à payer. Merci de régler" in confirmed
     assert "Pauline Quéré" in written(REMINDER.name)[0]
 
 

@@ -201,7 +201,7 @@ def test_a_certificate_tells_the_hours_that_each_attended(
         assert phrase in of_zoe
     assert "3 h 30 de présence, sur 14 h au programme (1 demi-journée)" in of_paul
     app.events.edit_event(ending(app, training, TODAY))
-    with pytest.raises(CertificateUnavailableError, match="pas un jour de l’événement"):
+    with pytest.raises(CertificateUnavailableError, match="L’événement n’a pas lieu le"):
         service.write_certificates(training, file)
 
 

@@ -143,9 +143,9 @@ def test_a_mailbox_that_cannot_be_read_says_why_and_loses_nothing(app: Applicati
     _mailing, numbers = sent(app, "Abeille")
     box = serve(messages={1: build_raw_report(bounce_samples.POSTFIX, numbers["Abeille"])})
     for behaviour, message in (
-        ({"on_password": "NO [AUTHENTICATIONFAILED] IMAP is off"}, "ne laisse aucun programme lire cette boîte"),
-        ({"offers_plain": False}, "ne laisse aucun programme lire cette boîte"),  # cannot be told accents
-        ({"on_password": "NO [UNAVAILABLE] later"}, "demande de patienter"),
+        ({"on_password": "NO [AUTHENTICATIONFAILED] IMAP is off"}, "n’autorise pas la lecture de cette boîte"),
+        ({"offers_plain": False}, "n’autorise pas la lecture de cette boîte"),  # cannot be told accents
+        ({"on_password": "NO [UNAVAILABLE] later"}, "refuse les envois pour l’instant"),
         ({"cuts_at": "AUTHENTICATE"}, "Vérifiez votre connexion Internet"),
         ({"cuts_at": "FETCH"}, "Vérifiez votre connexion Internet"),
     ):

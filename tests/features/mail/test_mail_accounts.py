@@ -57,8 +57,8 @@ def test_an_account_is_tried_step_by_step_to_a_real_message(server: MailServer) 
 @pytest.mark.parametrize(
     ("behaviour", "password", "field", "message"),
     [
-        (SmtpBehaviour(), "faux", "password", "Mot de passe refusé par localhost"),
-        (SmtpBehaviour(on_sender="553 5.7.1 not yours"), PASSWORD, "address", "n’a pas le droit d’écrire"),
+        (SmtpBehaviour(), "faux", "password", "localhost refuse ce mot de passe"),
+        (SmtpBehaviour(on_sender="553 5.7.1 not yours"), PASSWORD, "address", "n’est pas autorisée à envoyer"),
         (SmtpBehaviour(rcpt_replies={USER: "550 5.1.1 unknown"}), PASSWORD, "address", "550 5.1.1 unknown"),
     ],
 )
@@ -76,7 +76,7 @@ def test_there_is_no_way_round_a_server_that_proves_nothing(
     server: MailServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", "")
-    with pytest.raises(MailAccountError, match="ne prouve pas son identité"):
+    with pytest.raises(MailAccountError, match="identité de ce serveur n’a pas pu être vérifiée"):
         run_account_check(account(server))
     assert server.texts == 0
 
@@ -97,7 +97,7 @@ def test_each_host_has_its_own_words() -> None:
     wrong = MailConnectionError(MailConnectionFault.PASSWORD, "535 5.7.8 no")
     google = build_account_error(ours, wrong)
     assert google.wants_app_password
-    assert str(google).startswith("Google le refuse")
+    assert str(google).startswith("Google refuse ce mot de passe. Suivez")
     microsoft = build_account_error(replace(ours, server="smtp.office365.com"), wrong)
     assert microsoft.wants_sign_in
     assert build_account_error(
@@ -147,7 +147,7 @@ def test_the_mailbox_is_tried_before_the_test_leaves_and_its_server_is_found_by_
         ]
         assert checked_account.incoming == "localhost"
         box.on_password = "NO IMAP is off"
-        with pytest.raises(MailAccountError, match="ne laisse aucun programme") as refused:
+        with pytest.raises(MailAccountError, match="n’autorise pas la lecture") as refused:
             verify_mail_account(checked_account, PASSWORD, lambda *_step: None, reads_bounces=True)
         assert refused.value.field == "refusals"
     with pytest.raises(MailAccountError, match="serveur entrant") as refused:

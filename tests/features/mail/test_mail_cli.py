@@ -106,6 +106,6 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
         assert "2 échecs ignorés" in run("--db", file, "mail", "forget", mailing).out
     letter = tmp_path / "letter.eml"
     letter.write_bytes(b"From: ami@x.example\n\nMerci")
-    assert "aucun message" in run("--db", file, "mail", "report", letter).err
+    assert "aucun e-mail envoyé" in run("--db", file, "mail", "report", letter).err
     assert run("--db", file, "mail", "show", mailing + 1).code == 1
     assert sorted(server.readers) == ["deux@asso.example", USER, "un@asso.example"]

@@ -182,7 +182,7 @@ def test_what_is_sent_again_is_taken_back_only_while_it_is_held(
     app.outbox.resend([refused.id])
     clock.instant += timedelta(seconds=20)
     assert app.deliver().sent == 1
-    with pytest.raises(UserError, match="Déjà parti pour un"):
+    with pytest.raises(UserError, match="déjà été envoyé à un"):
         app.undo()
     assert states(app.outbox.messages(mailing)) == {"un": "accepted"}
     assert server.readers == ["un@asso.example"]

@@ -416,7 +416,7 @@ def test_a_later_sheet_with_a_few_more_titles_does_not_take_the_place_of_the_fir
     book, _worksheet = _workbook(tmp_path / "liste.xlsx", (LIST[0], LIST[3]))
     other = book.add_worksheet("Anciens")
     other.write_row(0, 0, ("Raison sociale", "Nom", "Prénom", "Mail", "Ville", "Code postal"))
-    other.write_row(1, 0, ("Envoyé", "Petit", "Anne", "anne@example.org", "Niort", "79000"))
+    other.write_row(1, 0, ("Parti", "Petit", "Anne", "anne@example.org", "Niort", "79000"))
     book.close()
     create_association(app).imports.import_file(tmp_path / "liste.xlsx")
     assert names(app) == ["Bois Morel"]

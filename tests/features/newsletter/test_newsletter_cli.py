@@ -49,7 +49,7 @@ def test_who_wants_no_more_letters_is_read_from_his_answer(run: Run, file: Path,
     answer = tmp_path / "answer.eml"
     answer.write_bytes(b"From: claire@abeille.example\nSubject: Ne plus recevoir la lettre\n\n")
     assert run("--db", file, "mail", "report", answer).out == f"{WOMAN} ne recevra plus la lettre d’information\n"
-    assert "2 lecteurs, 1 désinscrit" in run("--db", file, "mail", "letter", "show").out
+    assert "2 destinataires, 1 désinscrit" in run("--db", file, "mail", "letter", "show").out
 
 
 def test_a_call_for_tenders_of_an_unknown_domain_is_refused(run: Run, file: Path) -> None:

@@ -47,7 +47,7 @@ def test_only_a_repeatable_field_may_have_two_columns(qtbot: QtBot, review: Colu
 
 
 def test_unknown_value_is_asked_once_without_a_default_and_keeps_its_answer(qtbot: QtBot, review: ColumnReview) -> None:
-    questions = list_value_questions(1, "Participe", ["oui", "Bof", "bof", "?"], CHOICES)
+    questions = list_value_questions(1, "Vient", ["oui", "Bof", "bof", "?"], CHOICES)
     review.set_questions(questions[:1])
     assert (review.answers(), review.is_complete) == ({}, False)
     assert "« Bof » dans la colonne « Vient » (2 lignes)" in review.questions.focus_problem().replace("\xa0", " ")

@@ -21,7 +21,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import needs
-from secretariat.ui.widgets.basic_controls import button, column, label, row, set_shown
+from secretariat.ui.widgets.basic_controls import button, column, row, set_shown
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -60,8 +60,7 @@ class TemplateList(Page):
         )
         self.new.setToolTip(_("Creates a template from the selected letter to members, or from a blank letter"))
         self.delete = button(_("Delete this template"), "quiet", icon="trash", on=self._delete)
-        hint = label(_("One text serves the e-mail and the letter."), "muted")
-        buttons = row(hint, None, self.delete, self.new, change)
+        buttons = row(None, self.delete, self.new, change)
         self.setLayout(column(buttons, (wrap_in_card(self.table), 1), spacing=12, margins=(16, 12, 16, 16)))
         self._update_delete_button()
         self._live = LiveQuery(self, context, self._load_rows, self._show_rows)

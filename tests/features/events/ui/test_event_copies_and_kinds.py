@@ -147,7 +147,7 @@ def test_a_kind_named_in_the_settings_and_a_known_room_serve_the_next_event(
     form.focus("place")
     hands.type("lav")
     hands.press("Down", "Return")
-    assert form.fields["place"].message.startswith("Pris par «\u00a0Jury\u00a0»")
+    assert form.fields["place"].message.startswith("Ce lieu est déjà réservé pour «\u00a0Jury\u00a0»")
     page.editor.submit()
     hands.wait()
     detail = page.panel.detail

@@ -113,7 +113,7 @@ def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
 ) -> None:
     wifi = networks.pop()
     window = open_door(screen, hands)
-    assert (window.server, window.code.isVisible(), "aucun réseau local" in window.trouble.text()) == (
+    assert (window.server, window.code.isVisible(), "connecté à aucun réseau" in window.trouble.text()) == (
         None,
         False,
         True,
@@ -125,7 +125,7 @@ def test_without_a_network_the_window_says_so_and_opens_once_there_is_one(
     assert urlsplit(window.code.link).hostname == "127.0.0.1"
     networks.clear()
     window.refresh()
-    assert (window.server, "a quitté le réseau" in window.trouble.text()) == (door, True)
+    assert (window.server, "déconnecté du réseau" in window.trouble.text()) == (door, True)
 
 
 def test_no_door_outlives_its_association(opened: MainWindow) -> None:

@@ -207,7 +207,7 @@ def test_tickets_that_another_event_has_and_a_refund_left_unticked_are_told(
         write_ticket_file(tmp_path, HELLOASSO, TWELVE_TICKETS[2], TWELVE_TICKETS[9]), screen.page.panel, hands
     )
     assert any("Soirée" in widget.text() for widget in dialog.problem.findChildren(QLabel) if widget.isVisible())
-    assert dialog.footer_hint.whole_text().startswith("1 personne désistée reste inscrite")
+    assert dialog.footer_hint.whole_text().startswith("1 personne s’est désistée")
     hands.press("Esc")
 
 
@@ -300,7 +300,7 @@ def test_exported_people_come_back_and_the_caterer_reads_no_address(app: Applica
     detail = app.events.detail(1)
     write_list_spreadsheet(tmp_path / "a.csv", build_participant_list(detail), Progress())
     headers, *lines = (tmp_path / "a.csv").read_text("utf-8-sig").splitlines()
-    assert headers.endswith("Prix à payer;Tarif;Payé;Reste dû;Déjeuner;Notes;Statut;Inscrit par")
+    assert headers.endswith("Prix à payer;Tarif;Payé;Reste dû;Déjeuner;Notes;Statut;Mode d’inscription")
     assert {step.action for step in plan_list_import(app, build_list_import(1, headers, *lines)).steps} == {"already"}
     with ThreadPoolExecutor() as lane:
         lane.submit(write_list_pdf, app, tmp_path / "a.pdf", build_caterer_list(detail)).result()

@@ -458,7 +458,7 @@ def test_a_colleagues_change_of_the_model_is_told_while_one_types(opened: MainWi
     assert not editor.conflict_strip.isVisible()
     app.association.set_template(SetTemplate(name="letter", body="Le texte d’une collègue."))
     hands.wait(600)
-    assert editor.conflict_strip.text.text().startswith("Camille Morel l’a changé à ")
+    assert editor.conflict_strip.text.text().startswith("Camille Morel a modifié ce texte à ")
     assert "Le mien" in editor.texts()[1]
     hands.click(editor.conflict_strip.see)
     assert (editor.texts()[1].strip(), editor.conflict_strip.isVisible()) == ("Le texte d’une collègue.", False)

@@ -147,7 +147,7 @@ def test_drafts_that_cannot_be_written_leave_no_mailing(office: Office, monkeypa
     office.send()
     assert not office.window.context.opened.outbox.mailings()
     office.assert_whole("Un")
-    assert any("e-mail seulement" in label.text() for label in office.composer.options.findChildren(QLabel))
+    assert any("e-mails seulement" in label.text() for label in office.composer.options.findChildren(QLabel))
 
 
 def test_drafts_that_are_chosen_for_want_of_a_password_are_drafts(

@@ -133,7 +133,7 @@ def test_where_nothing_arrives_the_likeliest_reasons_come_first(
     dialog = open_account_dialog(opened, hands)
     fill_in(dialog, hands)
     hands.click(dialog.not_received_button)
-    assert "indésirables" in checks_text(dialog)
+    assert "courrier indésirable" in checks_text(dialog)
     again = next(
         widget for widget in dialog.checks.findChildren(type(dialog.use_button)) if widget.text() == "Renvoyer"
     )
@@ -346,7 +346,7 @@ def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_onc
     opened.context.shared(BackgroundMailSender).start()
     hands.wait()
     assert len(server.readers) == 2
-    assert "l’envoi reprend, encore 2 e-mails" in notice.text.text()
+    assert "reprend. Il reste 2 e-mails" in notice.text.text()
 
 
 def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_left(
@@ -380,7 +380,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         hands.wait()
     page = opened.current_page()
     assert isinstance(page, MailPage)
-    assert "ne laisse aucun programme lire cette boîte" in page.account.toolTip()
+    assert "n’autorise pas la lecture de cette boîte" in page.account.toolTip()
 
 
 def test_a_password_that_nothing_keeps_is_asked_for_on_any_page_where_something_waits(

@@ -74,7 +74,7 @@ def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done
     assert [row.title for row in page.model.shown_rows()] == ["Cartes de membre 2027", "Appel de cotisations 2027"]
     shown = {row.id: [column.text(row) for column in page.model.columns[2:]] for row in page.model.shown_rows()}
     assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 non distribué"]}
-    assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["À reprendre 1", "À poster 2"]
+    assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["Non distribués 1", "À poster 2"]
     assert len(names) == 3
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
@@ -141,7 +141,7 @@ def test_a_refused_address_is_corrected_in_its_place_and_only_that_reader_is_wri
     assert (line.resend_button.isVisible(), line.reply.isVisible()) == (True, False)
     assert page.panel.failed_deliveries.resend_button.text() == "Renvoyer à 1\xa0personne"
     driver.hands.click(page.panel.failed_deliveries.resend_button)
-    assert driver.window.overlay.notice.text.text().startswith("1\xa0e-mail part dans ")
+    assert driver.window.overlay.notice.text.text().startswith("1\xa0e-mail sera envoyé dans ")
     app.outbox.pause(calls)  # something else is done meanwhile
     driver.hands.wait()
     driver.hands.click(driver.window.overlay.notice.action)
@@ -310,7 +310,7 @@ def test_a_failure_report_dropped_on_the_window_ends_at_its_message(driver: Mail
     other.write_text("From: ami@asso.example\n\nBonjour\n")
     driver.window.opening.open_or_import(other)
     driver.hands.wait()
-    assert driver.window.overlay.notice.text.text().endswith("ne parle d’aucun message parti d’ici.")
+    assert driver.window.overlay.notice.text.text().endswith("ne concerne aucun e-mail envoyé par Secrétariat.")
     assert states(driver.app.outbox.messages(calls)) == {name: "refused"}
 
 
@@ -386,7 +386,7 @@ def test_a_suspended_mailing_is_told_on_the_first_page_and_its_rest_can_be_given
     driver.window.context.ask = lambda _parent, _title, text, **_options: asked.append(text) or len(asked) > 1
     driver.hands.click(driver.open().card.cancel_button)
     assert page.card.isVisible(), "its letter may lie in the letter box"
-    assert asked[0].startswith("1 lettre n’est pas notée")
+    assert asked[0].startswith("1 lettre à poster sera aussi annulée")
     driver.hands.wait(600)
     driver.hands.click(page.card.cancel_button)
     assert not page.card.isVisible()

@@ -233,7 +233,7 @@ class ComposerOptionsPanel(QFrame):
     def show_validation(self, checked: MailValidationResult | None, count: int, test_sent_at: str) -> None:
         """Show the validation result for ``count`` recipients (None while running) and the test e-mail status."""
         if checked is None:
-            self.fields_check.set_status("wait", _("Checking the texts"), _("Please wait."))
+            self.fields_check.set_status("wait", _("Checking the texts"), "")
         elif checked.fault:
             self.fields_check.set_status("warn", _("The text is not complete"), checked.fault)
         else:

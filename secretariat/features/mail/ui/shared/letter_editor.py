@@ -124,7 +124,7 @@ class ConditionalCasesPopup(EditorPopup):
             self.content.addWidget(field)
             self.fields.append((f"{path_prefix}.{index}", field.source(), field))
         done = button(_("Keep"), "primary", compact=True, on=self.close)
-        self.content.addLayout(row((label(_("Esc to cancel"), "small"), 1), done, KeyCap("Return")))
+        self.content.addLayout(row(None, done, KeyCap("Return")))
         self.initial_focus = self.fields[max(0, active_index)][2]
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
