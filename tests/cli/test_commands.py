@@ -134,8 +134,8 @@ def test_members_are_listed_and_searched(run: Run, demo: Path) -> None:
 
 
 def test_a_mistyped_name_is_answered_with_the_nearest(run: Run, demo: Path) -> None:
-    assert "noms proches" not in run("--db", demo, "members", "list", "--search", "abeille").out
-    assert "noms proches\u00a0: Abeille" in run("--db", demo, "members", "list", "--search", "abeile").out
+    assert "Noms proches" not in run("--db", demo, "members", "list", "--search", "abeille").out
+    assert "Noms proches\u00a0: Abeille" in run("--db", demo, "members", "list", "--search", "abeile").out
 
 
 def test_a_member_who_pays_is_up_to_date(run: Run, demo: Path) -> None:

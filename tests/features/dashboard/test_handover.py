@@ -39,13 +39,9 @@ def read_note(note: Path) -> str:
 def test_handover_holds_a_complete_copy_and_only_entered_facts(app: Application, stick: Path) -> None:
     create_club(app)
     add_person(app, "Anne Roy", joined_on=app.today)
-    note = prepare_handover(app, stick, "La clé du local est déjà un contact chez Paul.")
+    note = prepare_handover(app, stick, "La clé du local est chez Paul.")
     text = read_note(note)
-    for fact in (
-        "La clé du local est déjà un contact chez Paul.",
-        "Saison 2026-2027 1 adhérent",
-        "40,00 € de cotisations",
-    ):
+    for fact in ("La clé du local est chez Paul.", "Saison 2026-2027 1 adhérent", "40,00 € de cotisations"):
         assert fact in text
     assert ("Aucun fichier" in text) == app.store.is_server
     assert not any(absent in text for absent in ("Procès-verbaux", "Prochaines réunions", "fiche de secours"))

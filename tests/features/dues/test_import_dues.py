@@ -42,7 +42,7 @@ def asked(app: Application, path: Path) -> str:
 
 
 LISTS = {
-    "an amount of a year that was requested": ("Cotisation 2027", ["600", "", "1200,00 €"], "600 0 1200"),
+    "an amount of a year that was called": ("Cotisation 2027", ["600", "", "1200,00 €"], "600 0 1200"),
     "yes and no": ("Payé", ["oui", "non", "x"], "600 0 1200"),
     "up to date": ("À jour", ["Oui", "Non", "Oui"], "600 0 1200"),
     "a part of it": ("Montant réglé", ["200", "0", "1200"], "200 0 1200"),

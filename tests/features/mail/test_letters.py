@@ -135,7 +135,7 @@ def test_each_letter_to_members_reads_well_for_everybody(
 
 def test_a_free_letter_does_not_leave_before_somebody_wrote_it(app: Application, members: dict[str, int]) -> None:
     text = app.member_letters.build_letters(members.values())
-    assert text.obstacle.startswith("Écrivez d’abord votre message")
+    assert text.obstacle.startswith("Votre message est vide")
     assert text.with_body(text.body.replace("Écrivez", "Bonjour. Écrivez")).obstacle
     assert not text.with_body(text.body.replace("Écrivez ici votre message.", "Le café est prêt.")).obstacle
 

@@ -140,7 +140,7 @@ def test_the_list_elected_takes_the_seats_in_the_order_of_its_names() -> None:
         (count({}, ballots=121), "in the box for"),
         (count({}, ballots=5), "blank and null"),
         (count({1: 95}), "A candidate has more"),
-        (count({1: 90, 2: 90, 3: 9}), "votes in total"),
+        (count({1: 90, 2: 90, 3: 9}), "votes in all"),
     ],
 )
 def test_figures_that_cannot_be_true_are_refused(wrong: RoundCount, why: str) -> None:

@@ -60,7 +60,7 @@ LISTS = {
         "Tannerie;12 rue Haute;16000;Angoulême;t@example.org",
         "name street postcode city email",
     ),
-    "a second one stays what it is requested": (
+    "a second one stays what it is called": (
         "Société;Ville;Ville (facturation)",
         "Tannerie;Cognac;Angoulême",
         "name city billing.city",

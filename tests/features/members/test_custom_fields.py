@@ -1,4 +1,4 @@
-"""Custom fields's own: typed, renamed, undone, written to files and read back as they were."""
+"""Custom fields: typed, renamed, undone, written to files and read back as they were."""
 
 from __future__ import annotations
 

@@ -114,7 +114,7 @@ def test_a_member_in_person_becomes_the_contact_of_a_firm_and_may_resign(app: Ap
     assert_undoable(app, lambda: app.merge.become_contact(command))
     detail = app.members.member(person)
     assert (detail.memberships[0].state, detail.represents[0].function) == (State.RESIGNED, "DSI")
-    with pytest.raises(ContactChangeError, match="seule une personne"):
+    with pytest.raises(ContactChangeError, match="Seule une personne"):
         app.merge.become_contact(BecomeContact(person_id=firm, organisation_id=firm, since=app.today))
 
 

@@ -15,7 +15,7 @@ def test_two_records_are_compared_merged_and_separated_by_their_numbers(run: Run
     before = run_json("members", "list")
     kept, absorbed = [row for row in before if row["representative"] and row["status"] == "active"][:2]
     both = ("merge", kept["number"], absorbed["number"])
-    assert "Rien n’a été écrit" in run("--db", demo, *both, "--dry-run").out
+    assert "Rien n’a été enregistré" in run("--db", demo, *both, "--dry-run").out
     wrong = run("--db", demo, *both, "--take", "couleur")
     assert (wrong.code, "name" in wrong.err) == (1, True)
     assert run_json(*both, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]

@@ -271,7 +271,7 @@ def test_merges_upon_merges_are_separated_from_the_last(app: Application) -> Non
     before, first = dump_tables(app.store), merge(app, both.old, both.new)
     second = merge(app, both.members["Abeille"], both.old)
     assert [row.kept_id for row in app.merge.merges()] == [both.members["Abeille"]] * 2
-    with pytest.raises(CannotUnmergeError, match="séparez d’abord"):
+    with pytest.raises(CannotUnmergeError, match="Annulez d’abord"):
         app.merge.unmerge(first)
     app.merge.unmerge(second)
     app.merge.unmerge(first)
@@ -284,9 +284,9 @@ def test_what_cannot_be_merged_is_refused_in_a_sentence(app: Application, target
     contact = app.members.member(both.old).contacts[0].person_id
     with pytest.raises(PartyKindMismatchError):
         merge(app, both.old, person)
-    with pytest.raises(CannotMergeError, match="une seule et même fiche"):
+    with pytest.raises(CannotMergeError, match="deux fois la même fiche"):
         merge(app, both.old, both.old)
-    with pytest.raises(CannotMergeError, match="gardez cette fiche"):
+    with pytest.raises(CannotMergeError, match="Conservez cette fiche"):
         merge(app, contact, person)
     seen = app.merge.compare(both.old, both.new)
     colleague = Application(Store.open(target, clock=clock, actor="Baptiste", workstation="seat-2"))

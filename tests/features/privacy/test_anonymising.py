@@ -206,7 +206,7 @@ def test_a_family_name_that_stays_because_another_bears_it_is_told_before(app: A
     assert not app.privacy.plan_erasure([gone]).shared
     add_person_member(app, "Yves", "Saulnier")
     (warning,) = app.privacy.plan_erasure([gone]).shared
-    assert "nom de famille de Zoé Saulnier" in warning
+    assert "nom de famille que Zoé Saulnier" in warning
 
 
 @on_a_file
@@ -242,9 +242,9 @@ def test_whoever_is_still_tied_is_refused_with_what_to_do_first(app: Application
         return obstacle
 
     assert "encore un contact d’Atelier Brume" in find_obstacle(sample.member, sample.contact)
-    assert "est un organisme" in find_obstacle(sample.firm)
+    assert "est une organisation" in find_obstacle(sample.firm)
     member = add_person_member(app, "Noé", "Brel", email="nb@example.org")
-    assert "notez d’abord son départ" in find_obstacle(member)
+    assert "Enregistrez d’abord son départ" in find_obstacle(member)
     app.dues.call_missing_dues(CallMissingDues(campaign_id=1, called_on=app.today, due_on=app.today))
     resign_member(app, member, app.today)
     assert "doit encore la cotisation COT-2027" in find_obstacle(member)
@@ -254,7 +254,7 @@ def test_whoever_is_still_tied_is_refused_with_what_to_do_first(app: Application
         person_id=sample.member, name=MEMBER_NAME, kind=DataSubjectRight.ACCESS, received_on=app.today
     )
     app.privacy.save_request(asked)
-    assert "envoyez-la d’abord" in find_obstacle(sample.member)
+    assert "Envoyez-la d’abord" in find_obstacle(sample.member)
     send_email_to(app, sample.member, kind="data_answer")
     text = app.member_letters.build_letters([sample.member], "welcome")
     queue_mailing(app, text, {sample.member: (Channel.EMAIL,)}, enclosures=(), sender="bureau@example.org")

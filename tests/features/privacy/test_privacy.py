@@ -1,4 +1,4 @@
-"""What is held on one person, for how long, and list the requests received (GDPR-1, GDPR-3, GDPR-4)."""
+"""What is held on one person, for how long, and the register of requests (GDPR-1, GDPR-3, GDPR-4)."""
 
 from __future__ import annotations
 

@@ -28,14 +28,14 @@ def test_a_former_contact_asks_gets_a_copy_and_is_erased_only_when_that_is_confi
         "deleted": 1,
     }
     assert gone["name"] in run("--db", demo, "privacy", "due", "--year", int(gone["until"][:4]) + 1).out
-    assert "Réponse due le" in run("--db", demo, "privacy", "request", gone["email"], "access").out
+    assert "Répondre au plus tard le" in run("--db", demo, "privacy", "request", gone["email"], "access").out
     privacy("export", f"#{gone['id']}", tmp_path / "copie.json")
     assert gone["email"] in (tmp_path / "copie.json").read_text("utf-8")
     refused = run("--db", demo, "privacy", "anonymise", gone["email"], "--yes")
-    assert (refused.code, "envoyez-la d’abord" in refused.err) == (1, True)
+    assert (refused.code, "Envoyez-la d’abord" in refused.err) == (1, True)
     (request,) = (row for row in privacy("requests") if not row["answered_on"])  # type: ignore[attr-defined]
     privacy("answered", request["id"])
-    assert "Rien n’a été changé" in run("--db", demo, "privacy", "anonymise", gone["email"]).out
+    assert "Rien n’a été modifié" in run("--db", demo, "privacy", "anonymise", gone["email"]).out
     assert privacy("anonymise", gone["email"], "--yes")["wiped"]  # type: ignore[index]
     assert gone["email"].encode() not in demo.read_bytes()
     unknown = run("--db", demo, "privacy", "show", gone["email"])

@@ -103,12 +103,12 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
     sit(app, clock, meeting, ids[:88])
     text = report_text(app, meeting)
     for phrase in (
-        "Réservé au bureau.",
+        "Cette page est réservée au bureau.",
         "Votants inscrits : 184. Voix en séance, pouvoirs compris : 96.",
         "Groupe A : 5 adhérents (2,7 % des votants), 7 pouvoirs, 12 voix sur 96 (12,5 %).",
         "Même domaine d’e-mail : a.example (d’après les fiches et les contacts)",
         "14 votants sur 184 (7,6 %) ont été admis",
-        "Les statuts (art. 9) limitent à 2 les pouvoirs par personne",
+        "Les statuts (art. 9) limitent à 2 le nombre de pouvoirs par personne",
     ):
         assert phrase in text
     findings = app.service(RelatedMembersService).findings(meeting)
@@ -170,7 +170,7 @@ def test_one_sponsor_of_many_newcomers_and_many_pouvoirs_in_one_hand_are_told(ap
     for phrase in (
         "Paul Roy parraine 5 d’entre eux.",
         "3 pouvoirs désignent Firme 007.",
-        "1 d’entre eux ne compte pas",
+        "1 de ces pouvoirs dépasse la limite",
     ):
         assert phrase in text
     assert app.service(RelatedMembersService).findings(meeting).groups == ()
@@ -202,7 +202,7 @@ def test_looking_records_nothing_and_what_makes_no_sense_is_refused(app: Applica
         SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD.date(), starts=time(9), body_id=body)
     )
     before = app.history()
-    assert "Aucun votant ne partage" in report_text(app, meeting)
+    assert "Aucun votant n’a le même" in report_text(app, meeting)
     assert app.history() == before
     with pytest.raises(AssemblyRequiredError):
         app.service(RelatedMembersService).findings(board)

@@ -129,7 +129,7 @@ class BulkEditDialog(BulkCommandDialog):
             page,
             rows,
             _("Change {members}", members=count),
-            _("Only what you choose here changes; the rest stays."),
+            "",
             QSize(680, 560),
         )
         members = page.app.members

@@ -499,12 +499,7 @@ class MergeTargetPicker(ModalDialog):
     """Pick the record to compare with ``member``. The records in ``similar_ids`` are listed first."""
 
     def __init__(self, page: BaseMembersPage, member: MemberRow, similar_ids: Collection[int]) -> None:
-        super().__init__(
-            page,
-            _("Merge {name} with…", name=member.name),
-            _("You will see both records side by side before anything changes."),
-            size=QSize(720, 480),
-        )
+        super().__init__(page, _("Merge {name} with…", name=member.name), size=QSize(720, 480))
         self._page, self._member = page, member
         columns = (
             TableColumn(

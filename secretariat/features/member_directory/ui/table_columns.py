@@ -177,7 +177,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
             title=lambda: _("Status"),
             text=lambda row: formatters_and_sort_keys.format_status_cell(row.status),
             kind="pill",
-            width=108,
+            width=132,
             tone=lambda row: formatters_and_sort_keys.STATUS_STYLES[row.status][0],
             sign=lambda row: formatters_and_sort_keys.STATUS_STYLES[row.status][1],
             is_brief=True,

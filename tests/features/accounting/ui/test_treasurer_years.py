@@ -124,7 +124,7 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
         members=[
             "Cotisation 2026: 300 à venir | 600 à venir | 300 à venir | 900 à venir | 600 à venir"
             " | 300 à venir | 900 à venir | 150 à venir | rien à payer",
-            "9 adhérents · 98 emplois représentés · 4050 appelés · 4050 dus",
+            "9 adhérents · 98 emplois représentés · 4050 demandés · 4050 dus",
         ],
         debts=[
             "8 adhérents doivent 4050",
@@ -151,7 +151,7 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
         members=[
             "Cotisation 2026: 300 | 600 à venir | 300 | reste 500 | 600 à venir | 300 à venir | 900 à venir"
             " | 150 à venir | rien à payer",
-            "9 adhérents · 98 emplois représentés · 4050 appelés · 3050 dus",
+            "9 adhérents · 98 emplois représentés · 4050 demandés · 3050 dus",
         ],
         debts=[
             "6 adhérents doivent 3050",
@@ -198,7 +198,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | 300 | reste 500 | reste 600 | reste 300 | 900 | reste 150 | rien à payer",
-            "9 adhérents · 98 emplois représentés · 4050 appelés · 1550 dus",
+            "9 adhérents · 98 emplois représentés · 4050 demandés · 1550 dus",
         ],
         debts=[
             "4 adhérents doivent 1550",
@@ -237,7 +237,7 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 600 | reste 300 | 600 | reste 150"
             " | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4050 appelés · 1850 dus",
+            "9 adhérents · 96 emplois représentés · 4050 demandés · 1850 dus",
         ],
         debts=[
             "5 adhérents doivent 1850",
@@ -271,7 +271,7 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus",
+            "8 adhérents · 81 emplois représentés · 3450 demandés · 1250 dus",
         ],
         debts=[
             "5 adhérents doivent 1850",
@@ -308,7 +308,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus",
+            "8 adhérents · 81 emplois représentés · 3450 demandés · 1250 dus",
         ],
         debts=[
             "8 adhérents doivent 5230",
@@ -345,7 +345,7 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | 300 | 600 | reste 150 | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3450 appelés · 950 dus",
+            "8 adhérents · 81 emplois représentés · 3450 demandés · 950 dus",
         ],
         debts=[
             "7 adhérents doivent 4610",
@@ -385,7 +385,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 320 à venir | reste 340"
             " | 160 à venir | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3680 appelés · 3860 dus au total",
+            "8 adhérents · 81 emplois représentés · 3680 demandés · 3860 dus au total",
         ],
         debts=[
             "7 adhérents doivent 4460",
@@ -432,7 +432,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 620 en tout | reste 340"
             " | 160 à venir | rien à payer",
-            "8 adhérents · 81 emplois représentés · 3680 appelés · 4160 dus au total",
+            "8 adhérents · 81 emplois représentés · 3680 demandés · 4160 dus au total",
         ],
         debts=[
             "7 adhérents doivent 4760",
@@ -475,7 +475,7 @@ def estive_comes_back(she: Treasurer) -> None:
         members=[
             "Cotisation 2027: 320 | reste 640 | 940 en tout | 1460 en tout | 1240 en tout | 620 en tout"
             " | reste 340 | reste 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 appelés · 5400 dus au total",
+            "9 adhérents · 96 emplois représentés · 4320 demandés · 5400 dus au total",
         ],
         debts=[
             "7 adhérents doivent 5400",
@@ -516,7 +516,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
         ],
         members=[
             "Cotisation 2027: 320 | 640 | 640 | 1460 en tout | 640 | 620 en tout | 640 | 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 appelés · 2080 dus au total",
+            "9 adhérents · 96 emplois représentés · 4320 demandés · 2080 dus au total",
         ],
         debts=[
             "2 adhérents doivent 2080",
@@ -552,7 +552,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
         members=[
             "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 en tout | reste 640 | 940 en tout"
             " | reste 640 | reste 160 | rien à payer",
-            "9 adhérents · 96 emplois représentés · 4320 appelés · 6400 dus au total",
+            "9 adhérents · 96 emplois représentés · 4320 demandés · 6400 dus au total",
         ],
         debts=[
             "8 adhérents doivent 6400",

@@ -64,7 +64,7 @@ def test_nobody_of_that_name_is_said_beside_the_field(
     editor = page.mandate_editor
     person = editor.form.fields["person"].control
     assert isinstance(person, CommitteePersonField)
-    person.setText("Aucune personne trouvée")
+    person.setText("Personne de ce nom")
     editor.submit()
     settle()
     assert editor.form.fields["person"].state == "error"

@@ -119,7 +119,7 @@ def test_a_known_person_typed_at_another_firm_changes_firm_with_what_was_typed(
     for key, text in (("first_name", he.first_name), ("last_name", he.last_name), ("function", "DSI")):
         hands.type(text, into=form.fields[key].control)
     hands.wait(400)
-    assert form.fields["last_name"].message == f"{he.name} est chez {left.name}."
+    assert form.fields["last_name"].message == f"{he.name} est déjà un contact chez {left.name}."
     hands.click(form.fields["last_name"].findChild(QPushButton))
     dialog = front(hands)
     assert_within_reach(dialog)
@@ -139,7 +139,9 @@ def test_the_filters_in_force_are_saved_as_a_list_that_follows_the_file(
     page.filtering.set_field_filter("category", str(page.view.shown_rows()[0].category_id))
     shown = page.view.shown_rows()
     next(
-        action for action in page.toolbar.build_chip_menu("").actions() if action.text().startswith("Enregistrer comme")
+        action
+        for action in page.toolbar.build_chip_menu("").actions()
+        if action.text().startswith("Enregistrer la liste")
     ).trigger()
     assert front(hands).form.fields["criteria"].control.count.text().startswith(f"{len(shown)} adhérent")
     hands.type("Petits retards")

@@ -128,7 +128,7 @@ def test_a_copied_address_begins_a_call_for_tenders_wherever_the_cursor_is(
     hands.press("Return")  # all of it was found: one key keeps it
     hands.wait(300)
     assert [tender.title for tender in page.issue.tenders] == ["Audit du CHU", "Audit de la mairie"]
-    assert "Deux cotisations d’offres demandées pour vous" in read(page)
+    assert "Deux appels d’offres pour vous" in read(page)
 
 
 def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(

@@ -71,7 +71,7 @@ def test_the_search_over_everything_says_that_a_name_is_only_near(
     assert palette is not None
     assert name in [hit.title.text for hit in palette.results_view.hits]
     assert palette.message.isVisible()
-    assert palette.message.text().startswith(f"Aucun «\u00a0{typed}\u00a0». Voici")
+    assert palette.message.text().startswith(f"Aucun résultat pour «\u00a0{typed}\u00a0». Voici")
     opened.find_everywhere(name)
     assert (palette.results_view.hits[0].title.text, palette.message.isVisible()) == (name, False)
 

@@ -155,7 +155,7 @@ def test_the_next_call_loses_neither_a_form_nor_the_call_before(opened: MainWind
     hands.type("Rappeler jeudi")
     opened.go_to(MemberRoute(next(row.id for row in page.view.shown_rows() if row.id != first)))
     settle(opened)
-    assert any("pas encore notée" in label.text() for label in opened.overlay.notice.findChildren(QLabel))
+    assert any("pas encore enregistrée" in label.text() for label in opened.overlay.notice.findChildren(QLabel))
 
 
 def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> None:
