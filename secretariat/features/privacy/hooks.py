@@ -69,7 +69,7 @@ SETTINGS_SECTIONS.add(
     FEATURE,
     SectionSpec(
         key="people",
-        label=N_("Find a person"),
+        label=N_("By person"),
         icon="user",
         load=_load_people_section,
         routes=(PersonalDataRoute,),

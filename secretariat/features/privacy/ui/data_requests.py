@@ -258,7 +258,7 @@ class GdprRequestsSection(PrivacySection):
         if (person_id := row.person_id or (namesakes[0].id if len(namesakes) == 1 else None)) is not None:
             self.context.go_to(PersonalDataRoute(person_id))
         elif namesakes:
-            self.show_hint(_("Several people have this name. Choose the right one under “Find a person”."))
+            self.show_hint(_("Several people have this name. Choose the right one under “By person”."))
         else:
             self.show_hint(_("No record or registration has this name. Tell the requester, then record your answer."))
 

@@ -138,7 +138,7 @@ class PersonalDataBrowserSection(PrivacySection):
     """Show either the list of people or the data of one person."""
 
     def __init__(self, context: UiContext) -> None:
-        super().__init__(context, _("Find a person"))
+        super().__init__(context, _("By person"))
         self.person_id: int | None = None
         self.dossier: PersonalDataDossier | None = None
         self.about = label(

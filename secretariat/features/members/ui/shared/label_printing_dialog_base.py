@@ -99,7 +99,7 @@ class LabelSheetDialog(ModalDialog):
         self._kind = self.settings_key or ("cards" if is_cards else "labels")
         self.form = FormWidget()
         format_options = [
-            (ref, _("{ref} – {count} per sheet", ref=ref, count=sheet.cell_count))
+            (ref, _("Avery {ref} – {count} per sheet", ref=ref, count=sheet.cell_count))
             for ref, sheet in LABEL_SHEETS.items()
             if sheet.is_cards == is_cards
         ]
@@ -112,7 +112,7 @@ class LabelSheetDialog(ModalDialog):
             CountEdit(minimum=0, max_digits=8),
             12,
             check=self._check_start,
-            help=_("Cell 1 is at the top left. Count row by row."),
+            help=_("Cell 1 is at the top left."),
         )
         self.form.add("right", _("Move right (mm)"), MillimetreEdit(), 6)
         self.form.add("down", _("Move down (mm)"), MillimetreEdit(), 6)
@@ -121,7 +121,7 @@ class LabelSheetDialog(ModalDialog):
             _("Outlines"),
             QCheckBox(_("Print the outlines")),
             12,
-            help=_("Useful for a test, or to cut plain paper."),
+            help=_("For a test on plain paper."),
         )
         self.add_options(self.form)
         self.form.finish()
