@@ -168,13 +168,16 @@ def _check_resources(_state: dict[str, Any]) -> str:
     from secretariat.core.i18n import _, set_language
     from secretariat.core.postcode_lookup import find_communes
     from secretariat.core.resources import resource_path
+    from secretariat.core.user_guide import load_all_pages
     from secretariat.db.migrate import list_revisions
 
     set_language("fr")
     assert _("Undo") == "Annuler", "the French catalogue is missing"
     assert resource_path("fonts").is_dir(), "the fonts are missing"
     assert "Niort" in find_communes("79000"), "the communes are missing"
-    return f"schema {list_revisions()[-1]}, French, fonts, communes"
+    assert load_all_pages(), "the guide is missing"
+    assert resource_path("guide", "pictures", "accueil.png").is_file(), "the guide's pictures are missing"
+    return f"schema {list_revisions()[-1]}, French, fonts, communes, guide"
 
 
 def _check_libraries(_state: dict[str, Any]) -> str:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from guide.scene import Scene, Subject, picture
 from secretariat.core.routes import FeatureSettingsRoute
-from secretariat.features.member_directory.routes import PrintCardsRoute
 
 
 @picture("demonstration", on="welcome")
@@ -24,7 +23,7 @@ def home(scene: Scene) -> Subject:
     return scene.window
 
 
-@picture("reglages", on="empty")
+@picture("reglages")
 def settings(scene: Scene) -> Subject:
     return scene.open_settings("association")
 
@@ -32,11 +31,3 @@ def settings(scene: Scene) -> Subject:
 @picture("fonctionnalites")
 def features(scene: Scene) -> Subject:
     return scene.go_to(FeatureSettingsRoute())
-
-
-@picture("exemple-pdf")
-def cards(scene: Scene) -> Subject:
-    scene.go_to(PrintCardsRoute())
-    scene.choose_file(file := scene.folder / "cartes.pdf")
-    scene.click("Enregistrer en PDF")
-    return file  # or, from a print preview: scene.get_previewed_pdf()

@@ -165,6 +165,13 @@ class HandoverRoute(WindowRoute):
     """Prepare the file and a note for the user's successor."""
 
 
+@dataclass(frozen=True)
+class HelpRoute(WindowRoute):
+    """Open a page of the user guide, by default that of the current screen."""
+
+    page: str = ""
+
+
 class PreviousPageRoute(WindowRoute):
     """Go back to the previous page as it was left."""
 

@@ -51,7 +51,6 @@ class PageSpec:
         routes: Types of the routes that it shows, with their subclasses unless another page names them.
         load: Specs with the same function are sub-tabs of one page; see ``Page.show_subtab``.
         count: Reads the number shown after the label, in a worker thread. Zero is not shown.
-        help: Help page that F1 opens, by default the one named after the key or else the tab.
         needs_organisations: Hides the sub-tab when all members are persons; its page still gets its routes.
     """
 
@@ -61,7 +60,6 @@ class PageSpec:
     routes: tuple[type[Route], ...]
     load: Callable[[], Callable[[UiContext], Page]]
     count: Callable[[Application], int] | None = None
-    help: str = ""
     needs_organisations: bool = False
 
 
@@ -89,6 +87,7 @@ class SectionSpec:
         routes: Types of the routes that open it; they are passed to ``SettingsSection.go_to``.
         heading: Title above the consecutive sections that share it.
         club_label: Replaces ``label`` when all members are persons.
+        help_page: Page of the guide that F1 opens, if not the one about the settings.
     """
 
     key: str
@@ -98,6 +97,7 @@ class SectionSpec:
     routes: tuple[type[Route], ...] = ()
     heading: str = ""
     club_label: str = ""
+    help_page: str = ""
 
 
 SETTINGS_SECTIONS: Hook[SectionSpec] = Hook()

@@ -36,7 +36,7 @@ import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.page_rasterizer
 import secretariat.pdf.writer
 import secretariat.selftest
-import secretariat.ui.shell.help_and_about_dialogs
+import secretariat.ui.shell.about_dialog
 import secretariat.ui.theme
 from secretariat.formats.csv_reader import read_delimited
 from secretariat.formats.sandboxed_readers import open_list_file
@@ -129,7 +129,7 @@ OWN = {
     secretariat.selftest: "PDFs written here",
     secretariat.features.grants.documents: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
-    secretariat.ui.shell.help_and_about_dialogs: "names libraries",
+    secretariat.ui.shell.about_dialog: "names libraries",
     secretariat.features.association.ui.logo_and_signatory_settings: "pictures drawn anew when they were chosen",
 }
 

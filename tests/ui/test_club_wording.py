@@ -14,8 +14,6 @@ from secretariat.application import Application
 from secretariat.db.store import Store
 from secretariat.features.association.rules import ASSEMBLIES
 from secretariat.features.finance.rules import PaymentMethod
-from secretariat.ui.shell.help_and_about_dialogs import PAGES as HELP_PAGES
-from secretariat.ui.shell.help_and_about_dialogs import list_passage_names, read_help_page
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.ui.screen_texts import iter_all_screens, iter_screen_texts, iter_texts
@@ -76,8 +74,9 @@ def test_the_same_reading_finds_company_words_in_a_cluster(opened: MainWindow) -
 
 
 def test_no_help_page_uses_a_company_word(club: MainWindow) -> None:
-    pages = ((key, read_help_page(key, list_passage_names(club.context))) for key, *_rest in HELP_PAGES)
-    assert not find_company_words((key, line) for key, text in pages for line in text.splitlines())
+    club.show_help()
+    pages = club.help_window.pages.values()
+    assert not find_company_words((page.name, line) for page in pages for line in page.text.splitlines())
 
 
 def test_no_search_result_uses_a_company_word(club: MainWindow) -> None:

@@ -82,7 +82,7 @@ from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog,
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.dialogs.problem_report_dialog import ProblemReportDialog
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
-from secretariat.ui.shell.help_and_about_dialogs import AboutDialog, HelpDialog
+from secretariat.ui.shell.about_dialog import AboutDialog
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.missing_actions_dialog import MissingActionsDialog
 from secretariat.ui.shell.new_association_dialog import NewAssociationDialog
@@ -262,7 +262,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
             window, window.context, _list_cheques(window), [(1, "Banque"), (2, "CIC")], "EUR"
         )
     ),
-    HelpDialog: lambda window: window.show_help(),
     AboutDialog: lambda window: window.show_about(),
     NewAssociationDialog: opened_by(lambda window: NewAssociationDialog(window, window.context)),
     PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),

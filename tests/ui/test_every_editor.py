@@ -73,7 +73,7 @@ import secretariat.features.tasks.ui.shared.note_composer
 import secretariat.features.tasks.ui.shared.task_and_note_dialogs
 import secretariat.features.volunteering.ui.hours
 import secretariat.ui
-import secretariat.ui.shell.help_and_about_dialogs
+import secretariat.ui.shell.about_dialog
 from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.core.routes import CommitteesRoute
@@ -937,7 +937,7 @@ ELSEWHERE = {
         "an amount and why: refused when the due is no longer the same"
     ),
     secretariat.features.events.ui.event_actions: "steps, nothing typed",
-    secretariat.ui.shell.help_and_about_dialogs: "the version of the program",
+    secretariat.ui.shell.about_dialog: "the version of the program",
     secretariat.features.mail.ui.outbox_actions: "one address, refused when the record is no longer the same",
     secretariat.features.meetings.ui.meeting_actions: "steps, nothing typed",
     secretariat.features.meetings.ui.minutes.fact_dialogs: "one note, refused when it is no longer the same",

@@ -10,8 +10,6 @@ from sqlalchemy import select
 
 from secretariat.core.registry import find_feature, list_optional_features
 from secretariat.db.model_base import Base
-from secretariat.ui.shell.help_and_about_dialogs import PAGES as HELP_PAGES
-from secretariat.ui.shell.help_and_about_dialogs import read_help_page
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.screen_texts import iter_all_screens, iter_screen_texts
 from tests.helpers.ui.screens import get_app, show
@@ -73,8 +71,12 @@ def test_the_same_reading_finds_a_feature_that_is_on(opened: MainWindow) -> None
 
 
 def test_no_help_page_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:
-    pages = ((key, read_help_page(key, all_off.context.features)) for key, *_label_and_icon in HELP_PAGES)
-    assert not "\n".join(find_mentions(all_off, ((key, line) for key, text in pages for line in text.splitlines())))
+    all_off.show_help()
+    # Like the screen that it explains, one page names the features that can be switched on.
+    pages = (page for page in all_off.help_window.pages.values() if page.name != "fonctionnalites")
+    assert not "\n".join(
+        find_mentions(all_off, ((page.name, line) for page in pages for line in page.text.split("\n")))
+    )
 
 
 def test_no_search_result_mentions_a_feature_that_is_off(all_off: MainWindow) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 import pytest
@@ -10,13 +9,10 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 
 from secretariat import bootstrap
 from secretariat.core.registry import get_features, list_optional_features
-from secretariat.core.resources import resource_path
 from secretariat.core.routes import FeatureSettingsRoute, MembersRoute, PaymentsRoute
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.privacy.routes import DataRequestsRoute
 from secretariat.hookspecs.window import PAGES, Tab
-from secretariat.ui.shell.help_and_about_dialogs import PAGES as HELP_PAGES
-from secretariat.ui.shell.help_and_about_dialogs import HelpDialog, read_help_page
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import find_settings, settle
@@ -135,29 +131,6 @@ def test_data_requests_are_in_the_settings_which_close_for_a_page(opened: MainWi
     assert settings.section("requests").isVisible()
     opened.go_to(MembersRoute())
     assert not settings.isVisible()
-
-
-def test_the_question_mark_opens_the_help_without_the_features_that_are_off(opened: MainWindow) -> None:
-    switch_all_off(opened)
-    opened.show_tab("dues")
-    opened.header.help.click()
-    dialog = opened.findChild(HelpDialog)
-    assert dialog is not None
-    assert "Les tarifs" in dialog.reader.toPlainText()
-    assert "Subventions" not in dialog.reader.toPlainText()
-    assert not {"projects", "pledges", "accounts", "grants"} & dialog._buttons.keys()
-    dialog.reject()
-
-
-@pytest.mark.smoke
-@pytest.mark.parametrize("language", ["fr", "en"])
-def test_help_markers_name_features_and_are_never_shown(language: str) -> None:
-    for page, _title, _icon in HELP_PAGES:
-        source = resource_path("help", language, f"{page}.md").read_text(encoding="utf-8")
-        names = (get_features().keys() - ALWAYS_ON) | {"organisations", "persons", "club"}
-        assert set(re.findall(r"<!-- /?(\w+) -->", source)) <= names
-        for features in (ALWAYS_ON, get_features()):
-            assert "<!--" not in read_help_page(page, features, language)
 
 
 def test_a_narrow_header_names_the_current_tab_only(opened: MainWindow) -> None:

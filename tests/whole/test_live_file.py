@@ -25,6 +25,7 @@ import secretariat.core.search_query
 import secretariat.core.tempfiles
 import secretariat.core.unsafe_locations
 import secretariat.core.untrusted_files
+import secretariat.core.user_guide
 import secretariat.core.workstation_settings
 import secretariat.db.action_log
 import secretariat.db.backup
@@ -73,7 +74,7 @@ import secretariat.ui.design_tokens_and_stylesheet
 import secretariat.ui.dialogs.file_chooser
 import secretariat.ui.form_drafts
 import secretariat.ui.pdf_preview_and_printing
-import secretariat.ui.shell.help_and_about_dialogs
+import secretariat.ui.shell.about_dialog
 import secretariat.ui.shell.protection
 import secretariat.ui.theme
 from secretariat.application import Application
@@ -140,7 +141,8 @@ OPENERS = {
     secretariat.features.grants.service: "a new file, made by replacing",
     secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
-    secretariat.ui.shell.help_and_about_dialogs: "the help of the program, and the licences",
+    secretariat.ui.shell.about_dialog: "the licences",
+    secretariat.core.user_guide: "the guide of the program",
     secretariat.db.shared_folder: "the shared copy, which SQLite never opens, its notes and a new copy",
     secretariat.bootstrap: "no file: it starts the sharing of a folder",
     secretariat.net.microsoft_sign_in: "the encrypted tokens of this computer",

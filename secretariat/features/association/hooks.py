@@ -105,6 +105,7 @@ SETTINGS_SECTIONS.add(
         label=N_("Features"),
         icon="checkcircle",
         load=_load_features_section,
+        help_page="fonctionnalites",
         routes=(FeatureSettingsRoute,),
     ),
     order=20,
@@ -138,7 +139,14 @@ def _load_users_section() -> Callable[[UiContext], SettingsSection]:
 
 SETTINGS_SECTIONS.add(
     FEATURE,
-    SectionSpec(key="users", label=N_("Users"), icon="usercheck", load=_load_users_section, routes=(UsersRoute,)),
+    SectionSpec(
+        key="users",
+        label=N_("Users"),
+        icon="usercheck",
+        load=_load_users_section,
+        help_page="roles",
+        routes=(UsersRoute,),
+    ),
     order=95,
 )
 MENU_ENTRIES.add(

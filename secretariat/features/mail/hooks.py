@@ -141,7 +141,15 @@ def _load_account_section() -> Callable[[UiContext], SettingsSection]:
 
 
 SETTINGS_SECTIONS.add(
-    FEATURE, SectionSpec(key="account", label=N_("Sending account"), icon="send", load=_load_account_section), order=80
+    FEATURE,
+    SectionSpec(
+        key="account",
+        label=N_("Sending account"),
+        icon="send",
+        load=_load_account_section,
+        help_page="messagerie-autre",
+    ),
+    order=80,
 )
 
 

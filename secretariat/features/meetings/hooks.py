@@ -242,7 +242,6 @@ PAGES.add(
         label=N_("Decisions"),
         routes=(DecisionsRoute,),
         load=_load_decisions_page,
-        help="register",
     ),
     order=30,
 )
@@ -262,7 +261,6 @@ PAGES.add(
         label=N_("Minute book"),
         routes=(MinuteBookRoute,),
         load=_load_minute_book_page,
-        help="register",
     ),
     order=40,
 )
@@ -291,7 +289,12 @@ def _load_statutes_section() -> Callable[[UiContext], SettingsSection]:
 SETTINGS_SECTIONS.add(
     FEATURE,
     SectionSpec(
-        key="statutes", label=N_("Statutes"), icon="vote", load=_load_statutes_section, routes=(StatuteSettingsRoute,)
+        key="statutes",
+        label=N_("Statutes"),
+        icon="vote",
+        load=_load_statutes_section,
+        help_page="statuts",
+        routes=(StatuteSettingsRoute,),
     ),
     order=40,
 )

@@ -118,6 +118,7 @@ SETTINGS_SECTIONS.add(
         label=N_("Custom fields"),
         icon="columns",
         load=_load_own_fields_section,
+        help_page="champs-personnalises",
         routes=(CustomFieldsRoute,),
     ),
     order=60,

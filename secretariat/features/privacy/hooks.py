@@ -72,6 +72,7 @@ SETTINGS_SECTIONS.add(
         label=N_("By person"),
         icon="user",
         load=_load_people_section,
+        help_page="donnees-personnelles",
         routes=(PersonalDataRoute,),
         heading=N_("Personal data"),
     ),
@@ -92,6 +93,7 @@ SETTINGS_SECTIONS.add(
         label=N_("Requests received"),
         icon="mail",
         load=_load_requests_section,
+        help_page="donnees-personnelles",
         routes=(DataRequestsRoute,),
         heading=N_("Personal data"),
     ),
@@ -112,6 +114,7 @@ SETTINGS_SECTIONS.add(
         label=N_("Yearly review"),
         icon="list",
         load=_load_lapsed_section,
+        help_page="donnees-personnelles",
         routes=(PeopleToEraseRoute,),
         heading=N_("Personal data"),
     ),
@@ -128,7 +131,12 @@ def _load_years_section() -> Callable[[UiContext], SettingsSection]:
 SETTINGS_SECTIONS.add(
     FEATURE,
     SectionSpec(
-        key="years", label=N_("Retention"), icon="clock", load=_load_years_section, heading=N_("Personal data")
+        key="years",
+        label=N_("Retention"),
+        icon="clock",
+        load=_load_years_section,
+        help_page="donnees-personnelles",
+        heading=N_("Personal data"),
     ),
     order=140,
 )

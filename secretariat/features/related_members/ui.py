@@ -37,6 +37,8 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 class RelatedVotersDialog(ModalDialog):
     """Show the relations between voters, updated as proxies and arrivals are recorded."""
 
+    help_page = "adherents-lies"
+
     def __init__(self, page: Page, meeting_id: int) -> None:
         super().__init__(
             page,

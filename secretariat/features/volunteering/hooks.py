@@ -112,7 +112,6 @@ PAGES.add(
         tab=Tab.NETWORK,
         label=N_("Commissions and volunteering"),
         routes=(CommitteeRoute,),
-        help="meetings",
         load=_load_page,
     ),
     order=10,

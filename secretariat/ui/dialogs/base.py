@@ -24,6 +24,7 @@ from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
 from secretariat.ui import theme
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.help_request import request_help
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row, set_shown
 from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.form_to_command import is_submit_key
@@ -60,6 +61,8 @@ class DialogBackdrop(QWidget):
 class ModalDialog(QDialog):
     """Show a frameless window-modal dialog. Fill ``body`` and ``footer``; ``size`` shrinks to fit the window."""
 
+    help_page = ""  # the page of the guide that F1 and a « ? » open; without one, F1 opens that of the screen behind
+
     def __init__(
         self,
         parent: QWidget | None,
@@ -83,6 +86,10 @@ class ModalDialog(QDialog):
         self.subtitle = label(subtitle, "small", wrap=True)
         set_shown(self.subtitle, bool(subtitle))
         self.head = row((column(self.title, self.subtitle, spacing=2), 1), spacing=12, margins=(26, 18, 20, 14))
+        if self.help_page:
+            help_button = icon_button("help", _("Help"), on=lambda: request_help(self), key="F1")
+            help_button.setFocusPolicy(Qt.FocusPolicy.NoFocus)  # the keyboard has F1
+            self.head.addWidget(help_button, 0, Qt.AlignmentFlag.AlignTop)
         if is_closable:
             close = icon_button("x", _("Close"), on=self.reject)
             self.head.addWidget(close, 0, Qt.AlignmentFlag.AlignTop)
@@ -144,8 +151,10 @@ class ModalDialog(QDialog):
             QShortcut(QKeySequence("Ctrl+K"), self, autoRepeat=False).activated.connect(close_and_search)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Submit the dialog's draft form, if it has one, on Ctrl+Enter."""
-        if self._draft_form is not None and is_submit_key(event):  # also when the focus is outside the form
+        """Submit the dialog's draft form, if it has one, on Ctrl+Enter, and open the guide on F1."""
+        if event.key() == Qt.Key.Key_F1:
+            request_help(self)
+        elif self._draft_form is not None and is_submit_key(event):  # also when the focus is outside the form
             self._draft_form.submitted.emit()
         else:
             super().keyPressEvent(event)

@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job
     from secretariat.ui.context import Notice, NoticeKind
     from secretariat.ui.shell.association_summary_loader import OpenedAssociation
+    from secretariat.ui.shell.help_window import HelpWindow
     from secretariat.ui.shell.main_window_menus import MenuAction
     from secretariat.ui.shell.settings.dialog import SettingsDialog
     from secretariat.ui.theme import Theme
@@ -68,6 +69,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         self._specs, self._pages, self._outdated_pages = {}, {}, set()
         self._subtab_rows, self._last_page_keys = {}, {}
         self._settings_dialog: SettingsDialog | None = None
+        self.help_window: HelpWindow | None = None
         self._undo_job: Job | None = None  # an undo or a redo under way
         self._day: date | None = None
         self._shown_user = ("", Role.FULL)  # the one for which the pages were built
@@ -262,17 +264,30 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
 
         show_protection(self)
 
+    def _use_features(self, features: frozenset[str]) -> None:
+        super()._use_features(features)
+        if self.help_window is not None:
+            self.help_window.reload()
+
     # Routes and dialogs
 
     def go_to(self, route: Route) -> None:
         """Navigate to a route, showing its page or dialog. If its feature is switched off, say so instead."""
-        from secretariat.core.routes import DeleteDemonstrationRoute, PreviousPageRoute, ReopenFileRoute, WindowRoute
+        from secretariat.core.routes import (
+            DeleteDemonstrationRoute,
+            HelpRoute,
+            PreviousPageRoute,
+            ReopenFileRoute,
+            WindowRoute,
+        )
 
         if self.context.app is None or not self.context.check_permission(route.permission):
             return
         match route:
             case PreviousPageRoute():
                 self.show_previous_page()
+            case HelpRoute():
+                self.open_help(route.page)
             case ReopenFileRoute():
                 self.open_target(self.context.app.store.target)
             case DeleteDemonstrationRoute():
@@ -321,10 +336,15 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         return True
 
     def show_help(self) -> None:
-        """Open the help at the section about the current page."""
-        from secretariat.ui.shell.help_and_about_dialogs import open_help
+        """Open the guide at the page about the current screen."""
+        self.open_help("")
 
-        open_help(self, self.context, self._specs.get(self.page_key))
+    def open_help(self, page: str) -> None:
+        """Open the guide at a page or, without one, at that of the current screen."""
+        from secretariat.ui.shell.help_window import HelpWindow
+
+        self.help_window = self.help_window or HelpWindow(self, self.context)
+        self.help_window.present(page, screen=self.page_key if self.context.app is not None else "welcome")
 
     def show_sharing(self) -> None:
         from secretariat.ui.shell.sharing import show_sharing
@@ -337,7 +357,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         ProblemReportDialog(self, self.context).open()
 
     def show_about(self) -> None:
-        from secretariat.ui.shell.help_and_about_dialogs import open_about
+        from secretariat.ui.shell.about_dialog import open_about
 
         open_about(self, self.context)
 
@@ -643,6 +663,9 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         set_language(code)
         install_translator()
         app, page_key = self.context.app, self.page_key
+        if self.help_window is not None:
+            self.help_window.deleteLater()
+            self.help_window = None
         self._destroy_pages()
         self.overlay.notice.hide()
         for action in self.actions():
@@ -704,6 +727,8 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         if not self._is_built:
             event.accept()
             return
+        if self.help_window is not None:
+            self.help_window.close()
         if self._is_closing:
             for get_worker in BACKGROUND_WORKERS.all():
                 get_worker(self.context).close()

@@ -94,6 +94,8 @@ class MemberKindField(QWidget):
 class NewAssociationDialog(ModalDialog):
     """Show the creation page. Enter moves to the next field; ``request`` holds the answers once accepted."""
 
+    help_page = "creer-association"
+
     def __init__(self, parent: QWidget | None, context: UiContext, member_list: Path | None = None) -> None:
         """Build the page. ``member_list`` is a file that the user has already chosen to import."""
         subtitle = _("Everything can be changed later in the settings.")

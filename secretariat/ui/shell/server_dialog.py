@@ -37,6 +37,8 @@ _SIZE, _SIZE_WITH_OPTIONS = QSize(680, 460), QSize(680, 640)
 class ServerDialog(ModalDialog):
     """Ask for a server's address and login. Stays open, with what was typed, until the server has answered."""
 
+    help_page = "serveur"
+
     def __init__(self, window: Any) -> None:
         subtitle = _("The person who installed the PostgreSQL server gives you these details.")
         super().__init__(window, _("Connect to a server"), subtitle, size=_SIZE)
@@ -53,7 +55,6 @@ class ServerDialog(ModalDialog):
         self.move_button.hide()
         self._fields = ScrollColumn(self.form)
         fill_layout(self.body, (self._fields, 1), self.strip, self.progress)
-        self.footer.insertWidget(0, button(_("Help"), "quiet", icon="info", on=self._show_help))
         self.copy_button = self.add_button(_("Copy the association to a file…"), on=self._copy_to_file)
         self.copy_button.setVisible(self._context.app is not None and self._context.app.store.is_server)
         self.cancel_button = self.add_button(_("Cancel"), on=self.reject)
@@ -109,11 +110,6 @@ class ServerDialog(ModalDialog):
         kinds = [(_("Certificates"), "*.crt *.pem *.cer")]
         if file := self._context.ask_open(self, _("Certificate of the server"), kinds):
             self.certificate.setText(str(file))
-
-    def _show_help(self) -> None:
-        from secretariat.ui.shell.help_and_about_dialogs import open_help
-
-        open_help(self, self._context, None).select_page("server")
 
     def _clear_answer(self) -> None:
         self.strip.set_result("info", "")

@@ -36,6 +36,8 @@ _MAY_START = N_("Click “Start working”, at the top of the window, to make ch
 class SharingDialog(ModalDialog):
     """Explain sharing in a few paragraphs, with one action; ask for the user's name if this computer has none."""
 
+    help_page = "partager"
+
     def __init__(self, window: Any, title: str, *paragraphs: str, verb: str, other_verb: str = "") -> None:
         super().__init__(window, title)
         self._window = window

@@ -29,6 +29,8 @@ NOT_THE_PASSWORD = N_("The key is not the password. It is on the recovery sheet,
 class KeyStepsDialog(ModalDialog):
     """Show one small form after another. What is typed here is never kept as a draft."""
 
+    help_page = "mot-de-passe"
+
     def __init__(self, window: Any, title: str) -> None:
         super().__init__(window, title)
         self.context = window.context

@@ -21,6 +21,7 @@ from PySide6.QtWidgets import (
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _
 from secretariat.core.roles import Permission
+from secretariat.ui.help_request import request_help
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     LayoutItem,
@@ -280,7 +281,7 @@ class Inspector(QStackedWidget):
         enlarge = [icon_button("expand", _("Enlarge"), on=self.enlarge_requested.emit)] if can_enlarge else []
         self.panel.set_head(self.previous, self.next, self.position, None, *enlarge)
         self.panel.closed.connect(self.closed)
-        self.empty = EmptyState("list", _("Choose a row"), _("Its details appear here."))
+        self.empty = EmptyState("list", _("Choose a row"), _("Its details appear here."), has_help=False)
         self.addWidget(make_centred_panel(self.empty))
         self.addWidget(self.panel)
 
@@ -293,7 +294,7 @@ class Inspector(QStackedWidget):
 
 
 class EmptyState(QWidget):
-    """Replace an empty list with an explanation and up to two actions."""
+    """Replace an empty list with an explanation, up to two actions and, if ``has_help``, a link to the guide."""
 
     def __init__(
         self,
@@ -303,6 +304,7 @@ class EmptyState(QWidget):
         actions: Sequence[QPushButton] = (),
         *,
         tone: str = "neutral",
+        has_help: bool = True,
         parent: QWidget | None = None,
     ) -> None:
         super().__init__(parent)
@@ -313,18 +315,13 @@ class EmptyState(QWidget):
         self.buttons = row(margins=(0, 6, 0, 0))
         self.set_actions(actions)
         self.suggestions = column(spacing=2)
-        self.setLayout(
-            column(
-                (IconTile(icon, tone, 48), Qt.AlignmentFlag.AlignHCenter),
-                4,
-                self.title,
-                self.text,
-                self.suggestions,
-                self.buttons,
-                spacing=6,
-                margins=(16,),
-            )
-        )
+        centred = Qt.AlignmentFlag.AlignHCenter
+        items: list[LayoutItem] = [(IconTile(icon, tone, 48), centred), 4, self.title, self.text]
+        items += [self.suggestions, self.buttons]
+        if has_help:
+            self.help = button(_("Read the guide"), "link", icon="help", compact=True, on=lambda: request_help(self))
+            items.append((self.help, centred))
+        self.setLayout(column(*items, spacing=6, margins=(16,)))
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
 
     def set_texts(self, title: str, text: str = "") -> None:

@@ -123,10 +123,12 @@ def documents(window: MainWindow) -> Iterator[None]:
 
 
 def help_pages(window: MainWindow) -> Iterator[None]:
-    for open_page in (window.show_help, window.show_about):
-        open_page()
-        yield
-        put_away()
+    window.show_help()
+    yield
+    window.help_window.close()
+    window.show_about()
+    yield
+    put_away()
 
 
 def put_away() -> None:

@@ -258,7 +258,7 @@ class BankView(Page):
         self.certain = CertainMatchesPane()
         self.line, self.import_panel = LineMatchPane(context), BankImportPanel(context)
         self.next_button = button(_("Accountant’s file"), on=self._go_to_next_step)
-        self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok")
+        self.done = EmptyState("checkcircle", "", "", [self.next_button], tone="ok", has_help=False)
         self._right = make_stack(make_centred_panel(self.done, "window"), self.certain, self.line)
         import_button = button(pgettext("verb", "Import"), "primary", icon="upload", on=self.import_panel.choose_file)
         about = _(

@@ -71,7 +71,9 @@ class TodoCard(Panel):
         self._list = QWidget()
         self._rows = column(spacing=0)
         self._list.setLayout(self._rows)
-        self.empty = EmptyState("check", _("Nothing to do for now"), _("Your next tasks will appear here."), tone="ok")
+        self.empty = EmptyState(
+            "check", _("Nothing to do for now"), _("Your next tasks will appear here."), tone="ok", has_help=False
+        )
         self.add(self._list, self.empty, None)
         self.empty.hide()
 

@@ -25,6 +25,8 @@ from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 class HandoverDialog(ModalDialog):
     """Say what a handover is and what the user must do herself, and write its folder."""
 
+    help_page = "transmettre"
+
     def __init__(self, window: QWidget, context: UiContext) -> None:
         super().__init__(window, _("Hand over"), size=QSize(640, 520 if context.opened.users.users else 460))
         self._window, self._context = window, context

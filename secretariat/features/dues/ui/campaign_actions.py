@@ -66,6 +66,7 @@ class RequestDuesHandlers:
 class RequestDuesDialog(ModalDialog):
     """Base dialog for calling a year's dues or those of missing members; emits ``called`` on success."""
 
+    help_page = "demander-cotisations"
     called = Signal()
     member_requested = Signal(int)
 

@@ -29,6 +29,7 @@ from secretariat.ui.widgets.validated_form_grid import FormWidget
 class DepositSlipDialog(ModalDialog):
     """Make a slip of those cheques that were in hand on the chosen date; ``created`` carries its row."""
 
+    help_page = "remise-cheques"
     created = Signal(object)
 
     def __init__(

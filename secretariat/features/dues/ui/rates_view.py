@@ -168,6 +168,8 @@ def open_new_season_dialog(parent: QWidget, context: UiContext) -> None:
 class NewSeasonDialog(ModalDialog):
     """Keep or change the rates for a new season."""
 
+    help_page = "nouvelle-saison"
+
     def __init__(self, parent: QWidget, context: UiContext, season: SeasonDraft) -> None:
         period = season.period
         dates = _(
@@ -217,6 +219,7 @@ class NewSeasonDialog(ModalDialog):
 class NewRateDialog(ModalDialog):
     """Create a category with one amount. Without ``scale_id``, the caller must keep the line that ``added`` carries."""
 
+    help_page = "tarifs"
     added = Signal(object)
 
     def __init__(self, parent: QWidget, context: UiContext, currency: str, scale_id: int | None) -> None:

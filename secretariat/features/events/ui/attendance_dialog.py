@@ -29,6 +29,8 @@ from secretariat.ui.widgets.table_model import RowTableModel
 class EventAttendanceDialog(ModalDialog):
     """Show the members with tick boxes; all changes are saved together, as one undo step."""
 
+    help_page = "presences"
+
     def __init__(
         self, parent: QWidget, context: UiContext, detail: EventDetail, people: Sequence[AttendanceListRow]
     ) -> None:

@@ -73,6 +73,8 @@ class EvotingDialog(ModalDialog):
     No vote is recorded until the user confirms (Ctrl+Enter).
     """
 
+    help_page = "vote-distance"
+
     def __init__(
         self, parent: QWidget, context: UiContext, meeting_id: int, *, current_poll_key: str, prepares: bool
     ) -> None:

@@ -89,7 +89,9 @@ class VoteImportView(EvotingSplitView):
             VoterPromptBar(),
             MappingPromptBar(),
         )
-        self._no_names = make_centred_panel(EmptyState("lock", _("This file has only totals, without names")))
+        self._no_names = make_centred_panel(
+            EmptyState("lock", _("This file has only totals, without names"), has_help=False)
+        )
         self.head = row(
             IconTile("table", "ok"),
             (column(self.name, self.about, spacing=0), 1),

@@ -331,6 +331,7 @@ class MailAccountButton(QPushButton):
 class MailAccountDialog(ModalDialog):
     """Set up the mail account; emit ``chosen`` once the user confirms the test or opts for drafts."""
 
+    help_page = "messagerie-autre"
     chosen = Signal()
     step_completed = Signal(str, str)  # emitted from the worker that runs the test
     browser_requested = Signal(str)  # likewise

@@ -119,7 +119,7 @@ class MeetingsPage(Page, ScanHandler):
         self.view = MeetingView()
         self.record_actions = MeetingActions(self, self.view)
         self.editing = MeetingEditorController(self)
-        self._empty = EmptyState("meeting", _("Select a meeting"), _("Its details will appear here."))
+        self._empty = EmptyState("meeting", _("Select a meeting"), _("Its details will appear here."), has_help=False)
         self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
         self.setLayout(row(self.list, (self.right, 1), spacing=0))
         # Keep hidden sub-views from widening the window.

@@ -267,6 +267,8 @@ class PrefecturePackDialog(ModalDialog):
     Missing items do not prevent saving; the folder's first page repeats them.
     """
 
+    help_page = "ag-declarer"
+
     def __init__(self, context: UiContext, parent: QWidget, detail: MeetingDetail, pack: FilingPack) -> None:
         super().__init__(parent, _("Documents for the prefecture and the bank"), detail.title, size=QSize(600, 480))
         self._context, self._owner, self._pack = context, parent, pack

@@ -46,6 +46,7 @@ class AddressLabelsDraft:
 class AddressLabelsDialog(LabelSheetDialog):
     """Print address labels and list the members that have no usable address."""
 
+    help_page = "etiquettes"
     file_name = N_("Labels {date}")
 
     def __init__(self, page: BaseMembersPage, rows: Sequence[MemberRow]) -> None:

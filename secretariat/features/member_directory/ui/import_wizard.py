@@ -110,6 +110,8 @@ def open_member_import(
 class MemberImportWizard(ModalDialog):
     """Guide a member import. Nothing is saved before « Importer », and one undo reverts everything."""
 
+    help_page = "importer-excel"
+
     def __init__(self, window: QWidget, context: UiContext, payers: tuple[str, ...] = ()) -> None:
         super().__init__(window, _("Add the members who ordered") if payers else _("Import members"), size=_SIZE)
         self.context, self._payers = context, payers

@@ -41,6 +41,7 @@ class MembershipCardsDialog(LabelSheetDialog):
     Cards can also be printed for the coming year. Once its dues are called, only members who have paid get one.
     """
 
+    help_page = "cartes"
     file_name = N_("Membership cards {date}")
 
     def __init__(self, window: QWidget | None, context: UiContext, party_ids: Sequence[int] | None = None) -> None:

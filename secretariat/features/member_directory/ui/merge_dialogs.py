@@ -253,6 +253,8 @@ class MergeDialog(ModalDialog):
     ignored for a moment, so that the key press that ended the previous dialog merges nothing here.
     """
 
+    help_page = "doublons"
+
     def __init__(
         self, page: BaseMembersPage, comparison: MergePreview, *, step: str = "", then: MergeCallback | None = None
     ) -> None:

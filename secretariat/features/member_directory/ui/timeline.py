@@ -290,7 +290,7 @@ class MemberTimelinePane(QWidget):
             needs=Permission.COMMON,
         )
         self.drop_area.setMinimumWidth(1)
-        self.view, self.empty = MemberTimelineView(), EmptyState("note", "")
+        self.view, self.empty = MemberTimelineView(), EmptyState("note", "", has_help=False)
         self._pages = make_stack(self.view, ScrollColumn(make_centred_panel(self.empty)))
         top = Qt.AlignmentFlag.AlignTop
         head = row((self.chips, 1), (self.add_file_button, top), (self.search_button, top), spacing=2, margins=(6, 0))

@@ -134,7 +134,7 @@ class DrillDownPanel(Panel):
         self.definition, self.today = label("", "small", wrap=True), label("", "medium", tone="warn", wrap=True)
         close = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
         self._stack = QStackedWidget()
-        self.empty = EmptyState("list", "")
+        self.empty = EmptyState("list", "", has_help=False)
         self._stack.addWidget(make_centred_panel(self.empty))
         self.open_button = button(
             "", icon="right", on=lambda: self._open_row(self.table.select_action_row() if self.table else None)

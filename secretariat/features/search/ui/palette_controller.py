@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 
 from PySide6.QtCore import QObject, Signal
@@ -13,6 +13,8 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.core.routes import NewMemberRoute, NewTaskRoute
 from secretariat.core.search_query import SearchQuery, parse_search_query
+from secretariat.core.search_words import tokenize
+from secretariat.core.user_guide import GuidePage, list_passage_names, load_guide, search_guide
 from secretariat.features.search.rows import format_search_changes
 from secretariat.features.search.rules import MatchQuality, count_precise_terms
 from secretariat.features.search.service import RESULTS_PER_GROUP
@@ -29,6 +31,7 @@ from secretariat.features.search.ui.palette_items import (
     PaletteItem,
     PaletteSection,
     build_action_section,
+    build_guide_section,
     build_palette_sections,
     build_record_section,
 )
@@ -41,6 +44,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 
 _MAX_GROUP_RESULTS = 500  # the heading shows the total
+_MAX_PAGES = 3  # of the guide
 _USES_SETTING = "search_uses"
 
 
@@ -105,6 +109,29 @@ class PaletteController(QObject):
                     ]
                 )
             )
+        results = self._search_records_and_actions(text, group)
+        return results if group in results.counts else self._add_guide_pages(results, query)
+
+    def _add_guide_pages(self, results: PaletteResults, query: SearchQuery) -> PaletteResults:
+        """Put the page that answers a query first, or else list the pages that mention it last."""
+        guide = load_guide(list_passage_names(self._context.features, self._context.member_kind))
+        pages = search_guide(guide.values(), query, reads_text=False)
+        if not pages:
+            return results
+        sections = [] if results.has_no_match and not _is_name(query) else list(results.listing.sections)
+        if _is_best_answer(pages[0], query, sections):
+            sections.insert(0, build_guide_section(query, pages[:1]))
+        elif self.is_indexing:  # Enter must wait for the records
+            return results
+        else:
+            sections.insert(
+                0 if results.has_no_match else len(sections), build_guide_section(query, pages[:_MAX_PAGES])
+            )
+            if not results.has_no_match:
+                return replace(results, listing=PaletteResultsLayout(sections))
+        return PaletteResults(PaletteResultsLayout(sections), results.counts)
+
+    def _search_records_and_actions(self, text: str, group: SearchGroup | None) -> PaletteResults:
         results = self._search.search_index(text, is_forgiving=not self.is_indexing, other_words=self._actions.words)
         query, sections = results.query, {section.group: section for section in results.sections}
         matches = match_palette_actions(self._actions, query)
@@ -222,6 +249,19 @@ class PaletteController(QObject):
         """Reset after a failure, which is already reported; the next opening of the palette retries."""
         self._job, self._pending_documents, self.is_indexing = None, 0, False
         self.changed.emit()
+
+
+def _is_best_answer(page: GuidePage, query: SearchQuery, sections: Sequence[PaletteSection]) -> bool:
+    """Return whether a page of the guide goes before the other results of a query of several words."""
+    if not query.typed[1:]:
+        return False
+    first = next((section.hits[0] for section in sections if section.group is not None), None)
+    if first is None or query.typed[0].text in tokenize(_("how help")):
+        return True
+    is_title = "".join(tokenize(page.title)).startswith(query.concatenated)
+    if isinstance(first.target, PaletteAction):  # Enter must still start the actions of every day
+        return is_title and not first.target.is_common
+    return is_title or count_precise_terms(first.query.terms) < count_precise_terms(query.terms)
 
 
 def _is_name(query: SearchQuery) -> bool:

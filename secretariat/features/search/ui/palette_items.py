@@ -9,9 +9,10 @@ from functools import cached_property
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_day_month
-from secretariat.core.routes import EventRoute, MemberRoute, Route
+from secretariat.core.routes import EventRoute, HelpRoute, MemberRoute, Route
 from secretariat.core.search_excerpts import HighlightedText, highlight_matches
 from secretariat.core.search_query import SearchQuery
+from secretariat.core.user_guide import GuidePage
 from secretariat.features.search.rows import SearchResult, SearchResults, SearchResultSection
 from secretariat.features.search.rules import MatchQuality, compute_group_rank, count_precise_terms
 from secretariat.features.search.ui.palette_actions import PaletteAction, PaletteActionMatch
@@ -117,6 +118,15 @@ def build_action_section(query: SearchQuery, matches: Sequence[PaletteActionMatc
     """Build the rows of the first ``limit`` actions."""
     hits = tuple(PaletteItem(match.action, query, match.quality) for match in matches[:limit])
     return PaletteSection(_(SearchGroup.ACTIONS.label), hits, SearchGroup.ACTIONS, len(matches))
+
+
+def build_guide_section(query: SearchQuery, pages: Sequence[GuidePage]) -> PaletteSection:
+    """Build the rows that open pages of the user guide."""
+    actions = (
+        PaletteAction(title=page.title, detail=_("Read the guide"), icon="help", route=HelpRoute(page.name))
+        for page in pages
+    )
+    return PaletteSection(_("Help"), tuple(PaletteItem(action, query, MatchQuality.NAMED) for action in actions))
 
 
 def build_palette_sections(

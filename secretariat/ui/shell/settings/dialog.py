@@ -40,6 +40,7 @@ def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
         icon="download",
         load=lambda: partial(BackupsSection, window=window),
         routes=(BackupsRoute,),
+        help_page="sauvegardes",
     )
     history = SectionSpec(
         key="history",
@@ -54,6 +55,8 @@ def list_sections(window: Any, context: UiContext) -> list[SectionSpec]:
 
 class SettingsDialog(ModalDialog):
     """Show a list of sections beside the selected one. Each is built on first visit and saves itself."""
+
+    help_page = "reglages"
 
     def __init__(self, window: QWidget, context: UiContext, section: str) -> None:
         super().__init__(window, _("Settings"), size=_SIZE)
@@ -96,10 +99,11 @@ class SettingsDialog(ModalDialog):
     def choose(self, key: str) -> None:
         """Show and reload the section with this key, building it if needed."""
         section = self._sections.get(key)
+        spec = next(candidate for candidate in self._specs if candidate.key == key)
         if section is None:
-            spec = next(candidate for candidate in self._specs if candidate.key == key)
             section = self._sections[key] = spec.load()(self._context)
             self.stack.addWidget(section)
+        self.help_page = spec.help_page or SettingsDialog.help_page
         self._buttons[key].setChecked(True)
         self.stack.setCurrentWidget(section)
         section.load()

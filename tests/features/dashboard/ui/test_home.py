@@ -12,7 +12,6 @@ from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
-from secretariat.core.registry import get_features
 from secretariat.core.routes import BackupsRoute, Route
 from secretariat.core.workstation_settings import Settings
 from secretariat.features.association.commands import CreateAssociation
@@ -24,9 +23,8 @@ from secretariat.features.meetings.proxies.commands import RecordProxy
 from secretariat.features.meetings.routes import MeetingRoute, MeetingStep
 from secretariat.features.member_directory.routes import ApplicantsRoute, UnreachableMembersRoute
 from secretariat.features.members.commands import NewMemberData, SaveCategory, SaveCollege
-from secretariat.hookspecs import window as hookspecs
 from secretariat.hookspecs.dashboard import TodoItem, Urgency
-from secretariat.ui.shell.help_and_about_dialogs import PAGES, AboutDialog, HelpDialog, read_help_page
+from secretariat.ui.shell.about_dialog import AboutDialog
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.shell.settings.backups import BackupsSection
 from secretariat.ui.shell.settings.dialog import SettingsDialog
@@ -152,43 +150,6 @@ def test_risky_folders_are_warned_about(path: str) -> None:
 
 def test_a_folder_of_this_computer_is_fine() -> None:
     assert format_new_file_warning(Path("/home/lea/Documents/asso.secretariat")) == ""
-
-
-@pytest.mark.parametrize("code", ["fr", "en"])
-@pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
-def test_every_screen_has_its_page_of_help_in_both_languages(page: str, code: str) -> None:
-    text = read_help_page(page, get_features(), code)
-    assert text.startswith("# ")
-    assert len(text) > 200
-    linked = [part.split(")")[0] for part in text.split("](")[1:]]
-    assert {link.removesuffix(".md") for link in linked} <= {key for key, _title, _icon in PAGES}
-
-
-@pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
-def test_french_help_has_french_spaces(page: str) -> None:
-    text = read_help_page(page, get_features(), "fr")
-    wrong = [text[max(0, at - 20) : at + 2] for at, sign in enumerate(text) if sign in ";!?»" and text[at - 1] == " "]
-    wrong += [text[at - 20 : at + 2] for at in range(1, len(text) - 1) if text[at - 1 : at + 2] == " : "]
-    assert wrong == []
-
-
-def test_no_page_is_without_its_help() -> None:
-    assert all(
-        {spec.help, spec.key, spec.tab} & {key for key, _title, _icon in PAGES} for spec in hookspecs.PAGES.all()
-    )
-
-
-def test_f1_opens_the_page_of_the_screen(opened: MainWindow) -> None:
-    opened.menus.actions["show_help"].trigger()
-    QCoreApplication.processEvents()
-    dialog = opened.findChild(HelpDialog)
-    assert dialog is not None
-    assert "Accueil" in dialog.reader.toPlainText()
-    dialog.select_page("members")
-    assert "Adhérents" in dialog.reader.toPlainText()
-    assert_accessible(dialog)
-    assert_no_cut_text(dialog)
-    dialog.close()
 
 
 def test_about_names_what_is_shipped_and_can_be_copied(window: MainWindow) -> None:

@@ -8,10 +8,11 @@ from pathlib import Path
 import pytest
 
 from secretariat import bootstrap
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.registry import get_features
+from secretariat.core.user_guide import list_passage_names, load_guide
 from secretariat.features.members.commands import NewMemberData
 from secretariat.features.search.ui.palette_actions import DynamicPaletteActions, collect_palette_actions
-from secretariat.ui.shell.help_and_about_dialogs import PAGES, list_passage_names, read_help_page
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
 from tests.helpers.ui.windows import settle
@@ -57,7 +58,7 @@ def test_the_search_offers_nothing_about_companies(club: MainWindow) -> None:
     assert [text for text in texts if COMPANY_WORDS.search(text)] == []
 
 
-def test_the_help_has_no_company_word_whatever_the_features(club: MainWindow) -> None:
-    names = list_passage_names(club.context) | set(get_features())
-    lines = [line for page, _title, _icon in PAGES for line in read_help_page(page, names, "fr").splitlines()]
+def test_no_help_page_has_a_company_word_whatever_the_features() -> None:
+    pages = load_guide(list_passage_names(get_features(), MemberKind.PERSONS)).values()
+    lines = [f"{page.name}: {line}" for page in pages for line in page.text.splitlines()]
     assert [line for line in lines if COMPANY_WORDS.search(line)] == []

@@ -104,6 +104,8 @@ _CANDIDATES_WIDTHS = 392, 320, 264  # normal; narrow window or text pane shown; 
 class ParticipantImportFrame(ModalDialog):
     """Show the participant table, with the pasted text on the left or the file's data on the right."""
 
+    help_page = "inscriptions"
+
     def __init__(self, parent: QWidget, *, is_of_file: bool) -> None:
         super().__init__(parent, _("Register people"), size=_FILE_SIZE if is_of_file else _TEXT_SIZE)
         self.is_of_file, self.has_pasted_cells = is_of_file, False
@@ -126,7 +128,7 @@ class ParticipantImportFrame(ModalDialog):
         self.more = button(_("Paste more lines"), "link", icon="plus", compact=True, tip="Ctrl+V")
         self._bar = wrap_layout(row(self.chips, None, self.columns, self.more))
         self.problem = ResultStrip("bad")
-        self.empty = EmptyState("people", "")
+        self.empty = EmptyState("people", "", has_help=False)
         self._lines = make_stack(wrap_in_card(self.table), make_centred_panel(self.empty))
         self._middle = Panel("surface", margins=(26 if is_of_file else 16, 12, 16, 14), spacing=10)
         self.questions = ValueQuestionList()

@@ -604,7 +604,7 @@ class MailPreviewPane(QFrame):
                 margins=(12, 4, 12, 4),
             )
         )
-        self.empty_state = EmptyState("people", "")
+        self.empty_state = EmptyState("people", "", has_help=False)
         self._stack = make_stack(make_centred_panel(self.empty_state, "sunken"), self.mail, self.pages)
         self.setLayout(
             column(bar, self._second_row, divider_line(), self.fault, self._bar, (self._stack, 1), spacing=0)

@@ -77,6 +77,8 @@ class StatutesDialogBase(ModalDialog):
     In a narrow window, a toggle shows the effects instead of the questions.
     """
 
+    help_page = "statuts"
+
     def __init__(self, window: Any, context: UiContext) -> None:
         super().__init__(window, _("Your statutes"), size=_SIZE)
         self.is_asking, self.is_read_only = False, not context.can_write(Permission.SECRETARIAT)

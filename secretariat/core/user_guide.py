@@ -1,0 +1,139 @@
+"""Read and search the user guide, whose French pages are in ``resources/guide`` (decision 079)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, replace
+from functools import cache, cached_property
+
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.resources import resource_path
+from secretariat.core.search_query import QueryTerm, SearchQuery
+from secretariat.core.search_words import tokenize
+
+PASSAGE = re.compile(r"<!-- (\w+) -->(.*?)<!-- /\1 -->", re.DOTALL)
+LINK = re.compile(r"(?<!!)\[([^\]]*)\]\(([^)]*)\)")
+PICTURE = re.compile(r"!\[([^\]]*)\]\(([^)]*)\)")
+_FRONT_MATTER = re.compile(r"\A---\n(.*?)^---\n", re.DOTALL | re.MULTILINE)
+_LONE_MARKER = re.compile(r"^ *(<!-- /?\w+ -->) *\n", re.MULTILINE)
+_WHOLE_LINE_PASSAGE = re.compile(r"^( *)(<!-- (\w+) -->)((?:(?!<!-- /\3).)*)(<!-- /\3 -->) *\n", re.MULTILINE)
+_INDEX_LINE = re.compile(r"^## (?P<part>.+)|^- \[(?P<title>.+)\]\((?P<name>.+)\.md\)", re.MULTILINE)
+_IN_TITLE, _IN_KEYWORDS, _IN_TEXT = 9, 4, 1
+
+
+@dataclass(frozen=True, kw_only=True)
+class GuidePage:
+    """Hold one page of the guide.
+
+    Attributes:
+        name: Its file name, without ``.md``.
+        needs: The passage names (features, kinds of members) without which it is hidden.
+        screens: Keys of the program's pages on which F1 opens it.
+        text: Its Markdown, without the front matter.
+    """
+
+    name: str
+    title: str
+    part: str
+    needs: frozenset[str]
+    screens: tuple[str, ...]
+    keywords: str
+    text: str
+
+    @cached_property
+    def word_weights(self) -> dict[str, int]:
+        """Return what each of its normalised words is worth in a search."""
+        places = ((LINK.sub(r"\1", PICTURE.sub("", self.text)), _IN_TEXT), (self.keywords, _IN_KEYWORDS))
+        return {word: weight for text, weight in (*places, (self.title, _IN_TITLE)) for word in tokenize(text)}
+
+    @property
+    def summary(self) -> str:
+        """Return its first sentence, as plain text."""
+        paragraph = self.text.partition("\n")[2].strip().partition("\n\n")[0]
+        return re.split(r"(?<=\D\.)\s", LINK.sub(r"\1", paragraph).replace("*", ""))[0]
+
+
+def list_index_entries() -> list[tuple[str, str, str]]:
+    """Return the (part, title, name) of each page that ``index.md`` lists, in order."""
+    entries, part = [], ""
+    for line in _INDEX_LINE.finditer(resource_path("guide", "index.md").read_text(encoding="utf-8")):
+        if line["part"]:
+            part = line["part"]
+        else:
+            entries.append((part, line["title"], line["name"]))
+    return entries
+
+
+@cache
+def load_all_pages() -> dict[str, GuidePage]:
+    """Return all pages by name, in order, with their passages still marked."""
+    files = {file.stem: file for file in resource_path("guide").glob("*.md")}
+    return {
+        name: _parse_page(part, title, name, files[name].read_text(encoding="utf-8"))
+        for part, title, name in list_index_entries()
+        if name in files
+    }
+
+
+def _parse_page(part: str, title: str, name: str, source: str) -> GuidePage:
+    front_matter = _FRONT_MATTER.match(source)
+    fields = dict(re.findall(r"^(\w+): *(.*)", front_matter[1], re.MULTILINE)) if front_matter else {}
+    return GuidePage(
+        name=name,
+        title=title,
+        part=part,
+        needs=frozenset(fields.get("feature", "").split()),
+        screens=tuple(fields.get("screens", "").split()),
+        keywords=fields.get("keywords", ""),
+        text=_FRONT_MATTER.sub("", source).strip() + "\n",
+    )
+
+
+def list_passage_names(features: Collection[str], kind: MemberKind) -> frozenset[str]:
+    """Return the names of the passages to show: the enabled features, and those that suit the members.
+
+    ``organisations`` and ``persons`` apply when some members may be of that kind, ``club`` when all are persons.
+    """
+    names = frozenset({"organisations" if kind.has_organisations else "club", *features})
+    return names | {"persons"} if kind.has_persons else names
+
+
+@cache
+def load_guide(names: frozenset[str]) -> dict[str, GuidePage]:
+    """Return the pages that an association sees, given its passage names."""
+    pages = (page for page in load_all_pages().values() if page.needs <= names)
+    return {
+        page.name: replace(page, part=filter_passages(page.part, names), text=filter_passages(page.text, names))
+        for page in pages
+    }
+
+
+def filter_passages(text: str, names: Collection[str]) -> str:
+    """Remove the markers, and what lies between ``<!-- bank -->`` and ``<!-- /bank -->`` unless it is named."""
+    # A passage of whole lines takes its line ends with it: a blank line would cut a list or a table.
+    text = _WHOLE_LINE_PASSAGE.sub(r"\2\1\4\n\5", _LONE_MARKER.sub(r"\1", text))
+    while PASSAGE.search(text):
+        text = PASSAGE.sub(lambda passage: passage[2] if passage[1] in names else "", text)
+    return text
+
+
+def search_guide(pages: Iterable[GuidePage], query: SearchQuery, *, reads_text: bool = True) -> list[GuidePage]:
+    """Return the pages that have every precise term of a query, best first.
+
+    Args:
+        reads_text: Whether to look beyond titles and keywords.
+    """
+    needed = [term for term in query.terms if not term.is_vague] or query.terms
+    least = _IN_TEXT if reads_text else _IN_KEYWORDS
+    matches = [page for page in pages if needed and all(_weigh(page, term) >= least for term in needed)]
+    return sorted(matches, key=lambda page: (-sum(_weigh(page, term) for term in query.terms), len(page.title)))
+
+
+def _weigh(page: GuidePage, term: QueryTerm) -> int:
+    weights = page.word_weights
+    literal = min(
+        max((weight for token, weight in weights.items() if word.matches(token)), default=0) for word in term.words
+    )
+    synonyms = (min(_IN_KEYWORDS, *(weights.get(word, 0) for word in phrase)) for phrase in term.synonyms)
+    return max((literal, *synonyms))

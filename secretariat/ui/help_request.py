@@ -1,0 +1,17 @@
+"""Let any widget open the user guide, without importing the main window."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QWidget
+
+
+def request_help(widget: QWidget) -> None:
+    """Open the ``help_page`` of the nearest widget that has one, or else the page of the current screen."""
+    page = ""
+    ancestor: QWidget | None = widget
+    while ancestor is not None:
+        page = page or getattr(ancestor, "help_page", "")
+        if (open_help := getattr(ancestor, "open_help", None)) is not None:
+            open_help(page)
+            return
+        ancestor = ancestor.parentWidget()

@@ -1,0 +1,217 @@
+"""Show the user guide in a window of its own, which stays usable while a dialog is open."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from html import escape
+from itertools import groupby
+from typing import NamedTuple
+
+from markdown_it import MarkdownIt
+from PySide6.QtCore import QSize, Qt, QUrl
+from PySide6.QtGui import QImage, QKeySequence, QResizeEvent, QShortcut, QTextDocument
+from PySide6.QtWidgets import QCheckBox, QTextBrowser, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.core.resources import resource_path
+from secretariat.core.search_query import parse_search_query
+from secretariat.core.user_guide import PICTURE, GuidePage, list_passage_names, load_guide, search_guide
+from secretariat.ui import theme
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.open_external import open_external_url
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, row
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+
+_SIZE, _MIN_SIZE = QSize(780, 680), QSize(480, 300)
+_TITLE_BAR_HEIGHT = 40
+_MARGIN, _LIST_INDENT = 24, 28
+_PICTURE_SCALE = 1.5  # pixels of a picture's file per pixel of the screen that it shows
+_RESIZE_DELAY_MS = 80
+_MAX_RESULTS = 15
+
+
+class _Visit(NamedTuple):
+    """Identify what is shown: a page, else the results of a search, else the contents."""
+
+    page: str = ""
+    search: str = ""
+
+
+class HelpWindow(QWidget):
+    """Show the contents, a page or the results of a search.
+
+    It has no parent, since a dialog blocks all the windows that belong to the main one.
+    """
+
+    def __init__(self, main_window: QWidget, context: UiContext) -> None:
+        super().__init__()
+        self._context = context
+        self._visit, self._history = _Visit(), list[tuple[_Visit, int]]()
+        self._last_request: str | None = None
+        self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
+        self.setProperty("panel", "window")
+        self.setWindowTitle(f"{_('Help')} — Secrétariat")
+        self.back = button(_("Back"), "quiet", icon="left", on=self.go_back)
+        self.contents = button(_("Contents"), "quiet", icon="list", on=self.show_contents)
+        self.search = SearchField(_("Search the guide"))
+        self.stays_on_top = QCheckBox(_("Keep this window in front"))
+        self.reader = HelpReader()
+        self.reader.setAccessibleName(_("Help"))
+        toolbar = row(self.back, self.contents, (self.search, 1), margins=(12, 8))
+        footer = row(self.stays_on_top, None, margins=(_MARGIN, 4))
+        self.setLayout(column(toolbar, divider_line(), (self.reader, 1), divider_line(), footer, spacing=0))
+        self.search.textChanged.connect(self._on_search_changed)
+        self.search.entered.connect(self._open_first_result)
+        self.stays_on_top.toggled.connect(self._set_on_top)
+        self.reader.anchorClicked.connect(self._follow_link)
+        shortcuts = {"Ctrl+F": self.search.take_focus, "Alt+Left": self.go_back, "Esc": self.close}
+        for key, action in shortcuts.items():
+            QShortcut(QKeySequence(key), self).activated.connect(action)
+        main_window.destroyed.connect(self.deleteLater)
+        self.setMinimumSize(_MIN_SIZE)
+        screen = main_window.screen().availableGeometry()
+        self.resize(_SIZE.boundedTo(screen.size() - QSize(0, _TITLE_BAR_HEIGHT)))
+        self.move(screen.right() - self.width() - 8, screen.top())
+
+    @property
+    def pages(self) -> dict[str, GuidePage]:
+        return load_guide(list_passage_names(self._context.features, self._context.member_kind))
+
+    @property
+    def page_name(self) -> str:
+        """Return the name of the page shown, or "" for the contents and for search results."""
+        return self._visit.page
+
+    def present(self, page: str, *, screen: str = "") -> None:
+        """Come to the front on a page, by default that of a screen, or else on the contents.
+
+        Asked again from the same screen, it stays on what the user was reading.
+        """
+        request = page or next((other.name for other in self.pages.values() if screen in other.screens), "")
+        if page or request != self._last_request or not self.isVisible():
+            self._open(_Visit(request))
+        self._last_request = request
+        self.setWindowState(self.windowState() & ~Qt.WindowState.WindowMinimized)
+        self.show()
+        self.raise_()
+        self.activateWindow()
+        self.reader.setFocus()
+
+    def show_contents(self) -> None:
+        self._open(_Visit())
+
+    def go_back(self) -> None:
+        if self._history:
+            self._visit, position = self._history.pop()
+            self.reload()
+            self.reader.verticalScrollBar().setValue(position)
+
+    def reload(self) -> None:
+        """Show the same place again, for the features now in use."""
+        if self._visit.page and self._visit.page not in self.pages:
+            self._visit = _Visit()
+        if self.search.text() != self._visit.search:
+            self.search.setText(self._visit.search)
+        self.back.setEnabled(bool(self._history))
+        if self._visit.page:
+            self.reader.show_markdown(self.pages[self._visit.page].text)
+        elif self._visit.search.strip():
+            self.reader.show_markdown(_format_results(self._list_results()))
+        else:
+            self.reader.show_markdown(_format_contents(self.pages.values()))
+
+    def _open(self, visit: _Visit) -> None:
+        is_typing = visit.search and self._visit.search
+        if visit != self._visit and not is_typing:
+            self._history.append((self._visit, self.reader.verticalScrollBar().value()))
+        self._visit = visit
+        self.reload()
+
+    def _on_search_changed(self, text: str) -> None:
+        if text != self._visit.search:
+            self._open(_Visit(search=text))
+
+    def _list_results(self) -> list[GuidePage]:
+        return search_guide(self.pages.values(), parse_search_query(self._visit.search))[:_MAX_RESULTS]
+
+    def _open_first_result(self) -> None:
+        if results := self._list_results():
+            self._open(_Visit(results[0].name))
+            self.reader.setFocus()
+
+    def _follow_link(self, url: QUrl) -> None:
+        if url.isRelative():
+            self._open(_Visit(url.path().removesuffix(".md")))
+        else:
+            message = _("The browser did not open. Type this address in it: {address}", address=url.toString())
+            open_external_url(url, lambda: self._context.notify(message, kind="warning"))
+
+    def _set_on_top(self, is_on_top: bool) -> None:
+        self.setWindowFlag(Qt.WindowType.WindowStaysOnTopHint, is_on_top)
+        self.show()  # changing a flag hides the window
+
+
+def _format_contents(pages: Iterable[GuidePage]) -> str:
+    lines = [f"# {_('Contents')}"]
+    for part, part_pages in groupby(pages, key=lambda page: page.part):
+        lines += [f"## {part}", *(f"- [{page.title}]({page.name}.md)" for page in part_pages)]
+    return "\n".join(lines)
+
+
+def _format_results(pages: list[GuidePage]) -> str:
+    results = [f"[**{page.title}**]({page.name}.md)\\\n{page.summary}" for page in pages]
+    return "\n\n".join(results) or _("No page was found. Try another word, or look at the contents.")
+
+
+class HelpReader(QTextBrowser):
+    """Show Markdown in the theme's fonts and colours, with pictures no wider than the text."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._markdown, self._parser = "", MarkdownIt().enable("table")
+        self.setProperty("plain", True)
+        self.setOpenLinks(False)
+        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)  # or the width would depend on the page
+        self._resize_timer = make_debounce_timer(self, _RESIZE_DELAY_MS, self._render_in_place)
+        theme.current().changed.connect(self._render_in_place)
+
+    def show_markdown(self, markdown: str) -> None:
+        self._markdown = markdown
+        self._render()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the pictures to the new width."""
+        super().resizeEvent(event)
+        if event.size().width() != event.oldSize().width():
+            self._resize_timer.start()
+
+    def _render_in_place(self) -> None:
+        position = self.verticalScrollBar().value()
+        self._render()
+        self.verticalScrollBar().setValue(position)
+
+    def _render(self) -> None:
+        look, document = theme.current(), self.document()
+        document.clear()
+        document.setDocumentMargin(_MARGIN)
+        document.setIndentWidth(_LIST_INDENT)
+        document.setDefaultFont(look.font("body"))
+        document.setDefaultStyleSheet(
+            f"p, li {{ line-height: 125%; margin-top: 3px; margin-bottom: 5px; }}"
+            f"h1 {{ font-size: x-large; margin-bottom: 10px; }} h2, h3 {{ font-size: large; margin: 18px 0 4px 0; }}"
+            f"ul, ol {{ margin-top: 0; margin-bottom: 4px; }} td, th {{ padding: 3px 16px 3px 0; }}"
+            f"th {{ text-align: left; }} a {{ color: {look.hex('accent_text')}; }}"
+            f".picture {{ line-height: 100%; margin: 10px 0; }}"
+        )
+        markdown = PICTURE.sub(lambda picture: self._add_picture(picture[2], picture[1]), self._markdown)
+        self.setHtml(self._parser.render(markdown))
+
+    def _add_picture(self, path: str, description: str) -> str:
+        """Give the document a picture at its final size, since it would shrink it coarsely, and return its HTML."""
+        image, ratio = QImage(str(resource_path("guide", path))), self.devicePixelRatioF()
+        width = min(round(image.width() / _PICTURE_SCALE), self.viewport().width() - 2 * _MARGIN - _LIST_INDENT)
+        fitted = image.scaledToWidth(round(width * ratio), Qt.TransformationMode.SmoothTransformation)
+        fitted.setDevicePixelRatio(ratio)
+        self.document().addResource(QTextDocument.ResourceType.ImageResource, QUrl(path), fitted)
+        return f'<p class="picture"><img src="{path}" alt="{escape(description)}"></p>'

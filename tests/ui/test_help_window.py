@@ -1,0 +1,145 @@
+"""The guide inside the program: F1, the « ? » buttons, its search, and Ctrl+K."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QEvent, QObject, Qt, QUrl
+from PySide6.QtTest import QTest
+from pytestqt.qtbot import QtBot
+
+from secretariat import bootstrap
+from secretariat.core.routes import HelpRoute, MembersImportRoute, MembersRoute
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.shell.main_window import MainWindow
+from secretariat.ui.widgets.layout_containers import EmptyState
+from tests.helpers.club import create_club
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import settle
+
+
+@pytest.fixture
+def club(window: MainWindow, home: Path) -> MainWindow:
+    """Return the window on a club without members."""
+    app = bootstrap.new_association(home / "club.secretariat", window.settings)
+    create_club(app)
+    app.close_without_backup()
+    window.open_target(str(home / "club.secretariat"))
+    settle(window)
+    return window
+
+
+@pytest.mark.smoke
+def test_f1_and_the_question_mark_open_the_page_of_the_screen(club: MainWindow) -> None:
+    club.menus.actions["show_help"].trigger()
+    guide = club.help_window
+    assert guide.reader.toPlainText().startswith("Se repérer dans la fenêtre")
+    assert_accessible(guide)
+    assert_no_cut_text(guide)
+    club.show_tab("members")
+    club.header.help.click()
+    assert "members" in guide.pages[guide.page_name].screens
+
+
+def test_f1_from_the_same_screen_returns_to_the_page_being_read(window: MainWindow) -> None:
+    window.show_help()
+    guide = window.help_window
+    assert guide.page_name == "creer-association"
+    guide.reader.anchorClicked.emit(QUrl("demonstration.md"))
+    window.show_help()
+    assert guide.page_name == "demonstration"
+    guide.back.click()
+    assert guide.page_name == "creer-association"
+    window.close()
+    assert not guide.isVisible()
+
+
+def test_f1_in_a_dialog_opens_its_page(club: MainWindow) -> None:
+    settings = club.show_settings("backups")
+    QTest.keyClick(settings.focusWidget(), Qt.Key.Key_F1)
+    assert club.help_window.page_name == "sauvegardes"
+    settings.accept()
+    club.go_to(MembersImportRoute())
+    wizard = next(dialog for dialog in club.findChildren(ModalDialog) if dialog.isVisible())
+    QTest.keyClick(wizard, Qt.Key.Key_F1)
+    assert club.help_window.page_name == "importer-excel"
+    wizard.reject()
+
+
+def test_a_dialog_blocks_the_main_window_but_not_the_guide(club: MainWindow) -> None:
+    blocked = set()
+
+    class Watcher(QObject):
+        def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+            if event.type() == QEvent.Type.WindowBlocked:
+                blocked.add(watched)
+            return False
+
+    club.show_help()
+    watcher = Watcher()
+    for window in (club, club.help_window):
+        window.installEventFilter(watcher)
+    club.show_settings().accept()
+    assert blocked == {club}
+
+
+def test_an_empty_screen_links_to_its_page(club: MainWindow) -> None:
+    club.go_to(MembersRoute())
+    settle(club)
+    next(state for state in club.findChildren(EmptyState) if state.isVisible()).help.click()
+    assert "members" in club.help_window.pages[club.help_window.page_name].screens
+
+
+def test_the_page_of_a_feature_is_listed_and_found_only_while_it_is_on(club: MainWindow) -> None:
+    club.show_help()
+    guide, title = club.help_window, "Importer un relevé bancaire"
+    for is_on in (True, False):
+        club.context.opened.association.set_feature_enabled("bank", is_on)
+        settle(club)
+        guide.show_contents()
+        assert (title in guide.reader.toPlainText()) is is_on
+        guide.search.setText("releve")
+        assert (title in guide.reader.toPlainText()) is is_on
+        club.find_everywhere("importer un relevé")
+        settle(club)
+        routes = [hit.target.route for hit in club.search_palette.results_view.hits]
+        assert (HelpRoute("releve-bancaire") in routes) is is_on
+
+
+def test_enter_opens_the_first_result_and_back_returns_to_the_results(window: MainWindow) -> None:
+    window.show_help()
+    guide = window.help_window
+    QTest.keyClicks(guide.search, "raccourcis")
+    QTest.keyClick(guide.search, Qt.Key.Key_Return)
+    assert (guide.page_name, guide.search.text()) == ("raccourcis", "")
+    guide.go_back()
+    assert (guide.page_name, guide.search.text()) == ("", "raccourcis")
+
+
+def test_pictures_follow_the_width_of_the_window(window: MainWindow, qtbot: QtBot) -> None:
+    window.open_help("accueil")
+    guide = window.help_window
+    assert guide.height() <= 700
+    guide.resize(guide.minimumSize())
+    settle(window)
+    qtbot.waitUntil(lambda: guide.reader.horizontalScrollBar().maximum() == 0)
+    assert guide.reader.document().idealWidth() <= guide.reader.viewport().width()
+
+
+@pytest.mark.parametrize(
+    ("text", "name"), [("changer d'ordinateur", "changer-ordinateur"), ("imprimer les cartes", "cartes")]
+)
+def test_the_search_everywhere_gives_the_page_of_a_task_first(club: MainWindow, text: str, name: str) -> None:
+    club.find_everywhere(text)
+    settle(club)
+    assert not [hit for hit in club.search_palette.results_view.hits if hit.title.text == "Créer un adhérent"]
+    club.search_palette.open_selected()
+    assert club.help_window.page_name == name
+
+
+def test_the_search_everywhere_keeps_a_daily_action_before_its_page(club: MainWindow) -> None:
+    club.find_everywhere("ajouter un adhérent")
+    settle(club)
+    routes = [hit.target.route for hit in club.search_palette.results_view.hits]
+    assert routes.index(HelpRoute("ajouter-adherent")) > 0
