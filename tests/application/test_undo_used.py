@@ -58,7 +58,7 @@ def test_no_undo_erases_an_invoice_nor_what_it_refers_to(app: Application) -> No
         created = created_and_used(app, kind, column, table)
         with pytest.raises(NothingToUndoError if table == Invoice.__tablename__ else UndoDependencyError):
             app.undo(created)
-        with pytest.raises(NothingToUndoError, match="ne s’efface pas"):
+        with pytest.raises(NothingToUndoError, match="ne peut pas être supprimé"):
             app.undo()
 
 

@@ -300,7 +300,9 @@ def test_a_payment_that_exceeds_the_dues_names_the_option_that_keeps_the_rest(ru
     amount = str(Decimal(late["balance"]) + 10).replace(".", ",")
     refused = run("--db", demo, "dues", "pay", late["number"], amount)
     assert (refused.code, len(refused.err.splitlines())) == (1, 1)
-    assert refused.err.endswith("gardez le reste en avoir. Ajoutez --credit pour un avoir, ou --gift pour un don.\n")
+    assert refused.err.endswith(
+        "conservez le trop-perçu en avoir. Ajoutez --credit pour un avoir, ou --gift pour un don.\n"
+    )
     assert run("--db", demo, "dues", "pay", late["number"], amount, "--credit").code == 0
 
 
@@ -462,7 +464,7 @@ def test_the_dues_of_a_chosen_year_follow_its_own_scale_and_say_whom_they_leave_
     ran = run("--db", file, "dues", "call", "--year", year)
     assert ran.out == f"1 cotisation {year} demandée.\n"
     assert ran.err.splitlines() == [
-        "Cotisation non demandée : Sans effectif (L’effectif n’est pas connu. Saisissez-le sur la fiche de l’adhérent.)"
+        "Cotisation non demandée\u00a0: Sans effectif (L’effectif n’est pas connu. Saisissez-le sur la fiche de l’adhérent.)"
     ]
     row = json.loads(run("--db", file, "dues", "list", "--json").out)[0]
     last_of_february = date(year, 3, 1) - timedelta(days=1)

@@ -235,7 +235,7 @@ def test_an_unreadable_line_is_told_with_its_place() -> None:
         (CFONB[:-130].encode(), "endommagé ou incomplet"),
         (OFX[:-30].encode(), "endommagé ou incomplet"),
         (camt()[:-9].encode(), "endommagé ou incomplet"),
-        ("Date;Libellé;Débit;Crédit\n".encode(), "il est vide"),
+        ("Date;Libellé;Débit;Crédit\n".encode(), "aucune opération bancaire"),
         (b"Nom,Email,Naissance,Numero\nA,a@b.fr,01/02/1980,12\nB,b@b.fr,01/02/1990,14\n", "Aucune ligne"),
         (b"JournalCode;EcritureNum;EcritureDate;CompteNum;Debit;Credit\nVE;1;20260101;411;12,00;0,00\n", "FEC"),
     ],

@@ -388,7 +388,7 @@ def _full_share(due: MatchableDue) -> BankLineShare:
 
 
 def score_matching(seeds: Iterable[int]) -> Counter[str]:
-    """Count the ``lines`` about members, those matched ``right``, and all recognised lines but ``wrong``."""
+    """Count the ``lines`` about members, those matched ``right``, and all lines that are certain but ``wrong``."""
     counts: Counter[str] = Counter()
     for seed in seeds:
         year = SimulatedBankYear(seed)

@@ -34,7 +34,7 @@ def test_the_folder_of_a_written_file_is_one_click_away(
     assert notice.folder.text() == "Ouvrir le dossier"
     notice.folder.click()
     assert shown == [home / "Été 2027"]
-    window.context.notify("Autre choix")
+    window.context.notify("Autre chose")
     assert not notice.folder.isVisible()
 
 

@@ -1,4 +1,4 @@
-"""Request the a file; ``test_kill`` kills this script at a random moment. dues"""
+"""Call the dues of a file; ``test_kill`` kills this script at a random moment."""
 
 from __future__ import annotations
 

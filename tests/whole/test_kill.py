@@ -50,7 +50,7 @@ def large(tmp_path_factory: pytest.TempPathFactory) -> Path:
         )
     app.dues.save_scale(
         SaveScale(
-            name="Tarifs",
+            name="Barème",
             effective_on=date(2027, 1, 1),
             lines=(ScaleLineRow(category_id=1, amount=Decimal(300)),),
         )

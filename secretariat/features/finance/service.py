@@ -137,7 +137,8 @@ class FinanceService(BaseService):
                     {
                         "kind": UserError(
                             N_(
-                                "An income category cannot become an expense category, or the reverse. Add another category."
+                                "An income category cannot become an expense category, or the reverse. "
+                                "Add another category."
                             )
                         )
                     }

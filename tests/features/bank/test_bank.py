@@ -232,7 +232,7 @@ def test_an_answer_is_remembered_for_the_next_file_of_the_same_layout(bank: Appl
 
 def test_a_statement_of_years_ago_is_doubted_as_it_comes_in(bank: Application) -> None:
     old = APRIL.replace("/2026", "/2019")
-    assert "Ce fichier s’arrête au 27 avril 2019" in plain(format_bank_import_result(take(bank, old)))
+    assert "Ce relevé s’arrête au 27 avril 2019" in plain(format_bank_import_result(take(bank, old)))
     assert "2019" not in format_bank_import_result(take(bank, old)), "nothing came in: nothing is to be undone"
 
 

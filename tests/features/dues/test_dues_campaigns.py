@@ -99,7 +99,7 @@ def test_the_preview_counts_without_writing_and_lists_who_cannot_be_called(app: 
     assert [(left.name, str(left.problem)) for left in preview.left_out] == [
         (
             "École des mines",
-            "La catégorie « Écoles » n’a pas de tarif. Ajoutez-le dans la grille.",
+            "La catégorie «\u00a0Écoles\u00a0» n’a pas de tarif. Ajoutez-le dans la grille.",
         ),
         ("Sans Effectif", "L’effectif n’est pas connu. Saisissez-le sur la fiche de l’adhérent."),
     ]
@@ -133,7 +133,7 @@ def test_undoing_brings_back_no_due_of_who_was_called_again_since(app: Applicati
     campaign = app.dues.campaign_detail().campaign
     assert campaign is not None
     assert app.dues.call_missing_dues(CallMissingDues(campaign_id=campaign.id, called_on=TODAY, due_on=TODAY)) == 1
-    with pytest.raises(UserError, match="appelé de nouveau"):
+    with pytest.raises(UserError, match="a déjà une autre cotisation"):
         app.undo_log.undo(cancelling)
 
 

@@ -201,7 +201,7 @@ def test_the_last_reminder_is_the_one_that_the_association_chose(app: Applicatio
     assert aside(letters, members["Horizon"]) == ""
     assert "Ce courrier est notre dernier rappel." in read_letter_texts(letters, members["Horizon"])[0]
     assert aside(letters, members["Nuage"]) == "prochaine lettre à partir du 2 juin 2027"
-    assert aside(letters, members["Awa"]).endswith("la mise en demeure vient ensuite")
+    assert aside(letters, members["Awa"]).endswith("la mise en demeure)")
 
 
 def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
@@ -210,7 +210,7 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
     for day in (date(2027, 3, 3), date(2027, 4, 2), date(2027, 5, 2)):
         record_sent_letter(app, members["Horizon"], day)
         record_sent_letter(app, members["Awa"], day)
-    assert aside(app.dues_letters.prepare_reminders(), members["Horizon"]).endswith("la mise en demeure vient ensuite")
+    assert aside(app.dues_letters.prepare_reminders(), members["Horizon"]).endswith("la mise en demeure)")
     letters = app.dues_letters.prepare_formal_notices()
     assert aside(letters, members["Nuage"]) == "n’a pas encore reçu toutes les relances"
     company = addressee(letters, members["Horizon"])

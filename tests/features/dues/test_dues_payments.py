@@ -131,8 +131,8 @@ def test_more_than_is_owed_is_refused_or_kept_for_the_next_dues(app: Application
     with pytest.raises(OverpaidError) as refused:
         pay(app, members["Caillou"], "350.00")
     assert str(refused.value) == (
-        "Caillou & Fils doit 300,00\u00a0€\u00a0: il resterait 50,00\u00a0€. Diminuez le montant, "
-        "ou gardez le reste en avoir."
+        "Caillou & Fils ne doit que 300,00\u00a0€, soit 50,00\u00a0€ de moins. Diminuez le montant, "
+        "ou conservez le trop-perçu en avoir."
     )
     pay(app, members["Caillou"], "350.00", keep_credit=True)
     assert app.dues.payment_draft(members["Caillou"]).credit == Decimal("50.00")

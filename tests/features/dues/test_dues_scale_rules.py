@@ -42,12 +42,12 @@ def test_bounds_are_inclusive() -> None:
         (
             (line(0, 9), line(11, None)),
             1,
-            "rien n’est prévu entre 0–9 et 11 et +. Faites commencer la seconde à 10.",
+            "n’a pas de tarif entre les tranches 0–9 et 11 et +. Faites commencer la seconde à 10.",
         ),
         (
             (line(0, 10), line(10, None)),
             1,
-            "les tranches 0–10 et 10 et + se chevauchent. Corrigez l’une de leurs bornes.",
+            "les tranches 0–10 et 10 et + se chevauchent. Corrigez l’une des deux.",
         ),
         (
             (line(1, None),),
@@ -57,17 +57,17 @@ def test_bounds_are_inclusive() -> None:
         (
             (line(0, 9), line(10, 50)),
             1,
-            "rien n’est prévu au-delà de 50 salariés. Laissez vide la borne haute de 10–50.",
+            "n’a pas de tarif au-delà de 50 salariés. Laissez vide le maximum de la tranche 10–50.",
         ),
         (
             (line(0, 9), line(10, 5), line(10, None)),
             1,
-            "la tranche 10–5 finit avant de commencer. Corrigez l’une de ses bornes.",
+            "le maximum de la tranche 10–5 est inférieur à son minimum. Corrigez l’un des deux.",
         ),
         (
             (line(0, None), line(10, None)),
             1,
-            "les tranches 0 et + et 10 et + se chevauchent. Corrigez l’une de leurs bornes.",
+            "les tranches 0 et + et 10 et + se chevauchent. Corrigez l’une des deux.",
         ),
     ],
 )
@@ -75,7 +75,7 @@ def test_a_faulty_bracket_is_named(lines: tuple[ScaleLineRow, ...], index: int, 
     faults = find_bracket_errors(lines)
     assert str(faults[index]) == f"«\u00a0Entreprises\u00a0»\u00a0: {sentence}"
     with pytest.raises(ValidationError) as refused:
-        SaveScale(name="Tarifs", effective_on=date(2027, 1, 1), lines=lines)
+        SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=lines)
     assert f"lines.{index}" in refused.value.errors
 
 

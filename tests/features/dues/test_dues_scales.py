@@ -32,7 +32,7 @@ def test_a_scale_is_added_changed_and_deleted_with_undo(app: Application) -> Non
             SaveScale(
                 id=scale,
                 version=app.dues.scale_detail().scales[0].version,
-                name="Tarifs voté",
+                name="Barème voté",
                 effective_on=date(2027, 1, 1),
                 lines=(ScaleLineRow(category_id=1, category="Entreprises", amount=Decimal(250)),),
             )
@@ -40,7 +40,7 @@ def test_a_scale_is_added_changed_and_deleted_with_undo(app: Application) -> Non
 
     assert_undoable(app, change)
     (row,) = app.dues.scale_detail().scales
-    assert (row.name, len(row.lines), row.lines[0].is_flat) == ("Tarifs voté", 1, True)
+    assert (row.name, len(row.lines), row.lines[0].is_flat) == ("Barème voté", 1, True)
     assert_undoable(app, lambda: app.dues.delete_scale(DeleteScale(id=scale, version=row.version)))
     assert app.dues.scale_detail().scales == ()
 

@@ -95,7 +95,7 @@ def test_a_headcount_typed_on_the_record_says_that_the_bracket_changes(
     heard: list[Changes] = []
     app.changes.subscribe(heard.append)
     app.members.set_headcount(SetHeadcount(party_id=members["Brume"], count=60, counted_on=app.today))
-    assert "La tranche change : 1 200,00 € au lieu de 600,00 € pour 2027." in flat(" ".join(heard[-1].notices))
+    assert "2027 change de tranche : 1 200,00 € au lieu de 600,00 €." in flat(" ".join(heard[-1].notices))
     assert app.dues.headcount_tally().to_correct.amount == 600
     note(app, members["Caillou"], 30)
     assert not heard[-1].notices
@@ -283,7 +283,7 @@ def test_the_letter_says_both_amounts_and_where_the_difference_goes(app: Applica
         assert "est donc de 900,00 €, au lieu de 600,00 €" in text
         assert "Il reste 300,00 € à régler, au plus tard le 1er juillet 2027." in text
     for text in read_letter_texts(letters, fewer):
-        assert "Il ne reste rien à régler. Vous avez versé 300,00 € de plus que la somme due" in text
+        assert "Il ne reste rien à régler. Vous avez versé 300,00 € de trop" in text
         assert "IBAN" not in text
     record_sent_letter(app, more, date(2027, 6, 2), kind=CORRECTION, about_table="campaign", about_id=letters.about_id)
     assert [

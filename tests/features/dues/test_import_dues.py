@@ -323,14 +323,14 @@ def test_a_cheque_that_came_back_gets_one_remark(app: Application, tmp_path: Pat
     prepare_with_dues(app)
     imported(app, listed(tmp_path, "Payé", "oui", "oui", "non"))
     (remark,) = imported(app, listed(tmp_path, "Payé", "oui (chèque rejeté)", "oui", "non")).lines[0].warnings
-    assert "un paiement est enregistré ici" in remark
+    assert "un paiement est déjà enregistré" in remark
 
 
 def test_the_next_list_leaves_no_stale_word_and_tells_who_is_paid_here_only(app: Application, tmp_path: Path) -> None:
     members = prepare_with_dues(app)
     imported(app, listed(tmp_path, "Payé", "oui", "non", ""))
     report = imported(app, listed(tmp_path, "Payé", "non", "oui", ""))
-    assert "un paiement est enregistré ici" in report.lines[0].warnings[0]
+    assert "un paiement est déjà enregistré" in report.lines[0].warnings[0]
     assert app.members.member(members["Caillou"]).extra == {"Payé": "oui"}
 
 
@@ -381,7 +381,7 @@ def test_no_payment_is_promised_of_a_newcomer_whom_the_scale_cannot_call(app: Ap
     prepare_with_dues(app)
     path = listed(tmp_path, "Effectif;Cotisation 2027", "12;payé", ";450", names=("Optilux", "Biolab"))
     before = app.imports.preview(app.imports.read_source(path))
-    assert "un adhérent a réglé" in before.question
+    assert "un adhérent a payé" in before.question
     assert ["effectif n’est pas connu" in " ".join(line.warnings) for line in before.lines] == [False, True]
     imported(app, path)
     assert paid(app) == {"Optilux": 600}

@@ -46,7 +46,7 @@ FIRST = Reduction(kind=ReductionKind.FIRST_YEAR, percent=50)
 
 
 def scale(*rules: Reduction, year: int = 2027, lines: tuple[ScaleLineRow, ...] = build_brackets()) -> SaveScale:
-    return SaveScale(name=f"Tarifs {year}", effective_on=date(year, 1, 1), lines=lines, reductions=rules)
+    return SaveScale(name=f"Barème {year}", effective_on=date(year, 1, 1), lines=lines, reductions=rules)
 
 
 def know(app: Application, party_id: int, **facts: object) -> None:
@@ -162,5 +162,5 @@ def test_the_page_for_the_assembly_is_one_and_names_nobody(app: Application, tmp
     assert "3 adhérents 2 100,00 € 1 800,00 €" in text
     assert "−300,00 € par rapport à 2027, soit −14,3 %" in text
     assert "adhésion le 1er juillet 2028 150,00 €" in text
-    assert "La date de création de 2 adhérents n’est pas connue" in text
+    assert "La date de création de 2 adhérents manque" in text
     assert not [name for name in ("Brume", "Caillou", "Nacelle") if name in text]

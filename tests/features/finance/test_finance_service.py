@@ -103,7 +103,7 @@ def test_a_bill_cannot_be_paid_beyond_what_is_left(book: Application) -> None:
 def test_the_only_cash_box_and_a_given_category_cannot_be_deleted(book: Application) -> None:
     with pytest.raises(ValidationError):
         book.finance.delete_account(next(row.id for row in book.finance.accounts() if row.kind is AccountKind.CASH))
-    with pytest.raises(UserError, match="masquez-la"):
+    with pytest.raises(UserError, match="Masquez-la"):
         book.finance.delete_category(find_rent_id(book))
 
 

@@ -87,8 +87,8 @@ def test_personal_passages_come_under_each_name(app: Application, families: Fami
     (email,) = send(app, [families.jean_pierre, families.monique], "welcome")
     text = " ".join(email.text.split())
     assert text.startswith("Madame, Monsieur, chers adhérents,")
-    assert "Pour Jean-Pierre Barbier : Votre numéro d’adhérent signifie le 0001" in text
-    assert "Pour Monique Barbier : Votre numéro d’adhérent signifie le 0002" in text
+    assert "Pour Jean-Pierre Barbier : Votre numéro d’adhérent est le 0001" in text
+    assert "Pour Monique Barbier : Votre numéro d’adhérent est le 0002" in text
     assert text.count("Nous avons le plaisir") == 1
 
 

@@ -22,7 +22,7 @@ def test_reminders_tell_who_gets_one_and_who_is_left_out(run: Run, demo: Path, t
     assert result.code == 0
     assert f"{len(chosen)} lettre" in result.out
     assert len(pypdf.PdfReader(target).pages) >= len(chosen)
-    assert result.err.count("Sans lettre") == len(rows) - len(chosen)
+    assert result.err.count("Aucun courrier pour") == len(rows) - len(chosen)
 
 
 def test_calls_and_receipts_are_written_for_one_member(run: Run, demo: Path, tmp_path: Path) -> None:

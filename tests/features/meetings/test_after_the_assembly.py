@@ -129,7 +129,7 @@ def test_a_word_export_says_whether_it_is_a_draft_or_a_copy(app: Application, cl
 
     assert "Brouillon" in export_lines()
     app.minute_book.sign(meeting)
-    copy = "Copie du procès-verbal signé. L’original signifie le PDF signé."
+    copy = "Copie du procès-verbal signé. L’original est le PDF signé."
     assert copy in export_lines()
     assert "Brouillon" not in export_lines()
     app.minute_book.add_erratum(meeting, "Lire « 2028 ».")

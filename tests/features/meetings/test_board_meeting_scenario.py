@@ -83,7 +83,7 @@ def turn_up(app: Application, clock: FixedClock) -> tuple[int, VoteFigures, Vote
             app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=person_id))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chair_id=people["Alix"]))
     budget, scale = (
-        app.voting.save_resolution(SaveResolution(meeting_id=meeting, title=title)) for title in ("Budget", "Tarifs")
+        app.voting.save_resolution(SaveResolution(meeting_id=meeting, title=title)) for title in ("Budget", "Barème")
     )
     before = vote(app, clock, budget, at(15, 5))
     clock.instant = at(15, 12)

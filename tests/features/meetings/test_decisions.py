@@ -39,7 +39,7 @@ def decide(app: Application, meeting_id: int, text: str, due_on: date | None = N
 def test_a_decision_takes_the_next_reference_of_its_series_and_month(app: Application) -> None:
     may, june = board(app, date(2027, 5, 11)), board(app, date(2027, 6, 8))
     first = assert_undoable(app, lambda: decide(app, may, "Renvoyer la charte"))
-    decide(app, may, "Relancer (la mairie)")
+    decide(app, may, "Relancer la mairie")
     decide(app, june, "Acheter un micro")
     assert app.decisions.decision(first).reference == "2027-CA-05-01"
     assert {row.reference for row in app.decisions.decisions()} == {"2027-CA-05-01", "2027-CA-05-02", "2027-CA-06-01"}

@@ -308,7 +308,7 @@ def test_the_agenda_of_a_second_meeting_does_not_change(app: Application, clock:
     with pytest.raises(AgendaFixedError):
         app.meetings.remove_agenda_item(item.id)
     with pytest.raises(AgendaFixedError):
-        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=second, item_id=item.id, title="Autre choix"))
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=second, item_id=item.id, title="Autre chose"))
     app.meetings.save_agenda_item(
         SaveAgendaItem(meeting_id=second, item_id=item.id, title=item.title, presenter="Trésorière", ballot=Ballot.OPEN)
     )

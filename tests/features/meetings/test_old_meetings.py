@@ -131,7 +131,7 @@ def rule(kind: MeetingKind, name: str, value: Any, since: date) -> SetStatute:
 
 
 def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict[str, Any]:
-    """Everything that a meeting tells of itself; what names the present day line is not imported."""
+    """Everything that a meeting tells of itself; what names the present day is left out."""
     detail = app.live_meeting.detail(meeting)
     roll = app.meetings.roll(meeting)
     return {

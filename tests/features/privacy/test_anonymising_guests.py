@@ -70,7 +70,7 @@ def test_half_a_name_goes_from_what_was_noted_of_his_firm_unless_another_bears_i
     app.members.add_contact(AddContact(organisation_id=firm, contact=replace(he, last_name="Roy")))
     app.notes.add_note(AddNote(party_id=firm, text="Vasseneix est en arrêt, voir Aurèle"))
     app.notes.remove_note(app.notes.add_note(AddNote(party_id=firm, text="VASSENEIX revient")))
-    app.notes.remove_task(app.notes.save_task(SaveTask(party_id=firm, text="Relancer (Vasseneix)")))
+    app.notes.remove_task(app.notes.save_task(SaveTask(party_id=firm, text="Relancer Vasseneix")))
     app.notes.add_note(AddNote(party_id=other, text="Livrer à Aurèle-sur-Loire"))
     app.members.remove_contact(contact)
     (called,) = app.anonymise([find_person(app, CONTACT).id]).names

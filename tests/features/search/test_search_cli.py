@@ -11,7 +11,7 @@ from tests.helpers.cli.runner import Run
 def test_words_are_found_by_group_and_nothing_is_no_failure(run: Run, demo: Path) -> None:
     output = json.loads(run("--db", demo, "search", "relancer", "cotisations", "--most", 1, "--json").out)
     assert [answer["group"] for answer in output["answers"]] == list(output["counts"])
-    assert output["answers"][0]["sentence"].startswith("Relancer (les cotisations)")
+    assert output["answers"][0]["sentence"].startswith("Relancer les cotisations")
     lines = run("--db", demo, "search", "cotisatoins", "--in", "decisions").out.splitlines()
     assert [" ".join(lines[0].split()), lines[1][:9]] == [
         "Aucun résultat pour « cotisatoins ». Voici les résultats pour « cotisations ».",

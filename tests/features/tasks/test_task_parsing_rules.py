@@ -83,7 +83,7 @@ def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(phra
         "Rappeler le 06.12.34.56.78",
         "Rappeler 06/12/34/56/78",
         "Rappeler le 26 12 34",
-        "Relancer (la facture envoyée le 3/11)",
+        "Relancer la facture envoyée le 3/11",
         "Encaisser le chèque reçu jeudi",
         "Voir le devis daté le 3 novembre",
         "Vérifier le quorum des 2/3",
@@ -128,7 +128,7 @@ def test_an_hour_or_a_place_may_follow_a_day() -> None:
         ("Devis à envoyer pour le 15/06", [("Devis à envoyer", 15)]),
         (
             "Envoyer le plan et le tarif demain et relancer M. Roy le 12",
-            [("Envoyer le plan et le tarif", 2), ("Relancer (M. Roy)", 12)],
+            [("Envoyer le plan et le tarif", 2), ("Relancer M. Roy", 12)],
         ),
         ("rdv le 12/06 à 10h", [("Rendez-vous avec Julien à 10h", 12)]),
         ("Rendez-vous pris jeudi avec Céline", [("Rendez-vous avec Céline", 3)]),

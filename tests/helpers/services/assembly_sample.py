@@ -131,7 +131,7 @@ def _pay(app: Application, members: tuple[int, ...], category: int) -> None:
     line = ScaleLineRow(
         category_id=category, category="Entreprises", from_headcount=0, to_headcount=None, amount=Decimal(300)
     )
-    scale = app.dues.save_scale(SaveScale(name="Tarifs", effective_on=date(2027, 1, 1), lines=(line,)))
+    scale = app.dues.save_scale(SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=(line,)))
     app.dues.call_dues(
         CallDues(
             year=2027,

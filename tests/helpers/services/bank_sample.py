@@ -33,7 +33,7 @@ def import_bank_lines(app: Application, *lines: str) -> tuple[ReconciliationLine
 
 
 def accept_first_proposals(app: Application, *rows: ReconciliationLineRow) -> Decimal:
-    """Accept first match proposal of each row. lines"""
+    """Accept the first match proposal of each row."""
     return app.service(BankService).match([MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows])
 
 

@@ -13,7 +13,7 @@ from secretariat.features.meetings.voting.rules.result_snapshots import GroupTal
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board
 from tests.helpers.setup_cache import cached_setup
 
-TITLES = ("Ordre du jour", "Budget", "Tarifs", "Convention", "Calendrier")
+TITLES = ("Ordre du jour", "Budget", "Barème", "Convention", "Calendrier")
 
 
 def vote(app: Application, clock: FixedClock, resolution: int, when: datetime, against: int = 0) -> VoteFigures:

@@ -57,7 +57,7 @@ def create_debtors(app: Application, *, currency: str = "EUR") -> dict[str, int]
         category_id=SCHOOLS, category="Écoles", from_headcount=0, to_headcount=None, amount=Decimal(60)
     )
     scale = app.dues.save_scale(
-        SaveScale(name="Tarifs", effective_on=date(2026, 1, 1), lines=(*build_brackets(), flat_line))
+        SaveScale(name="Barème", effective_on=date(2026, 1, 1), lines=(*build_brackets(), flat_line))
     )
     app.dues.call_dues(build_dues_call(scale, year=2026, called_on=date(2026, 1, 5)))
     app.dues.call_dues(build_dues_call(scale))

@@ -81,7 +81,7 @@ def prepare(app: Application, *, currency: str = "EUR") -> dict[str, int]:
 
 def save_scale(app: Application, lines: tuple[ScaleLineRow, ...] | None = None) -> int:
     return app.dues.save_scale(
-        SaveScale(name="Tarifs 2027", effective_on=date(2027, 1, 1), lines=lines or build_brackets())
+        SaveScale(name="Barème 2027", effective_on=date(2027, 1, 1), lines=lines or build_brackets())
     )
 
 

@@ -74,7 +74,7 @@ def prepare(app: Application) -> MeetingSample:
     }
     scale = app.dues.save_scale(
         SaveScale(
-            name="Tarifs",
+            name="Barème",
             effective_on=date(2027, 1, 1),
             lines=(
                 ScaleLineRow(

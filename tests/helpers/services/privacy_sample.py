@@ -145,7 +145,7 @@ def prepare_former_member(app: Application) -> PrivacySample:
         category_id=dues_sample.SCHOOLS, category="Écoles", from_headcount=0, to_headcount=None, amount=Decimal(45)
     )
     lines = (*dues_sample.build_brackets(), flat)
-    scale = app.dues.save_scale(SaveScale(name="Tarifs", effective_on=date(2027, 1, 1), lines=lines))
+    scale = app.dues.save_scale(SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=lines))
     app.dues.call_dues(dues_sample.build_dues_call(scale))
     reference = next(due.reference for due in app.dues.campaign_detail().rows if due.party_id == member_id)
     line_id = statement(app, (date(2027, 2, 3), "FRAIS", -3), (date(2027, 2, 4), f"VIR QUILLEVERE {reference}", 45))

@@ -73,7 +73,8 @@ def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
 
 
 def silent(count: int, year: int) -> str:
-    return f"{count} adhérents n’ont pas confirmé leur effectif · Les cotisations {year} sont calculées avec l’ancien effectif"
+    title = f"{count} adhérents n’ont pas confirmé leur effectif"
+    return f"{title} · Les cotisations {year} sont calculées avec l’ancien effectif"
 
 
 def call(she: Treasurer) -> str:
@@ -189,7 +190,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
     )
     she.press("Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 4 janvier · 2000 · 4 lignes · +2488 · Solde du 27 février · 4488"],
+        bank=[WHOLE, "Solde au 4 janvier · 2000 · 4 lignes · +2488 · Solde au 27 février · 4488"],
         home=[
             "Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
             "4 adhérents en retard, pas de relance aujourd’hui · 1550 en retard"
@@ -377,7 +378,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
     )
     she.press("Return", "Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 14 septembre · 4488 · 3 lignes · +758 · Solde du 31 décembre · 5246"],
+        bank=[WHOLE, "Solde au 14 septembre · 4488 · 3 lignes · +758 · Solde au 31 décembre · 5246"],
         home=[
             "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
             "2 adhérents en retard à relancer · 800 en retard · 2026",
@@ -398,7 +399,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
     )
     # Members owe 4 460; the bank has 2 000 + 3 270 − 24; 2026 earned 4 050, and 3 680 are for the year after.
     assert balances(she, "2026.zip") == {"110": -2000, "411": 4460, "512": 5246, "627": 24, "756": -4050, "487": -3680}
-    assert "ne pourront plus être modifiés" in she.click_and_agree("Verrouiller jusqu", "Verrouiller")
+    assert "ne seront plus modifiables" in she.click_and_agree("Verrouiller jusqu", "Verrouiller")
 
 
 def balances(she: Treasurer, name: str) -> dict[str, Decimal]:
@@ -424,7 +425,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     she.click("Rapprocher")
     she.press("Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 13 janvier · 5246 · 1 ligne · −300 · Solde du 14 janvier · 4946"],
+        bank=[WHOLE, "Solde au 13 janvier · 5246 · 1 ligne · −300 · Solde au 14 janvier · 4946"],
         home=[
             "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 1100 en retard · 2026",
@@ -508,7 +509,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
     )
     she.press("Return", "Return")
     she.assert_screens(
-        bank=[WHOLE, "Solde au 14 avril · 4946 · 5 lignes · +3320 · Solde du 30 avril · 8266"],
+        bank=[WHOLE, "Solde au 14 avril · 4946 · 5 lignes · +3320 · Solde au 30 avril · 8266"],
         home=[
             "Cotisations 2027 · 70 % · 3040 sur 4320 · 1280 en retard",
             "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",

@@ -94,7 +94,7 @@ def test_a_whole_statement_is_explained_with_the_keys(opened: MainWindow, hands:
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
     press(hands, "Return")
-    assert (notice(opened)[:18], view.line.title.text()) == ("3 lignes acceptées", "Ligne 1 sur 5")
+    assert (notice(opened)[:20], view.line.title.text()) == ("3 lignes rapprochées", "Ligne 1 sur 5")
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
     press(hands, "Return", "Return", "R")
@@ -280,7 +280,7 @@ def test_a_narrow_window_has_one_column_and_the_same_keys(
 ) -> None:
     opened.resize(911, 500)
     hands.wait(READ_MS)
-    assert (view.account_pane.isVisible(), view.chips.chip("open").text()) == (False, "À décider 5")
+    assert (view.account_pane.isVisible(), view.chips.chip("open").text()) == (False, "À traiter 5")
     assert view.certain.accept.isVisible()
     assert view.chips.parentWidget().isAncestorOf(view.certain.accept)  # type: ignore[union-attr]
     assert_no_cut_text(view, allow_elided=True)

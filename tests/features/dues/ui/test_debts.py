@@ -75,7 +75,7 @@ def test_the_button_counts_those_whom_the_desk_then_writes_to(
     hands.wait(200)
     hands.click(view.card.left_out_link)
     cell_texts = [view.list.model.columns[7].text(row) for row in view.list.model.shown_rows()]
-    assert (cell_texts[0], cell_texts[1][:9]) == ("Litige", "Promis le")
+    assert (cell_texts[0], cell_texts[1][:11]) == ("Litige", "Promis pour")
     wanted = {row.id for row in view.list.model.rows if row.collection_status is CollectionStatus.TO_REMIND}
     assert view.card.remind.text() == f"Relancer ({len(wanted)})"
     hands.click(view.card.remind)
@@ -139,7 +139,7 @@ def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_bac
     hands.wait(200)
     assert [note.text for note in get_app(opened).notes.notes_of(row.id)] == ["Le comptable revient lundi"]
     assert view.list.table.current_row().held == ReminderHold(ReminderHoldReason.PROMISED, day)
-    assert "Le comptable revient lundi, Promis le" in view.inspector.history._paint.accessibleName()
+    assert "Le comptable revient lundi, Promis pour le" in view.inspector.history._paint.accessibleName()
     assert view.list.table.hasFocus()
 
 

@@ -435,7 +435,7 @@ def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_
     companies.rows[1].amount.set_value(Decimal(600))
     companies.rows[1].from_edit.setText("12")
     view.save()
-    assert "rien n’est prévu entre 0–9 et 12 et +" in companies.rows[1].message.text()
+    assert "pas de tarif entre les tranches 0–9 et 12 et +" in companies.rows[1].message.text()
     assert view.cards[2].rows[0].message.text() == "Saisissez un montant, ou 0 si la cotisation est gratuite."
     companies.rows[1].from_edit.setText("10")
     view.cards[2].rows[0].amount.set_value(Decimal(0))

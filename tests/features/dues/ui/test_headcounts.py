@@ -67,7 +67,7 @@ def declared(view: HeadcountsView) -> dict[str, int | None]:
 
 def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: HeadcountsView, hands: SimulatedUser) -> None:
     assert flat(view.detail.whole_text()) == "Saisissez les effectifs au fur et à mesure des réponses"
-    assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucun cotisation à corriger", False)
+    assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucune cotisation à corriger", False)
     answer(hands, "caill", "19")
     messages = [field.message for field in view.entry.form.fields.values()]
     assert messages == ["9 salariés jusqu’ici", "Tranche 10–25"]
@@ -129,7 +129,7 @@ def test_imported_names_that_are_of_nobody_come_first_until_they_are_recognised(
     view.window().activateWindow()  # as a window manager does when a dialog closes
     hands.wait()
     first, second = view.list.model.shown_rows()
-    assert flat(view.detail.whole_text()).startswith("2 noms à reconnaître")
+    assert flat(view.detail.whole_text()).startswith("2 noms n’ont pas été reconnus")
     view.list.table.activated_row.emit(first)
     hands.type("caill")
     hands.press("Return", "Return")

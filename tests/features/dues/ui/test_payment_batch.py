@@ -248,7 +248,7 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_
     hands.type("12")
     hands.press("Alt+P")
     enter(hands, "30/6", "cai")
-    assert (batch.row.amount.value(), "déjà gardé" in field_message(batch, batch.row.name)) == (None, True)
+    assert (batch.row.amount.value(), "déjà enregistré" in field_message(batch, batch.row.name)) == (None, True)
     assert [" ".join(widget.text().split()) for widget in (batch.total.entered_label, batch.total.to_bank)] == [
         "1 500,00 €",
         "1 200,00 €",
@@ -259,7 +259,7 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1200]
     assert get_app(window).dues.payments()[0].kept_until == date(2027, 6, 30)
     assert batch.total.held_section.isVisible()
-    assert any("gardé jusqu’au 30" in action.text() for action in batch.build_more_menu().actions())
+    assert any("à remettre à partir du 30" in action.text() for action in batch.build_more_menu().actions())
 
 
 def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_day_comes(
@@ -270,7 +270,7 @@ def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_da
     window.go_to(HomeRoute())
     hands.wait(200)
     titles = [widget.line.title for widget in window.current_page().findChildren(TodoRow)]
-    assert [title for title in titles if "gardé" in title] == ["Chèque différé d’Atelier Brume"]
+    assert [title for title in titles if "différé" in title] == ["Chèque différé d’Atelier Brume"]
     assert [gap.amount for gap in get_app(window).accounting.accounts().gaps if gap.lack is ClosingIssueKind.KEPT] == [
         200
     ]

@@ -240,7 +240,7 @@ def test_the_line_that_one_types_in_stays_in_sight(letter_editor: LetterTemplate
         assert text.hasFocus()
         assert _is_in_sight(letter_editor, text), keys
         assert letter_editor.verticalScrollBar().value() > 0
-    hands.type("Un verre de l’amitié suivra la réunion, et chacun y signifie le bienvenu avec les siens. ")
+    hands.type("Un verre de l’amitié suivra la réunion, et chacun y est le bienvenu avec les siens. ")
     assert _is_in_sight(letter_editor, text)
 
 

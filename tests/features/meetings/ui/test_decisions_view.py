@@ -52,12 +52,12 @@ def add(app: Application, meeting: int, text: str, due_on: date | None = None, *
 def test_what_is_late_comes_first_and_each_chip_counts_its_own(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle
 ) -> None:
-    add(app, meeting, "Relancer (la mairie)", date(2027, 6, 10), responsible="Karim Khelifi")
+    add(app, meeting, "Relancer la mairie", date(2027, 6, 10), responsible="Karim Khelifi")
     app.decisions.close(add(app, meeting, "Acheter un micro"), "Acheté chez Brume")
     show_all(page)
     settle()
     view = page.decisions
-    assert shown(page) == ["Relancer (la mairie)", "Envoyer le barème"]
+    assert shown(page) == ["Relancer la mairie", "Envoyer le barème"]
     assert view.header.subtitle.text() == "1 décision à appliquer est en retard"
     assert [view.chips.chip(key).text() for key in ("open", "late", "all")] == [
         "Ouvertes 2",
@@ -67,22 +67,22 @@ def test_what_is_late_comes_first_and_each_chip_counts_its_own(
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
     view.chips.choose("late")
-    assert shown(page) == ["Relancer (la mairie)"]
+    assert shown(page) == ["Relancer la mairie"]
     view.chips.choose("all")
     assert shown(page)[-1] == "Acheter un micro"
     view.search.setText("khelifi")
     view.model.set_search("khelifi")
-    assert shown(page) == ["Relancer (la mairie)"]
+    assert shown(page) == ["Relancer la mairie"]
 
 
 def test_the_first_page_leads_to_what_is_late(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle
 ) -> None:
-    add(app, meeting, "Relancer (la mairie)", date(2027, 6, 10))
+    add(app, meeting, "Relancer la mairie", date(2027, 6, 10))
     show_all(page)
     page.decisions.go_to(DecisionsRoute(only_late=True))
     settle()
-    assert shown(page) == ["Relancer (la mairie)"]
+    assert shown(page) == ["Relancer la mairie"]
 
 
 def test_a_resolution_is_followed_up_with_its_own_words(

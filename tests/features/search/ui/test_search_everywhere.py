@@ -424,7 +424,7 @@ def test_everyday_questions_are_answered_among_the_first_three(opened: MainWindo
 
 
 def test_a_question_without_an_answer_offers_the_help_and_no_new_member(opened: MainWindow) -> None:
-    assert titles(ask(opened, "où signifie le zzzyx ?")) == ["Aide de cet écran", "Écrire une note"]
+    assert titles(ask(opened, "où est le zzzyx ?")) == ["Aide de cet écran", "Écrire une note"]
 
 
 def test_a_name_that_is_half_known_says_so_and_can_still_be_created(opened: MainWindow) -> None:
