@@ -182,7 +182,7 @@ class ConvocationBuilder:
                 if signatory.is_default
             ),
             participation=self._build_participation(neutral),
-            mark=_("Fingerprint that vouches for our minutes: {mark}", mark=draft.mark) if draft.mark else "",
+            mark=_("Verification code of the minute book: {mark}", mark=draft.mark) if draft.mark else "",
         )
         if meeting.is_informal:
             dated = content.place_and_date if draft.association.city else format_date(draft.issued_on)
@@ -371,7 +371,7 @@ def build_common_values(
         "forbids_proxies": forbids_proxies,
         "keeps_proxies": statutes.keeps_proxies,
         "members_only": statutes.proxies_members_only,
-        "proxies_due": format_deadline(due_on, meeting.proxies_due_at) or _("the meeting"),
+        "proxies_due": format_deadline(due_on, meeting.proxies_due_at) or _("the day of the meeting"),
         "max_proxies": ""
         if proxies is None
         else capitalise_first(ngettext("{count} proxy", "{count} proxies", proxies, shown=spell_out_number(proxies))),

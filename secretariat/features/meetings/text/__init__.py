@@ -412,7 +412,7 @@ def format_minutes_state(state: MinutesState, is_short: bool = False) -> str:
         MinutesState.DRAFT: _("Minutes being written"),
         MinutesState.SIGNED: _("Minutes signed"),
         MinutesState.APPROVED: pgettext("short", "Minutes approved"),
-        MinutesState.SEALED: _("Minutes sealed"),
+        MinutesState.SEALED: _("In the minute book"),
     }[state]
 
 

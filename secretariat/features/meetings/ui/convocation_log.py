@@ -118,7 +118,7 @@ def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
             text=lambda row: row.digest[:12],
             width=116,
             kind="muted",
-            tip=lambda row: _("SHA-256 fingerprint of the document sent: {digest}", digest=row.digest),
+            tip=lambda row: _("Verification code (SHA-256) of the document sent: {digest}", digest=row.digest),
         ),
         TableColumn(
             key="state",

@@ -78,7 +78,7 @@ def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
         ),
         TableColumn(
             key="fingerprint",
-            title=lambda: _("Fingerprint"),
+            title=lambda: _("Verification code"),
             text=lambda row: format_fingerprint(row.printed[:MIN_FINGERPRINT_DIGITS]),
             second=lambda row: _(
                 "seal: {fingerprint}", fingerprint=format_fingerprint(row.fingerprint[:MIN_FINGERPRINT_DIGITS])

@@ -110,7 +110,7 @@ class StatutesDialogBase(ModalDialog):
         self.resume_button = button(_("Go through the questions again"), "link", compact=True, on=self.resume_interview)
         # On the left, notices would hide them.
         fill_layout(self.footer, self.progress, self.status_label, self.resume_button, 8)
-        self.effects_toggle = button(_("Show the result"), icon="list", on=self._update_layout)
+        self.effects_toggle = button(_("Effect of your rules"), icon="list", on=self._update_layout)
         self.effects_toggle.setCheckable(True)
         self.next = wrap_layout(
             row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.save_and_continue))

@@ -168,7 +168,7 @@ class StatuteEffectsPanel(Panel):
 
     def show_effects(self, outcome: StatuteEffectsPreview, highlighted_key: str) -> None:
         """Show the main effects of the statutes and the highlighted one, in question order."""
-        card = _build_card(_("Show the result"), format_assembly_caption(outcome))
+        card = _build_card(_("Effect of your rules"), format_assembly_caption(outcome))
         effects = [effect for key, effect in outcome.after.items() if effect.is_shown_always or key == highlighted_key]
         widgets = {effect.key: _build_effect_entry(effect, highlighted_key) for effect in effects}
         for index, (key, entry) in enumerate(widgets.items()):
