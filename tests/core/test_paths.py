@@ -99,7 +99,7 @@ def test_a_long_file_name_keeps_its_extension(ending: str) -> None:
 def test_a_name_that_is_cleaned_replaces_nothing(tmp_path: Path) -> None:
     (tmp_path / "AG-2027.pdf").write_text("kept")
     assert with_safe_name(tmp_path / "AG: 2027.pdf") == tmp_path / "AG-2027 (2).pdf"
-    assert with_safe_name(tmp_path / "AG-2027.pdf") == tmp_path / "AG-2027.pdf", "who chose it request sent"
+    assert with_safe_name(tmp_path / "AG-2027.pdf") == tmp_path / "AG-2027.pdf", "who chose it was asked"
 
 
 def test_a_free_name_is_counted_up(tmp_path: Path) -> None:

@@ -63,7 +63,7 @@ QUESTIONS = (
     ("encaisser un chèque", "paiement"),
     ("feuille d’émargement", "Émargement"),
     ("procuration", "Pouvoirs"),
-    ("envoyer un mail à tout le monde", "Écrire à ces adhérents adhérents"),
+    ("envoyer un mail à tout le monde", "Écrire aux adhérents"),
     ("faire une sauvegarde", "Sauvegardes"),
     ("changer le logo", "Association"),
     ("importer un fichier excel", "Importer des adhérents"),

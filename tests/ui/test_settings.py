@@ -198,7 +198,7 @@ def test_a_new_value_of_a_rule_comes_back_as_a_draft(opened: MainWindow, way: st
     form = section.card.form
     assert form is not None
     assert _article(section).endswith(" bis")
-    assert form.value("effective_on") is None, "the date of a change is requested"
+    assert form.value("effective_on") is None, "the date of a change is asked for"
     form.restore_draft({"effective_on": "14/03/2026"})
     days, since = form.value("value"), form.value("effective_on")
     assert days == 150

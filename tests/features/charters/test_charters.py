@@ -164,7 +164,7 @@ def test_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: App
         app.service(ChartersService).record_signatures(
             RecordSignatures(pledge_id=charter, line_ids=(ids[WOMAN],), signed_on=SECOND)
         )
-    with pytest.raises(ValidationError, match="donnée après"):
+    with pytest.raises(ValidationError, match="signature antérieure"):
         sign(app, charter, ids[WOMAN], id=line.signatures[0].id, signed_on=TODAY)
     sign(app, charter, ids[WOMAN], signed_on=TODAY)
     assert [
@@ -183,8 +183,8 @@ def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Applicatio
         ("dated_on", "à venir", lambda: write(app, dated_on=later)),
         ("dated_on", "plus ancienne", lambda: write(app, charter, dated_on=date(2025, 1, 1))),
         ("dated_on", "plus récente", lambda: write(app, charter, dated_on=TODAY, is_correction=True)),
-        ("text", "Sans nouvel engagement", lambda: write(app, charter, text=" Nous payons  à temps.")),
-        ("kind", "garde son type", lambda: write(app, charter, kind=CharterKind.MANIFESTO)),
+        ("text", "Conserver les signatures", lambda: write(app, charter, text=" Nous payons  à temps.")),
+        ("kind", "type d’un texte déjà signé", lambda: write(app, charter, kind=CharterKind.MANIFESTO)),
         ("name", "déjà signé", lambda: sign(app, charter, ids[WOMAN], signed_on=TODAY)),
         ("name", "déjà signé", lambda: sign(app, charter, name="SAS Abeille-Data")),
         ("name", "réservé aux adhérents", lambda: sign(app, charter, name="Club du Port")),

@@ -276,7 +276,7 @@ def test_co_presidents_sign_jointly_and_the_list_of_officers_says_so(app: Applic
     assert [officer.signature for officer in app.committees.officers(TODAY)] == [SignaturePower.JOINT] * 2
     app.committees.print_officers(tmp_path / "list.pdf", date(2027, 5, 17), invariant=True)
     text = " ".join(PdfDocument(tmp_path / "list.pdf")[0].get_textpage().get_text_bounded().split())
-    assert text.count("(signature conjointe)") == 2
+    assert text.count("(signe avec une autre personne)") == 2
     bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     add_mandate(
         app, bureau, second, date(2027, 5, 17), function=MandateFunction.CO_PRESIDENT, signature=SignaturePower.SEPARATE

@@ -165,7 +165,7 @@ def test_several_years_are_accounted_for_after_the_last_financial_one(app: Appli
 _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "no funder": (lambda app, _id: asked(app, funder=" "), "funder"),
     "a long name": (lambda app, _id: asked(app, action="x" * 201), "action"),
-    "nothing of aid requested": (lambda app, _id: asked(app, 0), "asked"),
+    "nothing asked": (lambda app, _id: asked(app, 0), "asked"),
     "years backwards": (lambda app, _id: asked(app, year_to=2025), "year_to"),
     "granted and refused": (
         lambda _app, id_: RecordGrantDecision(subsidy_id=id_, granted=Decimal(1), refusal="x"),
@@ -246,7 +246,7 @@ def test_francs_have_no_decimals(app: Application) -> None:
         pay(app, id_, "480.50")
     assert not row(app, id_).needs_convention
     assert row(app, granted(app, 1, action="Salon")).needs_convention
-    assert "vérifiez qu’il s’applique ici" in cautions(app, id_)
+    assert "Vérifiez qu’il s’applique chez vous" in cautions(app, id_)
 
 
 def test_a_colleague_is_not_overwritten(app: Application) -> None:
@@ -338,7 +338,7 @@ def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
     spend(app, id_, "Salaires", 150_000)
     assert cautions(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
     pay(app, id_, 115_000)
-    assert cautions(app, id_).startswith("2 500 € seraient à rembourser")
+    assert cautions(app, id_).startswith("Vous risquez de devoir rembourser 2 500 €")
 
 
 def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: Application) -> None:
@@ -348,7 +348,10 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
     detail = app.service(GrantsService).detail(id_)
     line = replace(detail.lines[0], budgets={2026: Decimal(170_000)})
     detail = replace(detail, row=replace(detail.row, today=PAID_ON), lines=(line,))
-    assert plain(grants_text.format_funder_share(detail)) == "Région : 71 % du coût (plafond : 75 % (sur la prévision))"
+    assert (
+        plain(grants_text.format_funder_share(detail))
+        == "Région : 71 % du coût (plafond : 75 %) (d’après le budget prévu)"
+    )
 
 
 def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application) -> None:
@@ -612,7 +615,7 @@ def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app
     spend(app, id_, "Salaires", 58_000, 63_000, year=2027)
     hall = category_id(app, CategoryKey.RENT)
     spend(app, id_, "Salle", 1000, 1100, nature="61", year=2027, shares=(("Animation", 50), ("Salon", 60)))
-    assert "à rendre" not in cautions(app, id_)
+    assert "rembourser" not in cautions(app, id_)
     twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
     assert twice.startswith("À vérifier : 100 € sont demandés deux fois (Salle")
     assert over.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
@@ -815,7 +818,9 @@ def test_a_balance_below_what_was_left_says_what_is_no_longer_awaited(app: Appli
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     balance = row(app, id_).step(GrantStepKind.BALANCE)
     pay(app, id_, 2500, kind=GrantStepKind.BALANCE, id=balance.id, transaction_id=balance.transaction_id)
-    assert [plain(notice).partition(" accordés ne sont plus")[0] for notice in notices] == ["2 000,00 €", "2 500,00 €"]
+    assert [plain(notice).partition(" n’est plus attendu")[0] for notice in notices] == [
+        f"Le reste de la subvention ({amount})" for amount in ("2 000,00 €", "2 500,00 €")
+    ]
 
 
 def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Application) -> None:
@@ -861,5 +866,5 @@ def test_a_running_action_tells_what_is_left_to_justify_then_what_the_accounts_e
     assert cautions(app, id_).startswith("Il reste 3 100 € de dépenses à justifier")
     assert (detail.expected_balance, grants_text.format_funder_share(detail)) == (2500, "")
     render(app, id_)
-    assert cautions(app, id_).startswith("600 € seraient à rembourser")
+    assert cautions(app, id_).startswith("Vous risquez de devoir rembourser 600 €")
     assert "Vos comptes prévoient toujours la subvention entière (4 000 €)" in cautions(app, id_)

@@ -72,4 +72,4 @@ def test_a_command_that_is_given_twice_writes_to_nobody_twice(
     again = run("--db", demo, *arguments, "--send", "--member", first, tmp_path / "lettres.pdf")
     assert again.code == 1
     assert "(" in again.err, "the reason is told"
-    assert len([*tmp_path.glob("*/*.eml"), *tmp_path.glob("*.pdf")]) == 1, "what is written lies where it request sent"
+    assert len([*tmp_path.glob("*/*.eml"), *tmp_path.glob("*.pdf")]) == 1, "what is written lies where it was asked"

@@ -87,7 +87,7 @@ def test_nothing_is_written_on_an_absorbed_record(app: Application, write: Calla
 
 @pytest.mark.parametrize("is_one_email", [False, True])
 def test_one_message_leaves_for_two_records_that_became_one(app: Application, *, is_one_email: bool) -> None:
-    """Of a convocation each has its own; a text that is the same goes to their one address with the documents of both."""
+    """Of a convocation each has its own; a text that is the same goes to their one address with both attachments."""
     both = prepare_duplicates(app)
     ids = (both.old, both.new)
     if is_one_email:

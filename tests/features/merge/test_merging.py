@@ -209,7 +209,7 @@ def test_the_same_person_at_the_same_event_counts_once(app: Application) -> None
         app.events.register(RegisterParticipant(event_id=event, person_id=karim.person_id, organisation_id=firm))
     consequence = next(item for item in app.merge.compare(both.old, both.new).effects if item.icon == "calendar")
     assert (consequence.title, consequence.detail) == (
-        "1 inscription à recevoir",
+        "1 inscription à venir",
         "1 inscription en double ne sera comptée qu’une fois",
     )
     merge(app, both.old, both.new)

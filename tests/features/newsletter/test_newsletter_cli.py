@@ -37,7 +37,7 @@ def test_the_letter_is_looked_at_and_given_to_the_outbox_once(run: Run, file: Pa
     letter("tender", "add", "Marché ouvert à tous", "--link", "marches.example/tous")
     assert [recipient["name"] for recipient in letter("send", "--dry-run")] == [WOMAN, MAN, PAPER]
     refused = run("--db", file, "mail", "letter", "send")
-    assert (refused.code, "Nommez le PDF" in refused.err) == (1, True)
+    assert (refused.code, "Indiquez le nom du PDF" in refused.err) == (1, True)
     pages = tmp_path / "lettres.pdf"
     assert "1 lettre" in run("--db", file, "mail", "letter", "send", pages).out
     assert pages.stat().st_size

@@ -121,8 +121,10 @@ def test_one_link_is_one_article_and_a_dispatch_in_three_papers_is_three(app: Ap
         article(app, medium, link=f"https://{medium}.example/test", dispatch="Agence, 1er juin", release_id=release_id)
     with pytest.raises(ValidationError) as refused:
         article(app, link="https://aube.example/test?utm_source=lettre")
-    assert "déjà noté" in str(refused.value.errors["link"])
-    assert plain(format_coverage_counts(app.service(PressService).coverage())) == "3 retombées · 1 dépêche d’agence"
+    assert "déjà enregistré" in str(refused.value.errors["link"])
+    assert (
+        plain(format_coverage_counts(app.service(PressService).coverage())) == "3 articles parus · 1 dépêche d’agence"
+    )
     assert (
         app.service(PressService).releases()[0].coverage,
         app.service(PressService).coverage(date(2026, 1, 1), date(2026, 12, 31)),

@@ -191,11 +191,11 @@ def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
             committee.build_command(call_title="Un autre appel", partners=("Duna",), project_id=project)
         )
     assert set(refused.value.errors) == {"call_title", "partners"}
-    with pytest.raises(ProjectStageError, match="a rendu son avis"):
+    with pytest.raises(ProjectStageError, match="a déjà rendu son avis"):
         service.give_marks(SaveReviewScores(review_id=service.project(project).reviews[0].id, marks=GOOD_MARKS[1]))
     with pytest.raises(ProjectStageError, match="conservé"):
         service.remove(project)
-    with pytest.raises(ValidationError, match="retrait du label"):
+    with pytest.raises(ValidationError, match="Label retiré"):
         service.stop(StopProject(project_id=project, stop=ProjectStopReason.INADMISSIBLE, reason="Non"))
     assert_undoable(
         app, lambda: service.stop(StopProject(project_id=project, stop=ProjectStopReason.WITHDRAWN, reason="Fraude"))
@@ -212,11 +212,11 @@ def test_a_project_that_was_ended_takes_no_step(app: Application, committee: Com
     ending = StopProject(project_id=project, stop=ProjectStopReason.GIVEN_UP, reason="Partenaire parti")
     with pytest.raises(ProjectStageError, match="pas labellisé"):
         app.service(ProjectsService).save_follow_up(NEWS)
-    with pytest.raises(ProjectStageError, match="retirez-le"):
+    with pytest.raises(ProjectStageError, match="Retirez-le"):
         app.service(ProjectsService).stop(ending)
     app.service(ProjectsService).unschedule(project)
     app.service(ProjectsService).stop(ending)
-    with pytest.raises(ProjectStageError, match="reprenez-le"):
+    with pytest.raises(ProjectStageError, match="Reprenez-le"):
         committee.schedule(project)
 
 

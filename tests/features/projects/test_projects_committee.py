@@ -147,7 +147,7 @@ def test_after_a_rejection_another_opinion_keeps_the_recusals(app: Application, 
     notices: list[str] = []
     app.changes.subscribe(lambda changes: notices.extend(changes.notices))
     committee.vote(project, 2, 4)
-    assert "avant de lever la séance" in notices[-1]
+    assert "Avant de lever la séance" in notices[-1]
     assert app.service(ProjectsService).project(project).stage is ProjectStage.SCHEDULED
     with pytest.raises(ProjectStageError, match="autre avis"):
         app.service(ProjectsService).unschedule(project)
@@ -194,7 +194,7 @@ def test_what_was_voted_gets_its_reasons_but_no_other_opinion(app: Application, 
     meeting = committee.current_opinion(project).meeting_id
     with pytest.raises(ProjectStageError):
         app.service(ProjectsService).issue_attestations(meeting)
-    with pytest.raises(ValidationError, match="seul un autre vote"):
+    with pytest.raises(ValidationError, match="Seul un nouveau vote"):
         committee.write_opinion(project, Opinion.REFUSED)
     committee.write_opinion(project)
     assert [
@@ -208,7 +208,7 @@ def test_what_was_voted_gets_its_reasons_but_no_other_opinion(app: Application, 
     committee.send(app.service(ProjectsService).build_notifications(meeting))
     with pytest.raises(ProjectStageError, match="notifié"):
         committee.write_opinion(project)
-    with pytest.raises(ProjectStageError, match="a rendu son avis"):
+    with pytest.raises(ProjectStageError, match="a déjà rendu son avis"):
         committee.schedule(project)
 
 
@@ -241,10 +241,10 @@ def test_a_project_leaves_an_agenda_from_either_side(app: Application, committee
         committee.schedule(committee.add_reviewed_project(title)) for title in ("Hydra", "Ibis", "Jade")
     )
     meeting = committee.current_opinion(first).meeting_id
-    with pytest.raises(ProjectStageError, match="retirez-le d’abord"):
+    with pytest.raises(ProjectStageError, match="Retirez-le d’abord"):
         committee.schedule(first)
     assert_undoable(app, lambda: app.service(ProjectsService).unschedule(first))
-    with pytest.raises(ProjectStageError, match="aucun ordre du jour"):
+    with pytest.raises(ProjectStageError, match="ordre du jour d’aucune réunion"):
         committee.write_opinion(first)
     assert_undoable(app, lambda: app.meetings.remove_agenda_item(app.meetings.detail(meeting).agenda[0].id))
     assert [app.service(ProjectsService).project(project_id).stage for project_id in (first, second)] == [
@@ -288,7 +288,7 @@ def test_a_meeting_is_one_of_a_committee_before_the_closing(app: Application, co
     with pytest.raises(ValidationError):
         ScheduleProjectReview(project_id=project)
     board = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(10)))
-    with pytest.raises(ProjectStageError, match="commission ou un comité"):
+    with pytest.raises(ProjectStageError, match="commission ou d’un comité"):
         app.service(ProjectsService).schedule(ScheduleProjectReview(project_id=project, meeting_id=board))
     meeting = app.service(ProjectsService).schedule(
         ScheduleProjectReview(project_id=project, held_on=date(2027, 6, 2), starts=time(10))
@@ -303,7 +303,7 @@ def test_a_meeting_is_one_of_a_committee_before_the_closing(app: Application, co
 def test_a_committee_does_not_sit_twice_at_the_same_hour(committee: CommitteeSample) -> None:
     committee.schedule(committee.add_reviewed_project())
     committee.meeting = None
-    with pytest.raises(ValidationError, match="siège déjà"):
+    with pytest.raises(ValidationError, match="a déjà lieu"):
         committee.schedule(committee.add_reviewed_project("Ibis"))
 
 
@@ -413,5 +413,5 @@ def test_a_label_rejected_in_the_minutes_is_sent_to_another_sitting(
             counts=(GroupTally(tally=VoteTally(against_count=7)),),
         )
     )
-    assert ["une autre séance" in notice for notice in notices if "sans avis" in notice] == [True]
+    assert ["une autre réunion" in notice for notice in notices if "plus d’avis" in notice] == [True]
     assert app.service(ProjectsService).project(project).stage is ProjectStage.READY

@@ -308,7 +308,7 @@ def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
     for message, call in (
         ("n’a pas commencé", lambda: reports.detail(2028)),
         ("n’a pas commencé", lambda: reports.freeze(2028)),
-        ("une précédente", lambda: reports.detail(2026, compared_year=2026)),
+        ("année antérieure", lambda: reports.detail(2026, compared_year=2026)),
         ("est un brouillon", lambda: reports.start_new_version(2026)),
         ("ordinaire", lambda: reports.attach_to_assembly(2026, board)),
     ):

@@ -65,7 +65,7 @@ def pdf(app: Application, party_id: int, year: int | None = 2026) -> bytes:
 
 def page(app: Application, party_id: int, year: int | None = 2026) -> str:
     (text,) = texts(pdf(app, party_id, year))
-    assert "Répondez à ce courrier, nous corrigeons. Olivier Lucas, trésorier" in flat(text)
+    assert "Répondez à ce courrier et nous la corrigerons. Olivier Lucas, trésorier" in flat(text)
     return flat(text)
 
 

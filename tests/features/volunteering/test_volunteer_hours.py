@@ -228,7 +228,7 @@ def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application,
     assert "02/03/2026 Salon 2 h 30" in read(file)
     assert app.service(VolunteeringService).print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
     assert "Arvenne atteste que Ali Zeller" not in read(file)
-    assert "Ali Zeller lui a donné" in read(file)
+    assert "Ali Zeller a effectué" in read(file)
 
 
 def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Path) -> None:

@@ -147,7 +147,7 @@ def _notices() -> CardPanel:
     warned.show_message(
         "Le relevé a été importé, sauf 2 lignes illisibles",
         kind="warning",
-        action="Tout voir (lignes)",
+        action="Voir les lignes",
         on_action=warned.dismiss,
     )
     return card

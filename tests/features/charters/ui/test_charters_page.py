@@ -107,7 +107,7 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
         choose(menu, prefix)
         preview_shown().reject()
     opened.context.ask_save = opened.context.ask_open = lambda *_args: site
-    choose(page.build_publish_menu(), "Pour le site")
+    choose(page.build_publish_menu(), "Exporter pour le site")
     assert site.read_text(encoding="utf-8").count("<li>") == len(page.detail.published)
     choose(page.build_signatory_menu(who), "Joindre l’exemplaire signé")
     opened.activateWindow()

@@ -105,7 +105,7 @@ def test_a_second_seat_is_refused_in_the_form(page: CommitteesPage, app: Applica
     editor.form.set_values({"starts_on": date(2027, 6, 1)})
     editor.submit()
     settle()
-    assert "siège déjà" in editor.problems.accessibleName()
+    assert "fait déjà partie" in editor.problems.accessibleName()
     editor.discard_and_close()
 
 
@@ -135,7 +135,7 @@ def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
     assert_no_cut_text(page, allow_elided=True)
     for action, proposed, day in (
         ("Marquer comme ratifié", None, date(2027, 5, 20)),
-        ("Déclaré", app.today, date(2027, 5, 28)),
+        ("Marquer comme déclaré", app.today, date(2027, 5, 28)),
     ):
         press(page.board, action)
         (dialog,) = (dialog for dialog in page.findChildren(FormDialog) if dialog.isVisible())
@@ -182,8 +182,8 @@ def test_how_a_person_signs_is_chosen_in_the_mandate_and_shown_on_the_board_page
     (mandate,) = app.committees.mandates()
     assert mandate.signature is SignaturePower.JOINT
     shown = texts(page.board)
-    assert "Claire Aubert — Abeille Data signature conjointe" in shown  # a first mandate has no start date
-    assert "personne ne peut engager l’association" in shown
+    assert "Claire Aubert — Abeille Data signe avec une autre personne" in shown  # a first mandate has no start date
+    assert "personne d’autre n’a le droit de signer" in shown
     page._open_mandate_by_id(mandate.id)
     editor.form.set_values({"signature": None})
     editor.submit()

@@ -64,7 +64,7 @@ def test_the_empty_list_leads_to_the_dues(opened: MainWindow) -> None:
     opened.go_to(InvoicesRoute())
     settle(opened)
     buttons = opened.current_page().findChildren(QPushButton)
-    next(button for button in buttons if button.isVisible() and button.text() == "Tout voir (cotisations)").click()
+    next(button for button in buttons if button.isVisible() and button.text() == "Voir les cotisations").click()
     assert opened.page_key == "dues"
 
 

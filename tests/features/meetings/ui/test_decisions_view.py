@@ -135,14 +135,14 @@ def test_a_decision_is_changed_begun_done_with_its_outcome_and_taken_up_again(
     assert app.decisions.decision(line.id).state is DecisionState.IN_PROGRESS
     assert not view.start.isEnabled()
     view.done.click()
-    view.outcome.outcome.setPlainText("Envoyé (tous)")
+    view.outcome.outcome.setPlainText("Envoyé à tous")
     assert_no_cut_text(view, allow_elided=True)
     view.outcome.submit()
     settle()
     decision = app.decisions.decision(line.id)
     assert (decision.state, decision.outcome, decision.closed_on) == (
         DecisionState.DONE,
-        "Envoyé (tous)",
+        "Envoyé à tous",
         date(2027, 6, 17),
     )
     assert shown(page) == []

@@ -280,7 +280,7 @@ def test_an_open_sitting_is_resumed_from_the_meeting(
     clock.instant = datetime(2027, 6, 17, 18, 40, tzinfo=ZoneInfo("Europe/Paris"))
     app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sample.meeting_id, chaired_by="Hélène Fournier"))
     settle()
-    assert page.view.main.text() == "Copier la séance"
+    assert page.view.main.text() == "Reprendre la séance"
 
 
 @pytest.mark.parametrize("size", [(900, 452), (1920, 980)])

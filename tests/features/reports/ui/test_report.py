@@ -118,7 +118,7 @@ def test_joined_it_is_frozen_tells_what_changed_and_is_made_again(
     app, head = get_app(opened), page.head
     opened.context.ask = lambda *_question, **_options: True
     hands.double_click(head.attach_button)
-    assert (head.pill.text.split()[0], head.attach_button.isVisible()) == ("Dans le rapport", False)
+    assert (head.pill.text.split()[0], head.attach_button.isVisible()) == ("Finalisé", False)
     assert [document.title for document in app.meetings.detail(assembly(app)).documents if document.digest] == [
         "Rapport d’activité"
     ]

@@ -82,7 +82,7 @@ def test_a_group_is_open_to_every_member_or_by_admission(
     page.group.edit.click()
     editor = page.committee_editor
     assert not editor.joining.isHidden()
-    assert "décide de chaque entrée" in editor.joining.message
+    assert "accepte chaque nouveau membre" in editor.joining.message
     editor.form.set_values({"is_by_admission": True})
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
