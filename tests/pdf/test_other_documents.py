@@ -109,7 +109,7 @@ def test_minutes_read_in_order() -> None:
         "<script>brut</script> & fin",
         "La présidente",
         "Le secrétaire",
-        "Code de contrôle",
+        "Empreinte",
     ]
     at = 0
     for word in words:

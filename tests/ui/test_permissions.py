@@ -53,7 +53,7 @@ HARMLESS = (
     "Extrait certifié",
     "Cartes d’adhérent",
     "Imprimer l’étiquette",
-    "ou tapez son empreinte",
+    "ou saisissez son code de contrôle",
     "Comparer à un document",
     "Avec quelle adresse envoyer",
 )

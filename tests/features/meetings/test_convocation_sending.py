@@ -83,7 +83,7 @@ def test_what_is_written_is_not_sent(app: Application, tmp_path: Path) -> None:
     count = len(app.meetings.convocation_log(sample.meeting_id))
     assert state(app, sample) == (MeetingState.DRAFT, count)
     assert sending(app, sample) is not DeadlineStatus.DONE
-    assert "adressée le" not in generate_minutes(app, sample.meeting_id)
+    assert "envoyée le" not in generate_minutes(app, sample.meeting_id)
     assert mark_convocations_sent(app, sample.meeting_id) == count
     assert state(app, sample) == (MeetingState.CONVENED, 0)
     assert sending(app, sample) is DeadlineStatus.DONE

@@ -310,7 +310,7 @@ class AssemblyDriver:
         self.click(header_of(self.page).sign)
         sign_dialog = dialog(SignDialog)
         text = visible_text(sign_dialog)
-        assert "Il manque" not in text
+        assert "manquante" not in text
         assert text.partition("facultative peut être ajoutée")[2].strip(" .") == optional, text
         assert sign_dialog.submit_button.text() == ("Signer quand même" if optional else "Signer")
         self.click(sign_dialog.submit_button)

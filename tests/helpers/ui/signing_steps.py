@@ -54,7 +54,7 @@ def record_as_approved(page: MeetingsPage, settle: Callable[[], object]) -> None
 
 
 def seal(page: MeetingsPage, settle: Callable[[], object]) -> None:
-    """Click « Sceller… » and confirm."""
+    """Click « Ajouter au registre… » and confirm."""
     original_ask, page.context.ask = page.context.ask, lambda *_args, **_more: True
     settle()
     assert header_of(page).seal.isVisible()

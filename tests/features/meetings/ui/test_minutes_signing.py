@@ -117,7 +117,7 @@ def test_minutes_are_signed_then_approved_then_sealed(
     ((title, text),) = asked
     assert (app.meetings.detail(meeting).title in title, "rectificatif" in text) == (True, True)
     assert "Procès-verbal ajouté au registre sous le n° 1" in notice_texts
-    assert (steps(header)[-1], "N° 1 du registre" in visible_text(panel)) == ("Scellé, faite, n° 1", True)
+    assert (steps(header)[-1], "N° 1 du registre" in visible_text(panel)) == ("Au registre, faite, n° 1", True)
     header.pdf.click()
     settle()
     preview = dialog(PrintPreview)

@@ -63,8 +63,8 @@ FAILURE = (
     "13 membres présents, 3 représentés et 9 absents.",  # 25 - 13 - 3 = 9
     *POUVOIRS,
     "Le quorum est fixé aux deux tiers au moins des membres (art. 18)."
-    " Le quorum n’étant pas atteint (16 présents ou représentés"
-    " sur 25, pour 17 requis), l’assemblée ne peut pas valablement délibérer. Une seconde assemblée sera convoquée sur le"
+    " Le quorum n’étant pas atteint (16 présents ou représentés sur 25,"
+    " pour 17 requis), l’assemblée ne peut pas valablement délibérer. Une seconde assemblée sera convoquée sur le"
     " même ordre du jour.",
     "La séance est levée à 19 h.",
 )
@@ -84,7 +84,7 @@ MINUTES = (
     "Chorale Jonquières (Mme Agnès Carrel) quitte la séance à 19 h 05 et n’a pas pris part au vote.",
     "Le mandat est porté à six ans. Le quorum reste atteint : 12 présents ou représentés sur 25, pour 9 requis.",
     "Résolution rejetée : 7 voix pour, 4 contre et une abstention. La majorité requise n’est"
-    "il fallait  pas atteinte : 8 voix pour.",
+    " pas atteinte : il fallait 8 voix pour.",
     "La séance est levée à 19 h 30.",
 )
 
