@@ -101,14 +101,14 @@ def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: Fix
     text = generate_minutes(app, board.meeting).replace("\u00a0", " ").replace("\u202f", " ")
     assert "La séance est présidée par Mme Alix Renard. Mme Inès Carlier assure le secrétariat de séance." in text
     first, second = text.partition("Comptes")[2].split("Travaux")
-    assert "la voix prépondérante de la présidente de séance l’emporte" in first
+    assert "La voix prépondérante de la présidente de séance l’emporte" in first
     assert (
-        first.index("la voix prépondérante")
+        first.index("La voix prépondérante")
         < first.index("Mme Alix Renard quitte la séance à 15 h 20")
         < first.index("À 15 h 20, M. Basile Cordier prend la présidence de la séance.")
     )
-    assert "la voix prépondérante du président de séance l’emporte" in second
-    closing = text.rpartition("la voix prépondérante")[2]
+    assert "La voix prépondérante du président de séance l’emporte" in second
+    closing = text.rpartition("La voix prépondérante")[2]
     assert "À 15 h 40, M. Hugo Delmas prend le secrétariat de la séance." in closing
     signing = app.minutes.facts(board.meeting)
     assert [officer.text if officer else "" for officer in (signing.signing_chair, signing.signing_secretary)] == [

@@ -60,11 +60,11 @@ def test_a_vote_whose_file_was_taken_openly_never_becomes_secret(held: EvotingSa
     voting.set_question(held.first, VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Rouge", "Vert")))
     election, _ids = held.add_election(*NAMES, is_secret=False)
     held.import_votes(build_vote_file(f"{FIRST};Élection du conseil", "1;Rouge;Lucie Vannier", "2;Vert;Omar Sablier"))
-    with pytest.raises(VoteStateError, match="pas secret"):
+    with pytest.raises(VoteStateError, match="devenir secret"):
         voting.set_method(held.first, VoteProcedure.SECRET)
     body = held.app.meetings.detail(held.meeting).body_id
     same = SaveElection(meeting_id=held.meeting, body_id=body, seats=2, election_id=election, is_secret=False)
-    with pytest.raises(VoteStateError, match="pas secret"):
+    with pytest.raises(VoteStateError, match="devenir secret"):
         voting.save_election(replace(same, is_secret=True))
     voting.save_election(same)
     assert not any(secrets(held))
@@ -141,7 +141,7 @@ def test_a_pouvoir_that_falls_after_it_voted_is_told_and_the_file_puts_it_right(
     held.clock.instant += timedelta(days=1)
     another = RecordProxy(meeting_id=held.meeting, giver_id=held.members[1], holder_id=held.members[3])
     action = (lambda: proxies.record(another)) if how == "another" else (lambda: getattr(proxies, how)(carried))
-    assert "Remplacer" in collect_notices(held, action)
+    assert "pour le remplacer" in collect_notices(held, action)
     assert counts(held.import_votes(file, replaces=True)) == [(1, 0, 0)]
 
 
@@ -201,7 +201,7 @@ def test_who_loses_the_vote_after_casting_it_online_is_taken_out_by_the_file(hel
     held.open_meeting(3)
     voting.open_vote(held.first)
     vote_all_for(held.app, held.first)
-    with pytest.raises(TooManyVotesError, match="Remplacer"):
+    with pytest.raises(TooManyVotesError, match="pour le remplacer"):
         voting.proclaim(held.first)
     held.import_votes(file, replaces=True)
     assert voting.proclaim(held.first).tally == VoteTally(for_count=2)

@@ -90,7 +90,8 @@ def test_a_corrected_convocation_sent_too_late_leaves_the_flag_and_is_told_with_
     with pytest.raises(NotOnAgendaError):
         app.voting.open_vote(resolution)
     assert (
-        f"Ce point {LATE_ITEM_TEXT}. Une convocation rectificative l’a annoncé le 2 juin 2027, après le 1er juin 2027,"
+        f"Ce point {LATE_ITEM_TEXT}. Une convocation rectificative l’a annoncé le 2 juin 2027,"
+        " après la date limite du 1er juin 2027"
         " prévue par les statuts." in generate_minutes(app, sample.meeting_id)
     )
 

@@ -100,7 +100,7 @@ def test_minutes_are_signed_without_a_secretary_and_approved_by_a_later_meeting(
     meeting = held(app, clock)
     without_chair = board(app, date(2027, 4, 13))
     app.meetings.save_minutes(SaveMinutes(meeting_id=without_chair, body="Texte"))
-    with pytest.raises(MinutesIncompleteError, match="il manque"):
+    with pytest.raises(MinutesIncompleteError, match="Il manque"):
         app.minute_book.sign(without_chair, is_held=True)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte"))
     with pytest.raises(MinutesStateError, match="ne peut pas précéder la réunion"):
@@ -118,7 +118,7 @@ def test_whether_a_past_meeting_took_place_is_said_with_its_signature(app: Appli
     meeting, off = board(app, date(2027, 5, 11)), board(app, date(2027, 4, 13))
     for meeting_id in (meeting, off):
         app.meetings.save_minutes(SaveMinutes(meeting_id=meeting_id, body="Texte", chaired_by="A", secretary="B"))
-    with pytest.raises(MeetingNotHeldError, match="tenue"):
+    with pytest.raises(MeetingNotHeldError, match="a eu lieu"):
         app.minute_book.sign(meeting)
     assert_undoable(app, lambda: app.minute_book.sign(meeting, is_held=True))
     assert app.meetings.detail(meeting).state is MeetingState.CLOSED
@@ -217,7 +217,7 @@ def test_an_erratum_needs_signed_minutes_and_words(app: Application, clock: Fixe
         ),
         ("UPDATE signed_paper SET signed_on = '2027-06-30' WHERE kind = 'minutes'", "sa date"),
         ("DELETE FROM signed_paper WHERE kind = 'erratum'", "un document qui a été modifié ou supprimé"),
-        ("UPDATE minutes SET approved_on = '2027-10-01'", "a été enregistré"),
+        ("UPDATE minutes SET approved_on = '2027-10-01'", "informations de la réunion"),
         (
             "UPDATE seal SET fingerprint = 'x' || substr(fingerprint, 2) WHERE number = 1",
             "ne correspond plus à son code",
@@ -226,9 +226,9 @@ def test_an_erratum_needs_signed_minutes_and_words(app: Application, clock: Fixe
         ("UPDATE seal SET title = 'Autre' WHERE number = 1", "son titre"),
         ("UPDATE minutes SET body = replace(body, '17 voix', '18 voix')", "le texte du procès-verbal a été modifié"),
         ("UPDATE minutes SET secretary = 'Quelqu''un'", "le texte du procès-verbal a été modifié"),
-        ("UPDATE movement SET mode = 'remote' WHERE id = (SELECT max(id) FROM movement)", "a été enregistré"),
-        ("UPDATE resolution SET figures = replace(figures, '17', '18') WHERE number = 1", "a été enregistré"),
-        ("DELETE FROM sitting_note WHERE id = (SELECT min(id) FROM sitting_note)", "a été enregistré"),
+        ("UPDATE movement SET mode = 'remote' WHERE id = (SELECT max(id) FROM movement)", "informations de la réunion"),
+        ("UPDATE resolution SET figures = replace(figures, '17', '18') WHERE number = 1", "informations de la réunion"),
+        ("DELETE FROM sitting_note WHERE id = (SELECT min(id) FROM sitting_note)", "informations de la réunion"),
         ("DELETE FROM seal WHERE number = 1", "n° 1 manque dans le registre"),
         ("DELETE FROM seal WHERE number = 2", "n° 2 manque dans le registre"),
         (
@@ -304,7 +304,7 @@ def test_a_seal_made_before_each_handing_on_was_kept_still_holds(app: Applicatio
     )
     assert app.minute_book.verify() is None
     change(app, "UPDATE proxy_handing SET holder_id = 1 WHERE holder_id = :holder", holder=proxy_form["assigned_id"])
-    assert "a été enregistré" in str(app.minute_book.verify())
+    assert "informations de la réunion" in str(app.minute_book.verify())
 
 
 def test_an_empty_register_holds_and_prints(app: Application, clock: FixedClock) -> None:

@@ -167,7 +167,7 @@ def test_what_never_happened_is_taken_away_with_what_followed_from_it(app: Appli
     meeting, writing = held(app, clock), app.minutes
     detail = app.live_meeting.detail(meeting)
     back, left = [movement.id for movement in reversed(detail.movements) if movement.name.startswith("Karim")][:2]
-    with pytest.raises(UserError, match="déjà là"):
+    with pytest.raises(UserError, match="déjà dans la séance"):
         writing.remove_movement(left)
     hugo = moved(app, meeting, "Hugo", at(15, 20)).movement_id
     assert hugo is not None
@@ -195,7 +195,9 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
     opening = CorrectOpening(meeting_id=meeting, chaired_by="Alix Renard", secretary="")
     before, first = dump_tables(app.store), app.voting.resolutions(meeting)[0].id
     refused: dict[str, Callable[[], object]] = {
-        "compte 17 voix, pour 16 possibles": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(15, 5))),
+        "17 voix, mais le maximum à cette heure est de 16": lambda: writing.correct_movement(
+            moved(app, meeting, "Hugo", at(15, 5))
+        ),
         "sans être dans la séance": lambda: writing.correct_movement(
             moved(app, meeting, "Hugo", at(16, 40), is_new=True)
         ),
@@ -207,7 +209,9 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
             CorrectPause(meeting_id=meeting, from_at=at(15, 25), to_at=at(15, 35))
         ),
         "reprise doit être après": lambda: CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 0)),
-        "compte 18 voix, pour 16": lambda: writing.correct_vote(voted(meeting, at(15, 40), 18)),
+        "18 voix, mais le maximum à cette heure est de 16": lambda: writing.correct_vote(
+            voted(meeting, at(15, 40), 18)
+        ),
         "Saisissez le nombre de voix": lambda: writing.correct_vote(voted(meeting, at(15, 40), 0)),
         "entre les deux": lambda: writing.correct_vote(voted(meeting, at(14, 0), 3)),
         "un titre": lambda: replace(voted(meeting, at(15, 40), 3), title=" "),
@@ -241,9 +245,9 @@ def test_a_text_changed_in_the_sitting_is_told_twice_and_no_correction_turns_its
         )
     presented = writing.facts(meeting).all_items[-1].resolutions[0].presented_text
     assert presented not in ("", "Deux.")
-    with pytest.raises(UserError, match="en séance"):
+    with pytest.raises(UserError, match="écran de séance"):
         writing.correct_movement(moved(app, meeting, "Hugo", at(15, 0), is_new=True))
-    with pytest.raises(UserError, match="terme"):
+    with pytest.raises(UserError, match="Impossible d’ajouter un vote"):
         writing.correct_vote(voted(meeting, at(15, 0), 3))
     clock.instant = at(17, 0)
     app.live_meeting.close_meeting(meeting)

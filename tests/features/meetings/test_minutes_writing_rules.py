@@ -418,7 +418,7 @@ def test_a_sitting_that_passes_midnight_is_closed_on_its_day() -> None:
 def test_without_a_quorum_the_minutes_are_those_of_a_failed_meeting() -> None:
     text = minutes_text(meeting(quorum=LOST, has_failed=True)).replace(NBSP, " ")
     assert (
-        "Le quorum n’étant pas atteint (39 présents ou représentés sur 178, pour 45 requis), l’assemblée ne peut "
+        "Le quorum n’étant pas atteint (39 présents ou représentés sur 178, pour 45 requis), l’assemblée ne peut pas "
         "valablement délibérer. Une seconde assemblée sera convoquée sur le même ordre du jour." in text
     )
     assert "résolution" not in text

@@ -180,7 +180,7 @@ def test_the_minutes_say_that_one_waited_for_another_holder(handed: Handed) -> N
     assert "quitte la séance à 15 h 10 ; le pouvoir de Mme Inès Carlier doit être confié à un autre mandataire." in text
     assert "Mme Léa Guérin revient en séance à 15 h 15." in text
     assert "pouvoir de Mme Inès Carlier est remis à M. Jules Baron à 15 h 40." in text
-    assert "caduc" not in text
+    assert "plus valable" not in text
     assert "compte de nouveau" not in text
     assert "Mme Inès Carlier n’a pas pris part au vote" not in text
 
@@ -197,4 +197,4 @@ def test_the_minutes_name_each_holder_in_turn(handed: Handed) -> None:
     assert "pouvoir de Mme Inès Carlier est remis à M. Jules Baron à 15 h 12." in first
     assert "M. Jules Baron quitte la séance à 15 h 20" in second
     assert "pouvoir de Mme Inès Carlier est remis à M. Noé Prigent à 15 h 22." in second
-    assert "caduc" not in text
+    assert "plus valable" not in text

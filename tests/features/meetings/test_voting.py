@@ -232,7 +232,7 @@ def test_a_chair_who_has_left_decides_no_tie(app: Application, clock: FixedClock
     board.vote(8, 8)
     detail = app.voting.vote_detail(board.resolution)
     assert (detail.obstacle, detail.resolution.rule.has_casting_vote) == (None, False)
-    with pytest.raises(NoCastingVoteError, match="qui préside"):
+    with pytest.raises(NoCastingVoteError, match="son remplaçant"):
         app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
     assert app.voting.proclaim(board.resolution).verdict is Verdict.TIE
 
@@ -242,7 +242,7 @@ def test_a_chair_who_steps_aside_decides_no_tie(app: Application, clock: FixedCl
     app.voting.recuse(board.resolution, board.people["Alix"])
     app.voting.open_vote(board.resolution)
     board.vote(8, 8)
-    with pytest.raises(NoCastingVoteError, match="qui préside"):
+    with pytest.raises(NoCastingVoteError, match="son remplaçant"):
         app.voting.proclaim(board.resolution, casting=BallotChoice.FOR)
     figures = app.voting.proclaim(board.resolution)
     assert (figures.verdict, figures.is_adopted, figures.rule.has_casting_vote) == (Verdict.TIE, False, False)

@@ -274,7 +274,7 @@ def test_one_organisation_takes_no_more_seats_than_the_statutes_give(app: Applic
         company = unit.add(Party(name="Abeille Data", sort_key="abeille data", folded_name="abeille data")).id
     hugo, léa = stand(board, election, "Hugo", "Léa", organisation_id=company)
     row = app.voting.election(election)
-    assert all(any("same organisation" in reason[0] for reason in candidate.warnings) for candidate in row.candidates)
+    assert all(any("per organisation" in reason[0] for reason in candidate.warnings) for candidate in row.candidates)
     round_ = app.voting.open_round(election)
     count(board, round_, {hugo: 17, léa: 16})
     app.voting.close_round(round_)

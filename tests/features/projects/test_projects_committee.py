@@ -84,7 +84,7 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
 
     minutes = plain(generate_minutes(app, meeting))
     assert minutes.count("Rapporteurs : ") == 5
-    assert (minutes.count("labellise avec réserves le projet"), minutes.count("se déporte")) == (2, 1)
+    assert (minutes.count("labellise avec réserves le projet"), minutes.count("ni au débat ni au vote")) == (2, 1)
     for phrase in (
         "labellise le projet « Hydra »",
         "ajourne le projet « Koala »",

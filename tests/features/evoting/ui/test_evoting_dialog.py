@@ -148,7 +148,7 @@ def test_the_result_file_fills_the_totals_of_a_secret_ballot(held: Held) -> None
     voted_online(held, VoteProcedure.SECRET)
     dialog = drop(held.page, held.settle, FILES / "belenios-emargement.txt")
     assert "les votants, mais pas leurs votes" in texts(dialog.import_view.note)
-    assert dialog.footnote_label.text().startswith("Scrutin secret")
+    assert dialog.footnote_label.text().startswith("Le scrutin est secret")
     drop(dialog, held.settle, FILES / "belenios-resultat.json", FILES / "belenios-election.json")
     assert not dialog.import_view.totals.fields  # the room votes later
     assert record(dialog, held.settle)
@@ -303,7 +303,7 @@ def test_the_chair_decides_on_votes_cast_on_a_text_that_changed(held: Held, tmp_
     voting.save_resolution(replace(text, text="500 €."))
     held.settle()
     strip = held.page.centre.doubt
-    assert "La présidence" in texts(strip)
+    assert "Le président de séance" in texts(strip)
     assert strip.isVisible()
     strip.drop.click()
     held.settle()

@@ -221,7 +221,7 @@ def test_open_decisions_are_put_first_on_the_agenda_of_the_meeting_that_is_chose
     settle()
     view = page.decisions
     view.carry_over_button.click()
-    assert "Créez d’abord la réunion" in notice_texts[-1]
+    assert "Créez d’abord la prochaine réunion" in notice_texts[-1]
     july, september = board(app, date(2027, 7, 6)), board(app, date(2027, 9, 7))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=july, title="Budget"))
     settle()

@@ -109,7 +109,7 @@ def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_reques
     view.fingerprint_field.setText("abc")
     assert "16 premiers caractères" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
     view.fingerprint_field.setText(app.minute_book.entries()[0].fingerprint[:16])
-    assert "concorde" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
+    assert "correspond au registre" in answer(lambda: QTest.keyClick(view.fingerprint_field, Qt.Key.Key_Return))
     forge_minute_book(app, meeting)
     settle()
     assert "introuvable dans le registre" in answer(view.compare.click)

@@ -378,7 +378,7 @@ def test_without_a_sitting_the_minutes_begin_from_the_agenda_and_are_completed_t
     assert app.voting.resolutions(past)[0].text == get_standard_resolution_text(
         AgendaSubject.BUDGET, app.meetings.detail(past).kind
     )
-    guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.reason[0] == "who attended"))
+    guide.go_to_item(next(at for at, gap in enumerate(guide.missing) if gap.reason[0] == "the list of attendees"))
     hands.press("Space")
     assert page.attendance.isVisible()
     assert guide.bar is not None
