@@ -19,6 +19,13 @@ Caron;Léa;12 quai de la Sèvre;79510;Coulon;lea.caron@example.org;Adulte;
 Duval;Michel;7 chemin du Port;79210;Arçais;michel.duval@example.org;Adulte;oui
 Morin;Annie;2 place du Marché;79000;Niort;annie.morin@example.org;Adulte;
 """
+_HELLOASSO = (
+    "Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;"
+    "Nom payeur;Prénom payeur;Email payeur;Moyen de paiement;Tarif;Montant tarif\n"
+    "4101;{day};Validé;Aubert;Claire;Aubert;Claire;claire.aubert@example.org;Carte bancaire;Adulte;35,00\n"
+    "4102;{day};Validé;Caron;Léa;Caron;Bruno;bruno.caron@example.org;Carte bancaire;Adulte;35,00\n"
+    "4103;{day};Validé;Duval;Michel;Duval;Michel;michel.duval@example.org;Carte bancaire;Adulte;35,00\n"
+)
 
 
 def _open_list(scene: Scene) -> MembersPage:
@@ -37,6 +44,14 @@ def _open_import(scene: Scene, text: str) -> None:
 @picture("importer-excel", on="empty", size=(1280, 760))
 def import_review(scene: Scene) -> Subject:
     _open_import(scene, _LIST)
+    scene.fill("Montant", "35")
+    scene.wait(600)
+    return scene.dialog
+
+
+@picture("importer-helloasso", on="empty", size=(1280, 700))
+def import_orders(scene: Scene) -> Subject:
+    _open_import(scene, _HELLOASSO.format(day=f"{scene.context.today():%d/%m/%Y}"))
     scene.fill("Montant", "35")
     scene.wait(600)
     return scene.dialog
@@ -72,6 +87,7 @@ def minor(scene: Scene) -> Subject:
     scene.fill("Prénom", "Jade")
     scene.fill("Nom de famille", scene.app.members.member(adult.id).last_name)
     scene.fill("Né(e) le", f"14/03/{scene.context.today().year - 9}")
+    scene.fill("Tarif", "Famille")
     scene.fill("Même foyer que", adult.name)
     return scene.front
 
