@@ -187,7 +187,7 @@ def test_what_was_voted_gets_its_reasons_but_no_other_opinion(app: Application, 
     project = committee.schedule(committee.add_reviewed_project())
     committee.open()
     app.voting.open_vote(committee.current_opinion(project).resolution_id)
-    with pytest.raises(ProjectStageError, match="est ouvert"):
+    with pytest.raises(ProjectStageError, match="est en cours"):
         committee.write_opinion(project)
     app.undo()
     committee.vote(project)
