@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from datetime import datetime, time, timedelta
 
+from PySide6.QtCore import Qt
+
 from guide.scene import Scene, Subject, picture
 from secretariat.core.clock import FixedClock
 from secretariat.features.association.commands import SetStatute
 from secretariat.features.association.rules import MeetingKind
 from secretariat.features.evoting.routes import OnlineVotingRoute
 from secretariat.features.meetings.commands import SaveMeeting
-from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
+from secretariat.features.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.features.meetings.routes import (
     DecisionsRoute,
     LiveMeetingRoute,
@@ -18,6 +20,7 @@ from secretariat.features.meetings.routes import (
     MeetingStep,
     MinuteBookRoute,
 )
+from secretariat.features.meetings.ui.page import MeetingsPage
 
 _WIDE = (1366, 720)
 
@@ -51,7 +54,22 @@ def vote(scene: Scene) -> Subject:
     scene.go_to(LiveMeetingRoute(_check_in(scene)))
     scene.click("Ouvrir la séance")
     scene.wait(1000)
+    scene.click("Ouvrir le vote")
+    for key in (Qt.Key.Key_C, Qt.Key.Key_2, Qt.Key.Key_A, Qt.Key.Key_1, Qt.Key.Key_P, Qt.Key.Key_R):
+        scene.press(key)
+    scene.wait(1000)
     return scene.window
+
+
+@picture("ag-election")
+def candidates(scene: Scene) -> Subject:
+    meeting_id = _find_assembly(scene, is_past=False)
+    scene.go_to(MeetingRoute(meeting_id))
+    item = next(item for item in scene.app.meetings.detail(meeting_id).agenda if item.subject == "election")
+    scene.find(MeetingsPage).record_actions.edit_election(item)
+    scene.wait()
+    scene.click("Plus")
+    return scene.dialog
 
 
 @picture("ag-proces-verbal", size=_WIDE)
@@ -68,7 +86,7 @@ def signed_minutes(scene: Scene) -> Subject:
     return scene.go_to(MeetingRoute(_find_assembly(scene, is_past=True), MeetingStep.MINUTES))
 
 
-@picture("registre", size=(1100, 460))
+@picture("registre", size=(1100, 540))
 def minute_book(scene: Scene) -> Subject:
     scene.go_to(MinuteBookRoute())
     return scene.click("Vérifier le registre")

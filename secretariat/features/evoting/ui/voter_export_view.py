@@ -162,7 +162,7 @@ class VoterExportView(EvotingSplitView):
             ),
             TableColumn(
                 key="weight",
-                title=lambda: _("Weight"),
+                title=lambda: _("Votes"),
                 text=lambda voter: str(voter.weight),
                 kind="number",
                 width=64,

@@ -83,7 +83,7 @@ class DecisionEditor(RecordEditor):
         form.add("meeting_id", _("Meeting"), self.meeting, required=True)
         form.add("resolution_id", _("Resolution"), self.resolution)
         form.add("text", _("Decision"), self.text, required=True)
-        form.add("responsible", _("Person in charge"), self.responsible, help=_("Person’s name"))
+        form.add("responsible", _("Person in charge"), self.responsible)
         form.add("due_on", pgettext("decision", "Due"), DateEdit(DateTense.COMING, today=lambda: self._today), 6)
         form.add("horizon", pgettext("decision", "Time frame"), EnumField(DecisionHorizon, HORIZON_LABELS), 6)
         form.add("body_id", _("Followed up by"), self.body)

@@ -36,18 +36,12 @@ def format_quorum_margin(quorum: QuorumCount) -> str:
         return _("The recorded rules set no quorum.")
     margin = quorum.margin
     if quorum.counts_votes:
-        text = (
-            ngettext("{count} vote above the minimum.", "{count} votes above the minimum.", margin)
-            if margin >= 0
-            else ngettext("{count} vote is missing.", "{count} votes are missing.", -margin)
-        )
-    else:
-        text = (
-            ngettext("{count} person above the minimum.", "{count} people above the minimum.", margin)
-            if margin >= 0
-            else ngettext("{count} person is missing.", "{count} people are missing.", -margin)
-        )
-    return _("{margin} Recomputed at each arrival, departure and vote.", margin=text)
+        if margin >= 0:
+            return ngettext("{count} vote above the minimum.", "{count} votes above the minimum.", margin)
+        return ngettext("{count} vote is missing.", "{count} votes are missing.", -margin)
+    if margin >= 0:
+        return ngettext("{count} person above the minimum.", "{count} people above the minimum.", margin)
+    return ngettext("{count} person is missing.", "{count} people are missing.", -margin)
 
 
 def format_tally(tally: VoteTally) -> str:
