@@ -218,6 +218,15 @@ def test_of_an_event_that_is_off_nothing_else_can_be_written(app: Application, e
     assert app.event_letters.prepare_mailing(event_id, "").kind == "event_reminder"
 
 
+def test_an_event_without_participants_proposes_its_invitation(app: Application, members: dict[str, int]) -> None:
+    on = date(2027, 6, 17)
+    event_id = app.events.create_event(
+        CreateEvent(title="Loto", starts_on=on, starts=time(9), ends_on=on, ends=time(10))
+    )
+    text = app.event_letters.prepare_mailing(event_id, "")
+    assert (text.kind, bool(text.addressees)) == ("invitation", True)
+
+
 def test_people_of_an_event_that_was_moved_are_told_first(app: Application, event_id: int) -> None:
     on = date(2027, 6, 18)
     version = app.events.detail(event_id).row.version

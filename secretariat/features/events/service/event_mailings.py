@@ -102,9 +102,11 @@ class EventLettersService(LetterServiceBase):
 
 
 def _choose_template_type(session: Session, detail: EventDetail, on: date) -> TemplateType:
-    """Return the message now due to the participants: thanks, change notice or reminder."""
+    """Return the message now due: thanks, change notice, reminder, or the invitation if nobody is registered."""
     if detail.row.status is EventStatus.HELD:
         return THANKS
+    if all(row.state is RegistrationState.CANCELLED for row in detail.registrations):
+        return INVITATION
     return CHANGE if _has_unannounced_change(session, detail, on) else REMINDER
 
 

@@ -215,7 +215,7 @@ class EventPanel(SidePanel):
         self._book_row.setVisible(bool(price) and "bookkeeping" in self._context.features)
         self._show_counts(event)
         people = [row for row in detail.registrations if row.state is not RegistrationState.CANCELLED]
-        self.write.setEnabled(bool(people))
+        self.write.setEnabled(bool(people) or event.status is EventStatus.OPEN)  # an open event has its invitation
         self.half_days.setVisible(event.kind is EventKind.TRAINING)
         self.badges.setVisible(self.half_days.isHidden() and not self._is_club)  # the menu has both
         self._tick_row.setVisible(self._is_club and can_tick_attendance(self._context, event))
