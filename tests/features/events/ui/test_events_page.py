@@ -62,7 +62,7 @@ def test_today_and_what_runs_are_shown_first(screen: Screen) -> None:
     assert page.month.day == date(2027, 6, 1)
     assert page.panel.detail is not None
     assert page.panel.detail.row.title == "Petit déjeuner IA"
-    assert page.bar.year.text() == "1 a eu lieu sur 6 en 2027"
+    assert page.bar.year.text() == "1 terminé sur 6 en 2027"
     assert page.bar.chips.chip("").text() == "Tous 6"
     assert page.bar.chips.chip("club").text() == "Clubs 2"
 
@@ -117,10 +117,10 @@ def test_the_month_is_walked_with_the_keyboard(screen: Screen, qtbot: QtBot) -> 
 def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, qtbot: QtBot) -> None:
     screen.page.month.set_day(date(2028, 1, 3))
     screen.settle()
-    assert screen.page.bar.year.text() == "0 a eu lieu sur 0 en 2028"
+    assert screen.page.bar.year.text() == "0 terminé sur 0 en 2028"
     screen.page._go_to_today()
     screen.settle()
-    assert screen.page.bar.year.text() == "1 a eu lieu sur 6 en 2027"
+    assert screen.page.bar.year.text() == "1 terminé sur 6 en 2027"
     screen.page.show_record(7)
     screen.settle()
     assert screen.page.month.day == date(2027, 5, 12)
