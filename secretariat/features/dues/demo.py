@@ -41,7 +41,7 @@ def create_demo_scale(app: Application, profile: DemoProfile, categories: Mappin
     for kind, amount in (("public", profile.flat_dues), ("honorary", Decimal(0))):
         lines.append(ScaleLineRow(category_id=categories[kind], from_headcount=0, to_headcount=None, amount=amount))
     command = SaveScale(
-        name=f"Barème {today.year - YEARS + 1}",
+        name=f"Tarifs {today.year - YEARS + 1}",
         effective_on=date(today.year - YEARS + 1, 1, 1),
         prorata=Prorata.MONTH,
         lines=tuple(lines),

@@ -54,16 +54,16 @@ def test_a_call_says_how_much_for_what_by_when_and_how_to_pay(app: Application, 
         assert "2027 COT-2027-0005 04/01/2027 600,00 € — 600,00 €" in text
         assert "ARVENNE NUM ASSOC" in text
         assert "FR76 9999 9000 0100 0123 4567 809" in text
-        assert "Si votre règlement pour 2027 nous est parvenu entre-temps" in text
+        assert "Si votre paiement pour 2027 nous est parvenu entre-temps" in text
         assert "Effectif d’Écume (adhérent n° 0006)" in text
-        assert "reste dû de" not in text
+        assert "reste dû pour" not in text
 
 
 def test_a_call_asks_for_what_is_left_of_earlier_years_too(app: Application, members: dict[str, int]) -> None:
     for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Nuage"]):
         assert "Madame, Monsieur, cher adhérent," in text
         assert "Total 1 200,00 € — 1 200,00 €" in text
-        assert "Avec ce qui reste dû de la cotisation 2026, le total à régler est de 1 200,00 €." in text
+        assert "Avec le reste dû pour la cotisation 2026, le total à régler est de 1 200,00 €." in text
         assert "COT-2026-0007 COT-2027-0008" in text
 
 
@@ -71,7 +71,7 @@ def test_a_person_is_asked_for_her_own_dues_and_for_no_headcount(app: Applicatio
     pay(app, members["Awa"], "80")
     for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Awa"]):
         assert "Madame, chère adhérente, Nous vous adressons l’appel de votre cotisation 2027 à l’association" in text
-        assert "Nous avons déjà reçu 20,00 € et vous en remercions : seul le reste est à régler." in text
+        assert "Nous avons déjà reçu 20,00 € et vous en remercions. Seul le reste est à régler." in text
         assert "ffectif" not in text
 
 
@@ -125,10 +125,10 @@ def test_the_first_reminder_is_courteous(app: Application, members: dict[str, in
     for text in read_letter_texts(letters, members["Écume"]):
         assert "Cotisation 2027 : il reste 400,00 €" in text
         assert (
-            "Sauf erreur ou omission de notre part, nous n’avons pas reçu le règlement complet de la cotisation 2027 "
-            "d’Écume : il reste 400,00 €, à payer depuis le 28 février 2027."
+            "Sauf erreur de notre part, nous n’avons pas reçu le paiement complet de la cotisation 2027 "
+            "d’Écume. Il reste 400,00 € à payer depuis le 28 février 2027."
         ) in text
-        assert "Nous avons bien reçu 200,00 € et vous en remercions : seul le reste vous est demandé." in text
+        assert "Nous avons bien reçu 200,00 € et vous en remercions. Seul le reste vous est demandé." in text
         assert "mise en demeure" not in text
     assert "Première relance" in read_letter_texts(letters, members["Écume"])[0]
     assert letters.format_variant_name(addressee(letters, members["Écume"])) == "Première relance"
@@ -140,8 +140,8 @@ def test_the_second_reminder_quotes_the_first_one(app: Application, members: dic
     for text in read_letter_texts(letters, members["Yann"]):
         assert "Cotisations 2026 et 2027 : il reste 120,00 €" in text
         assert (
-            "Monsieur, cher adhérent, Malgré notre rappel du 2 avril 2027, nous n’avons toujours pas reçu le règlement "
-            "de vos cotisations 2026 et 2027 : il reste 120,00 €, à payer depuis le 28 février 2026."
+            "Monsieur, cher adhérent, Malgré notre rappel du 2 avril 2027, nous n’avons toujours pas reçu le paiement "
+            "de vos cotisations 2026 et 2027. Il reste 120,00 € à payer depuis le 28 février 2026."
         ) in text
     assert letters.format_variant_name(addressee(letters, members["Yann"])) == "Deuxième relance"
 
@@ -152,14 +152,14 @@ def test_the_last_reminder_says_what_comes_next(app: Application, members: dict[
     letters = app.dues_letters.prepare_reminders()
     for text in read_letter_texts(letters, members["Horizon"]):
         assert (
-            "Malgré nos rappels du 3 mars 2027 et du 2 avril 2027, nous n’avons toujours pas reçu le règlement des "
+            "Malgré nos rappels du 3 mars 2027 et du 2 avril 2027, nous n’avons toujours pas reçu le paiement des "
             "cotisations 2026 et 2027 d’Horizon & Fils"
         ) in text
         assert (
-            "Ce courrier est notre dernier rappel. Sans règlement ni nouvelle de votre part d’ici au 16 juin 2027, "
-            "nous serions contraints de vous adresser une mise en demeure."
+            "Ce courrier est notre dernier rappel. Sans paiement ni réponse de votre part d’ici au 16 juin 2027, "
+            "nous devrons vous adresser une mise en demeure."
         ) in text
-        assert "Si votre règlement nous est parvenu entre-temps, merci de ne pas tenir compte de ce courrier." in text
+        assert "Si votre paiement nous est parvenu entre-temps, merci de ne pas tenir compte de ce courrier." in text
     assert letters.format_variant_name(addressee(letters, members["Horizon"])) == "Dernière relance"
     assert letters.format_status([addressee(letters, members["Horizon"])]) == (
         "1\u202f200,00\u00a0€ à réclamer",
@@ -181,7 +181,7 @@ def test_a_reminder_names_the_cheque_that_came_back_and_waits_for_no_debit_that_
     letters = app.dues_letters.prepare_reminders()
     assert aside(letters, members["Écume"]) == ""
     for text in read_letter_texts(letters, members["Écume"]):
-        assert "Notre banque nous a retourné le chèque n° 440004 de 600,00 €, resté impayé." in text
+        assert "Notre banque nous signale que le chèque n° 440004 de 600,00 € a été rejeté." in text
     assert "impayé" not in read_letter_texts(letters, members["Horizon"])[0]
 
 
@@ -308,7 +308,8 @@ def test_a_certificate_is_given_to_who_has_paid_all_of_the_year(app: Application
     letters = app.dues_letters.prepare_certificates(2027)
     expected = (
         "Nous attestons qu’Awa Diallo (n° d’adhérent 0008) est membre de l’association Arvenne Numérique et à jour de "
-        "sa cotisation 2027, pour la période du 1er janvier 2027 au 31 décembre 2027, d’un montant de 60,00 €, réglée "
+        "sa cotisation 2027, pour la période du 1er janvier 2027 au 31 décembre 2027. "
+        "Cette cotisation de 60,00 € a été réglée "
         "le 3 mars 2027 par carte bancaire."
     )
     printed, email = read_letter_texts(letters, members["Awa"])
@@ -323,7 +324,7 @@ def test_in_francs_there_is_no_code_to_scan(app: Application) -> None:
     members = create_debtors(app, currency="XPF")
     letters = app.dues_letters.prepare_reminders()
     for text in read_letter_texts(letters, members["Écume"]):
-        assert "il reste 600 FCFP, à payer depuis" in text
+        assert "Il reste 600 FCFP à payer depuis" in text
     parts = letters.build_letter(addressee(letters, members["Écume"]), by_email=False).parts
     assert [part.code for part in parts if hasattr(part, "code")] == [""]
 

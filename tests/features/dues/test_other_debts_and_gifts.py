@@ -132,7 +132,7 @@ def test_a_late_sale_is_reminded_without_touching_the_dues_or_leading_to_a_notic
     assert app.dues.dues_status(company).standing is DuesStatus.UP_TO_DATE
     assert company not in app.dues_letters.prepare_formal_notices().debtors
     for text in read_letter_texts(app.dues_letters.prepare_payment_reminders([sale_id]), company):
-        assert "votre règlement pour « Formation » : il reste 300,00 € à payer" in text
+        assert "votre paiement pour « Formation ». Il reste 300,00 € à payer" in text
         assert not any(word in text for word in ("otisation", "demeure", "radiation"))
     record_sent_letter(app, company, date(2027, 5, 28), kind=OTHER_REMINDER)
     assert app.dues.debts_detail().others[0].held.hold is ReminderHoldReason.REMINDED

@@ -144,7 +144,7 @@ def format_payment_dates(payments: Sequence[PaymentRow]) -> str:
 
 
 def format_payments_total(payments: Sequence[PaymentRow], currency: str) -> str:
-    """Format a phrase with the total of one or more payments, such as « votre règlement de 300,00 € »."""
+    """Format a phrase with the total of one or more payments, such as « votre paiement de 300,00 € »."""
     total = format_money(sum((payment.amount for payment in payments[1:]), payments[0].amount), currency)
     return ngettext("your payment of {total}", "your payments, {total} in all", len(payments), total=total)
 

@@ -162,7 +162,7 @@ class ScaleFrame(QWidget):
     def update_buttons(self, *, is_saved: bool, is_used: bool) -> None:
         """Show the save, delete and duplicate buttons that apply to the current scale."""
         self.can_save = not is_used
-        self.copy.setVisible(is_used)  # an unused scale can be edited, or copied with « Nouveau barème »
+        self.copy.setVisible(is_used)  # an unused scale can be edited, or copied with « Nouvelle grille »
         self.delete.setVisible(is_saved and self.can_save)
         self._update_save_buttons()
 
