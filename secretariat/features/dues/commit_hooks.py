@@ -146,14 +146,13 @@ def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
     rows = [row for row in detail.rows if row.change] if detail.is_open else []
     if len(rows) == 1 and (price := rows[0].price) is not None:
         yield _(
-            "The {year} dues change bracket: {price} instead of {called}. Correct them in Dues › Campaign › "
-            "Headcounts.",
+            "The {year} dues change bracket: {price} instead of {called}. Correct them in “Dues”, under “Headcounts”.",
             price=format_money(price, detail.currency),
             called=format_money(price - rows[0].change, detail.currency),
             year=campaigns[0].label,
         )
     elif rows:
-        yield _("{count} members change bracket. Correct their dues in Dues › Campaign › Headcounts.", count=len(rows))
+        yield _("{count} members change bracket. Correct their dues in “Dues”, under “Headcounts”.", count=len(rows))
 
 
 def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:

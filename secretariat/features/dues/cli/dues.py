@@ -223,7 +223,7 @@ def call_dues(context: CommandContext, arguments: Any) -> None:
         return
     draft = dues.campaign_draft(arguments.year)
     if draft.scale_id is None:
-        raise NoScaleError(N_("Save a scale first, in Dues › Scale."))
+        raise NoScaleError(N_("Save a scale first, in Dues › Fees."))
     command = copy_fields(
         CallDues,
         draft,

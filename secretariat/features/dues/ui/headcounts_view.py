@@ -450,7 +450,7 @@ def _iter_steps(
             "{count} invoiced due will not be corrected", "{count} invoiced dues will not be corrected", count
         )
         remedy = (
-            _("First cancel the invoice by a credit note, in the campaign")
+            _("First cancel the invoice with a credit note (right-click the due)")
             if has_invoices
             else _("To cancel an invoice, switch on “Invoices” in Settings › Features")
         )

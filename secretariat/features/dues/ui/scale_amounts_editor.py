@@ -398,7 +398,7 @@ class ReductionsCard(CardPanel):
         self._box = column(spacing=4)
         hint = ElidedLabel(_("Only the largest reduction applies"), "small")
         self.add(row(label(_("Reductions"), "strong"), (hint, 1), self.add_rule), self._box)
-        self.setToolTip(_("To give one member a reduction, change that member’s due in “Campaign”."))
+        self.setToolTip(_("To give one member a reduction, change that member’s amount in “Dues”."))
         self.add_rule.setVisible(not is_read_only)
         for rule in rules:
             self._append_row(rule)

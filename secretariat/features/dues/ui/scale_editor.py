@@ -404,7 +404,7 @@ class ScaleView(QWidget):
             self.strip.set_result(
                 "info",
                 _("This scale was used to request the {years} dues. It can no longer be changed.", years=years),
-                _("To prepare another year, click “New scale”."),
+                _("To prepare another year, click “Duplicate”."),
             )
 
     def _fill(self, name: str, effective_on: date, prorata: Prorata, amounts: Amounts, *, is_used: bool) -> None:
