@@ -31,7 +31,7 @@ def build_quorum_segments(quorum: QuorumCount) -> list[BarPart]:
 
 
 def format_quorum_margin(quorum: QuorumCount) -> str:
-    """State how far attendance is above or below the quorum, e.g. « Marge de 11 voix. »."""
+    """State how far attendance is above or below the quorum, e.g. « Il manque 3 voix. »."""
     if quorum.threshold is None:
         return _("The recorded rules set no quorum.")
     margin = quorum.margin
