@@ -143,7 +143,7 @@ def test_nothing_to_do_gives_no_line() -> None:
     ("days", "urgency", "when"),
     [
         (0, Urgency.URGENT, "dernier jour"),
-        (-3, Urgency.URGENT, "trop tard"),
+        (-3, Urgency.URGENT, "délai dépassé"),
         (2, Urgency.URGENT, "jusqu’au 3\u00a0juin"),
         (6, Urgency.TODAY, "jusqu’au 7\u00a0juin"),
         (30, Urgency.WEEK, "jusqu’au 1er\u00a0juil."),

@@ -168,7 +168,7 @@ def test_an_export_says_what_a_cell_of_excel_does_not_hold(app: Application, tmp
     category = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Roman", category_id=category, notes="x" * 40_000))
     (note,) = app.overview.export_members(tmp_path / "un.xlsx").notes
-    assert note.startswith("Roman\u00a0: «\u00a0Notes\u00a0» est trop long")
+    assert note.startswith("Le champ «\u00a0Notes\u00a0» de Roman est trop long")
     assert app.overview.export_members(tmp_path / "un.csv").notes == ()
 
 

@@ -95,7 +95,7 @@ def test_where_he_cannot_go_is_said_beside_its_field(app: Application) -> None:
     with pytest.raises(ContactChangeError, match="n’est plus un contact"):
         move(app, he, successor_id=he.contact)
     move(app, he, since=app.today)
-    with pytest.raises(ContactChangeError, match="déjà noté"):
+    with pytest.raises(ContactChangeError, match="déjà enregistré"):
         move(app, he, organisation_id=he.members["Perdue"], since=app.today)
 
 

@@ -176,7 +176,7 @@ def test_a_frozen_roll_keeps_both_lines_and_one_vote_and_the_pouvoir_follows(app
         RecordProxy(meeting_id=both.meeting_id, giver_id=both.members["Abeille"], holder_id=both.new), even_if_void=True
     )
     before, tables = app.meetings.roll(both.meeting_id), dump_tables(app.store)
-    assert "la liste électorale est corrigée" in app.merge.compare(both.old, both.new).effects[0].detail
+    assert "la liste électorale sera corrigée" in app.merge.compare(both.old, both.new).effects[0].detail
     merge_id = merge(app, both.new, both.old)
     after = app.meetings.roll(both.meeting_id)
     votes = {entry.party_id: entry.votes for entry in after.entries}

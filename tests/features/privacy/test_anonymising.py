@@ -258,7 +258,7 @@ def test_whoever_is_still_tied_is_refused_with_what_to_do_first(app: Application
     send_email_to(app, sample.member, kind="data_answer")
     text = app.member_letters.build_letters([sample.member], "welcome")
     queue_mailing(app, text, {sample.member: (Channel.EMAIL,)}, enclosures=(), sender="bureau@example.org")
-    assert "n’est pas encore parti" in find_obstacle(sample.member)
+    assert "est en attente d’envoi" in find_obstacle(sample.member)
     assert app.members.member(sample.member).name == MEMBER_NAME
     with pytest.raises(UserError):
         app.anonymise([])

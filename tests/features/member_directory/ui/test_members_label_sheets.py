@@ -133,7 +133,7 @@ def test_the_cards_of_next_year_are_printed_for_those_who_have_paid_it(page: Mem
     assert [(card.party_id, card.valid_until) for card in dialog.draft.cards] == [
         (payer.party_id, date(coming, 12, 31))
     ]
-    assert f"la cotisation {coming} n’est pas réglée" in dialog.left_out.text().replace("\u00a0", " ")
+    assert f"cotisation {coming} n’est pas payée" in dialog.left_out.text().replace("\u00a0", " ")
     dialog.reject()
     settle(page, qtbot)
 
