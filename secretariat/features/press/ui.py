@@ -169,8 +169,7 @@ class PressReleaseList(ListPage[ReleaseRow]):
             text=_("The quotation is approved"),
             span=5,
         )
-        hint = _("Prefilled from the last approved activity report, if any.")
-        about = form.add_paragraphs("about", _("About the association"), (row or defaults).about, help=hint)
+        about = form.add_paragraphs("about", _("About the association"), (row or defaults).about)
         hint = _("A name, a mobile number, an e-mail address.")
         contact = form.add_text("contact", _("Press contact"), (row or defaults).contact, help=hint)
         day = row.dated_on if row else self.context.today()

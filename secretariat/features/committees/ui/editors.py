@@ -224,7 +224,9 @@ class CommitteeEditor(RecordEditor):
         if body is not None:
             values = {key: getattr(body, key) for key in self.form.fields}
         name = f"body:{body.id}" if body else f"body:new:{self._default_kind}"
-        self.begin(values, title=_("Committee settings") if body else _("New board or committee"), draft_name=name)
+        is_joinable = self._default_kind in JOINABLE_KINDS
+        new_title = _("New commission or club") if is_joinable else _("New board or committee")
+        self.begin(values, title=_("Committee settings") if body else new_title, draft_name=name)
         self._on_kind_changed()
 
     def _on_kind_changed(self) -> None:

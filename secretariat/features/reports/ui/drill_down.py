@@ -204,7 +204,7 @@ class DrillDownPanel(Panel):
     def _show_all(self, report: AnnualReport, card: ReportCard) -> None:
         figures, title = report.get_card_figures(card), reports_text.format_card_title(report, card)
         definition = reports_text.format_figure_definition(report, figures[0])
-        self._set_header(_("Full list"), title, _("Click a column heading to sort the list."), definition)
+        self._set_header(_("Full list"), title, "", definition)
         is_compared = any(item.before is not None for item in figures)
         rows = [
             DrillDownRow(
