@@ -6,8 +6,8 @@ from datetime import timedelta
 from unittest.mock import patch
 
 from guide.scene import Scene, Subject, picture
-from secretariat.features.events.commands import CreateEvent
 from secretariat.features.mobile_checkin.ui import qr_code_window
+from tests.helpers.services.events import draft
 
 
 @picture("signaler-probleme")
@@ -18,7 +18,7 @@ def problem_report(scene: Scene) -> Subject:
 
 @picture("telephones-bloques")
 def firewall_advice(scene: Scene) -> Subject:
-    event_id = scene.app.events.create_event(DRAFT)
+    event_id = scene.app.events.create_event(draft("Forum des associations", scene.context.today()))
     with patch.object(qr_code_window, "list_local_networks", return_value=[("127.0.0.1", "Wi-Fi")]):
         window = qr_code_window.MobileCheckInWindow(scene.context, scene.app.events.detail(event_id).row, scene.window)
         window.show()
