@@ -352,11 +352,33 @@ def _check_window(state: dict[str, Any]) -> str:
         qt.processEvents()
         assert not window.grab().isNull(), page.key
     assert window.isVisible()
-    title = window.windowTitle()
+    title, state["context"] = window.windowTitle(), window.context
     window.context.app = None
     window.context.runner.close()
     window.hide()
     return f"{title}, on “{qt.platformName()}”"
+
+
+def _check_guide(state: dict[str, Any]) -> str:
+    """Show each page in the help's reader, and check that its text is laid out and its pictures are decoded."""
+    from PySide6.QtCore import QUrl
+    from PySide6.QtGui import QTextDocument
+
+    from secretariat.core.user_guide import PICTURE, list_passage_names, load_guide
+    from secretariat.ui.shell.help_window import HelpReader
+
+    context, reader, count = state["context"], HelpReader(), 0
+    pages = load_guide(list_passage_names(context.features, context.member_kind))
+    for page in pages.values():
+        reader.show_markdown(page.text)
+        assert reader.toPlainText()[:1] not in ("", "#"), page.name
+        for picture in PICTURE.finditer(page.text):
+            image = reader.document().resource(QTextDocument.ResourceType.ImageResource, QUrl(picture[2]))
+            assert image, picture[2]
+            assert not image.isNull(), picture[2]
+            count += 1
+    assert count, "no page has a picture"
+    return f"{len(pages)} pages shown, {count} pictures"
 
 
 def _check_closing(state: dict[str, Any]) -> str:
@@ -377,4 +399,5 @@ CHECKS: tuple[tuple[str, Check], ...] = (
     ("lists", _check_member_exports),
     ("papers", _check_documents),
     ("window", _check_window),
+    ("guide", _check_guide),
 )

@@ -5,9 +5,8 @@ from __future__ import annotations
 from PySide6.QtWidgets import QWidget
 
 
-def request_help(widget: QWidget) -> None:
-    """Open the ``help_page`` of the nearest widget that has one, or else the page of the current screen."""
-    page = ""
+def request_help(widget: QWidget, page: str = "") -> None:
+    """Open ``page``, else the ``help_page`` of the nearest widget that has one, else that of the current screen."""
     ancestor: QWidget | None = widget
     while ancestor is not None:
         page = page or getattr(ancestor, "help_page", "")

@@ -124,7 +124,7 @@ def test_a_file_open_in_a_reader_is_named_and_untouched(tmp_path: Path, monkeypa
     target = tmp_path / "cartes.pdf"
     target.write_text("old")
     monkeypatch.setattr(os, "replace", _held(100))
-    with pytest.raises(InfrastructureError, match=r"cartes\.pdf.*ouvert ailleurs.*Fermez-le"):
+    with pytest.raises(InfrastructureError, match=r"cartes\.pdf.*ouvert dans un autre programme.*Fermez-le"):
         write(target)
     assert target.read_text() == "old"
     assert list(tmp_path.iterdir()) == [target]

@@ -22,6 +22,8 @@ from secretariat.ui.widgets.basic_controls import label
 class ProblemReportDialog(ModalDialog):
     """Show the whole report before it is saved. ``trace`` is that of an error that has just happened."""
 
+    help_page = "signaler-probleme"
+
     def __init__(self, window: QWidget, context: UiContext, trace: str = "") -> None:
         title = _("An unexpected error occurred") if trace else _("Report a problem")
         subtitle = _("What you had already saved is kept. You can go on working.") if trace else ""

@@ -5,13 +5,11 @@ from __future__ import annotations
 import platform
 from importlib import metadata
 
-from PySide6.QtCore import QSize, qVersion
-from PySide6.QtGui import QGuiApplication
+from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QPlainTextEdit, QWidget
 
 from secretariat import __version__
 from secretariat.core.i18n import N_, _
-from secretariat.core.resources import resource_path
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.shell.window_header import AppLogo
@@ -46,11 +44,10 @@ _QT_NOTICE = N_(
 
 
 class AboutDialog(ModalDialog):
-    """Show the version and licences, which can be copied for a support request."""
+    """Show the version and licences."""
 
     def __init__(self, window: QWidget, context: UiContext) -> None:
         super().__init__(window, _("About Secrétariat"), size=QSize(700, 560))
-        self._details = format_support_details()
         heading = column(
             label(_("Secrétariat {version}", version=__version__), "sub"),
             label(
@@ -68,12 +65,7 @@ class AboutDialog(ModalDialog):
         self.text.setProperty("readOnly", True)
         self.text.setAccessibleName(_("Licences of the components"))
         fill_layout(self.body, (self.text, 1), label(_(_QT_NOTICE), "small", wrap=True))
-        self.add_button(_("Copy the details"), icon="note", on=self.copy_details)
         self.add_button(_("Close"), "primary", is_default=True).clicked.connect(self.accept)
-
-    def copy_details(self) -> None:
-        """Put versions and licences on the clipboard."""
-        QGuiApplication.clipboard().setText(self._details)
 
 
 def format_licences() -> str:
@@ -102,14 +94,3 @@ def _get_licence_name(package: metadata.PackageMetadata) -> str:
     text = stated.strip().splitlines()
     short = text[0] if text and len(text[0]) <= 60 else ""
     return ", ".join(names) or short or _("see the component’s files")
-
-
-def format_support_details() -> str:
-    """Return the versions and licences as text for a support request."""
-    head = f"Secrétariat {__version__} · Python {platform.python_version()} · Qt {qVersion()} · {platform.platform()}"
-    return f"{head}\n\n{format_licences()}\n\n{_(_QT_NOTICE)}\n\n{_read_font_licence()}"
-
-
-def _read_font_licence() -> str:
-    file = resource_path("fonts", "inter", "OFL.txt")
-    return file.read_text(encoding="utf-8") if file.is_file() else ""

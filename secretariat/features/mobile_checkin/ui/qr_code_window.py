@@ -25,6 +25,7 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
+from secretariat.ui.help_request import request_help
 from secretariat.ui.screen_reader import announce
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -137,6 +138,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self._context, self._event = context, event
         self._handle, self._error_text = _ServerHandle(), ""
         self._promoted: list[PromotedParticipant] = []
+        self._over = over
         self._build()
         look = theme.current()
         self.resize(min(look.px(_WIDTH), over.width() - 24), min(look.px(_HEIGHT), over.height() - 24))
@@ -160,7 +162,8 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             "“Allow an app through Windows Firewall”, then tick Secrétariat."
         )
         self.firewall = label(advice, "small", tone="warn", wrap=True)
-        self._firewall_advice = wrap_layout(column(self.firewall))
+        self.guide_link = button(_("Read the guide"), "link", on=self._open_guide, compact=True)
+        self._firewall_advice = wrap_layout(column(self.firewall, row(self.guide_link, None), spacing=2))
         self._firewall_advice.hide()
         instructions = (
             ("", _("1. Connect the phones to the same Wi-Fi as this computer.")),
@@ -331,6 +334,9 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         if is_blocked and self._firewall_advice.isHidden():
             announce(self, self.firewall.text())
         self._firewall_advice.setVisible(is_blocked)
+
+    def _open_guide(self) -> None:
+        request_help(self._over, "telephones-bloques")
 
     def _copy(self) -> None:
         QGuiApplication.clipboard().setText(self.code.link)

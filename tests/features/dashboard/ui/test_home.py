@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 from PySide6.QtCore import QCoreApplication
-from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
@@ -152,15 +151,13 @@ def test_a_folder_of_this_computer_is_fine() -> None:
     assert format_new_file_warning(Path("/home/lea/Documents/asso.secretariat")) == ""
 
 
-def test_about_names_what_is_shipped_and_can_be_copied(window: MainWindow) -> None:
+def test_about_names_what_is_shipped(window: MainWindow) -> None:
     window.menus.actions["show_about"].trigger()
     QCoreApplication.processEvents()
     dialog = window.findChild(AboutDialog)
     assert dialog is not None
-    dialog.copy_details()
-    copied = QGuiApplication.clipboard().text()
     for name in ("Inter", "Open Font License", "Licence Ouverte", "PySide6", "LGPL", "SQLAlchemy", "reportlab"):
-        assert name in copied
+        assert name in dialog.text.toPlainText()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
     dialog.close()

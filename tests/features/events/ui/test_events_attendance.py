@@ -175,6 +175,10 @@ def test_the_firewall_is_explained_when_no_phone_has_connected_after_a_minute(
         assert window.firewall.isVisible() is is_explained
     assert "pare-feu" in window.firewall.text()
     assert_no_cut_text(window)
+    opened: list[str] = []
+    screen.page.open_help = opened.append
+    window.guide_link.click()
+    assert opened == ["telephones-bloques"]
     exchange(window.server)
     clock.instant += timedelta(minutes=5)  # a phone that falls silent did get through
     window.refresh()
