@@ -25,13 +25,13 @@ from secretariat.application.initial_setup import InitialSetup
 from secretariat.core.i18n import set_language
 from secretariat.core.member_kind import MemberKind
 from secretariat.core.resources import resource_path
+from secretariat.core.user_guide import PICTURE_SCALE
 from secretariat.core.workstation_settings import Settings
 from secretariat.demo.build import build_demo
 from secretariat.features.association.rules import Territory
 from secretariat.ui.shell.app import make_application
 from tests.helpers.ui.windows import make_test_window, settle
 
-SCALE = 1.5  # pixels of the file per pixel of the screen, as on most laptops
 _COLOURS = 96
 _PDF_WIDTH = 900
 _PDF_MARGIN = 40
@@ -75,7 +75,7 @@ def _start_qt(folder: Path) -> None:
     os.environ.update(
         QT_QPA_PLATFORM="offscreen:configfile=screen.json",  # relative, as the colon of a drive would end the option
         QT_LOGGING_RULES="default.warning=false",  # what the offscreen platform does not support
-        QT_SCALE_FACTOR=str(SCALE),
+        QT_SCALE_FACTOR=str(PICTURE_SCALE),
         PYTHON_KEYRING_BACKEND="keyring.backends.fail.Keyring",
     )
     with chdir(folder):
@@ -161,7 +161,7 @@ def _draw_first_page(pdf: bytes | Path) -> Image.Image:
 
 def _save(image: Image.Image, file: Path) -> None:
     framed = ImageOps.expand(image, 1, _BORDER_COLOUR)
-    _reduce_colours(framed).save(file, optimize=True, dpi=(96 * SCALE, 96 * SCALE))
+    _reduce_colours(framed).save(file, optimize=True)
 
 
 def _reduce_colours(image: Image.Image) -> Image.Image:

@@ -12,6 +12,7 @@ from secretariat.core.resources import resource_path
 from secretariat.core.search_query import QueryTerm, SearchQuery
 from secretariat.core.search_words import tokenize
 
+PICTURE_SCALE = 1.5  # pixels of a picture's file per pixel of the screen that it shows
 PASSAGE = re.compile(r"<!-- (\w+) -->(.*?)<!-- /\1 -->", re.DOTALL)
 LINK = re.compile(r"(?<!!)\[([^\]]*)\]\(([^)]*)\)")
 PICTURE = re.compile(r"!\[([^\]]*)\]\(([^)]*)\)")

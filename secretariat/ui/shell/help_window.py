@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QCheckBox, QTextBrowser, QWidget
 from secretariat.core.i18n import _
 from secretariat.core.resources import resource_path
 from secretariat.core.search_query import parse_search_query
-from secretariat.core.user_guide import PICTURE, GuidePage, list_passage_names, load_guide, search_guide
+from secretariat.core.user_guide import PICTURE, PICTURE_SCALE, GuidePage, list_passage_names, load_guide, search_guide
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -26,7 +26,6 @@ from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 _SIZE, _MIN_SIZE = QSize(780, 680), QSize(480, 300)
 _TITLE_BAR_HEIGHT = 40
 _MARGIN, _LIST_INDENT = 24, 28
-_PICTURE_SCALE = 1.5  # pixels of a picture's file per pixel of the screen that it shows
 _RESIZE_DELAY_MS = 80
 _MAX_RESULTS = 15
 
@@ -210,7 +209,7 @@ class HelpReader(QTextBrowser):
     def _add_picture(self, path: str, description: str) -> str:
         """Give the document a picture at its final size, since it would shrink it coarsely, and return its HTML."""
         image, ratio = QImage(str(resource_path("guide", path))), self.devicePixelRatioF()
-        width = min(round(image.width() / _PICTURE_SCALE), self.viewport().width() - 2 * _MARGIN - _LIST_INDENT)
+        width = min(round(image.width() / PICTURE_SCALE), self.viewport().width() - 2 * _MARGIN - _LIST_INDENT)
         fitted = image.scaledToWidth(round(width * ratio), Qt.TransformationMode.SmoothTransformation)
         fitted.setDevicePixelRatio(ratio)
         self.document().addResource(QTextDocument.ResourceType.ImageResource, QUrl(path), fitted)

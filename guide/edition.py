@@ -1,0 +1,71 @@
+"""Prepare the complete guide, for readers whose features and kind of association are unknown."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from PIL import Image
+
+from secretariat.core.i18n import _, set_language
+from secretariat.core.member_kind import MemberKind
+from secretariat.core.registry import get_features
+from secretariat.core.resources import resource_path
+from secretariat.core.user_guide import PICTURE_SCALE, GuidePage, filter_passages, list_passage_names, load_all_pages
+
+TITLE = "Guide de Secrétariat"
+_LABELS = {"club": "Pour un club", "organisations": "Pour des organisations"}
+_KIND_PASSAGE = re.compile(r"<!-- (club|organisations) -->(.*?)<!-- /\1 -->", re.DOTALL)
+_ALTERNATIVES = re.compile(r"(?:<!-- (club|organisations) -->((?:(?!<!-- /\1).)*)<!-- /\1 -->){2}")
+_LINE_START = re.compile(r"\A\s*(?:[-|] |\d+\. |#+ )?")
+
+
+def load_complete_guide() -> list[GuidePage]:
+    """Return every page with every passage. What concerns only some readers says so."""
+    set_language("fr")
+    names = list_passage_names(get_features(), MemberKind.BOTH)
+    pages = []
+    for page in load_all_pages().values():
+        text = _KIND_PASSAGE.sub(_label_passage, _ALTERNATIVES.sub(_join_alternatives, page.text))
+        title, _newline, body = filter_passages(text, names | {"club"}).partition("\n")
+        text = "\n".join((title, *_describe_needs(page), body))
+        pages.append(replace(page, part=filter_passages(page.part, names), text=text))
+    return pages
+
+
+def _join_alternatives(pair: re.Match[str]) -> str:
+    """Write two wordings of part of a sentence as that of a club, followed by the other in brackets."""
+    wordings = dict(_KIND_PASSAGE.findall(pair[0]))
+    if len(wordings) < 2 or wordings["club"].rstrip().endswith("."):
+        return pair[0]
+    return f"{wordings['club']} (*{_LABELS['organisations'].lower()}\u00a0:* {wordings['organisations'].strip()})"
+
+
+def _label_passage(passage: re.Match[str]) -> str:
+    """Say whom a passage is for, unless it is only part of a sentence or says so itself."""
+    kind, text = passage[1], passage[2]
+    rest = _LINE_START.sub("", text)
+    if not rest.lstrip("*[")[:1].isupper() or rest.startswith(("Si ", "Pour ", "Dans un", "Avec ")):
+        return passage[0]
+    follows_passage = passage.string[: passage.start()].endswith("-->") and text == rest
+    start = " " if follows_passage else text.removesuffix(rest)
+    return f"<!-- {kind} -->{start}*{_LABELS[kind]}\u00a0:* {rest}<!-- /{kind} -->"
+
+
+def _describe_needs(page: GuidePage) -> list[str]:
+    titles = [_(feature.title) for name, feature in get_features().items() if name in page.needs]
+    return [
+        f"\n> Cette page concerne la fonctionnalité «\u00a0{title}\u00a0». [Activez-la](fonctionnalites.md) si besoin."
+        for title in titles
+    ]
+
+
+def read_introduction() -> str:
+    """Return the paragraph under the title of the index."""
+    return resource_path("guide", "index.md").read_text(encoding="utf-8").split("\n\n")[1]
+
+
+def measure_picture(path: str) -> tuple[int, int]:
+    """Return the size that a picture had on the screen."""
+    with Image.open(resource_path("guide", path)) as image:
+        return round(image.width / PICTURE_SCALE), round(image.height / PICTURE_SCALE)
