@@ -46,7 +46,7 @@ def check_index() -> Iterator[str]:
 def check_bold_texts() -> Iterator[str]:
     """Check that each bold text is in the French catalogue, where a placeholder matches anything."""
     with resource_path("locale", "fr.po").open("rb") as file:
-        strings = [message.string for message in read_po(file) if message.id]
+        strings = [message.string or "" for message in read_po(file) if message.id]
     texts = {_simplify(text) for string in strings for text in ([string] if isinstance(string, str) else string)}
     # « {name} : {value} » would match nearly anything.
     templates = [parts for text in texts if (parts := _PLACEHOLDER.split(text))[1:] and re.search(r"\w{3}", str(parts))]

@@ -16,7 +16,9 @@ from secretariat.core.user_guide import PICTURE_SCALE, GuidePage, filter_passage
 TITLE = "Guide de Secrétariat"
 _LABELS = {"club": "Pour un club", "organisations": "Pour des organisations"}
 _KIND_PASSAGE = re.compile(r"<!-- (club|organisations) -->(.*?)<!-- /\1 -->", re.DOTALL)
-_ALTERNATIVES = re.compile(r"(?:<!-- (club|organisations) -->((?:(?!<!-- /\1).)*)<!-- /\1 -->){2}")
+_INLINE_PASSAGE = r"<!-- {0} -->(?:(?!<!-- /{0}).)*<!-- /{0} -->"
+_CLUB, _ORGANISATIONS = map(_INLINE_PASSAGE.format, _LABELS)
+_ALTERNATIVES = re.compile(f"{_CLUB} ?{_ORGANISATIONS}|{_ORGANISATIONS} ?{_CLUB}")
 _LINE_START = re.compile(r"\A\s*(?:[-|] |\d+\. |#+ )?")
 
 
@@ -34,22 +36,22 @@ def load_complete_guide() -> list[GuidePage]:
 
 
 def _join_alternatives(pair: re.Match[str]) -> str:
-    """Write two wordings of part of a sentence as that of a club, followed by the other in brackets."""
+    """Write two wordings of the same thing as that of a club, followed by the other in brackets."""
     wordings = dict(_KIND_PASSAGE.findall(pair[0]))
-    if len(wordings) < 2 or wordings["club"].rstrip().endswith("."):
-        return pair[0]
-    return f"{wordings['club']} (*{_LABELS['organisations'].lower()}\u00a0:* {wordings['organisations'].strip()})"
+    other = wordings["organisations"].strip()
+    label = _LABELS["organisations"] if other.endswith(".") else _LABELS["organisations"].lower()
+    return f"{wordings['club']} (*{label}\u00a0:* {other})"
 
 
 def _label_passage(passage: re.Match[str]) -> str:
     """Say whom a passage is for, unless it is only part of a sentence or says so itself."""
     kind, text = passage[1], passage[2]
     rest = _LINE_START.sub("", text)
-    if not rest.lstrip("*[")[:1].isupper() or rest.startswith(("Si ", "Pour ", "Dans un", "Avec ")):
+    if not rest.lstrip("*[")[:1].isupper() or re.match(r"(Si|Pour) .*(organisation|entreprise)", rest):
         return passage[0]
-    follows_passage = passage.string[: passage.start()].endswith("-->") and text == rest
-    start = " " if follows_passage else text.removesuffix(rest)
-    return f"<!-- {kind} -->{start}*{_LABELS[kind]}\u00a0:* {rest}<!-- /{kind} -->"
+    if rest.startswith("**") and not rest.rstrip().endswith((".", "|")):
+        return passage[0]
+    return f"<!-- {kind} -->{text.removesuffix(rest)}*{_LABELS[kind]}\u00a0:* {rest}<!-- /{kind} -->"
 
 
 def _describe_needs(page: GuidePage) -> list[str]:

@@ -1,5 +1,5 @@
 // The look of the guide's PDF. pdf.py appends the pages.
-#let accent = rgb("#2547a8")
+#let accent = rgb("#2746a6")
 #let note(body) = block(inset: (left: 8pt, y: 4pt), stroke: (left: 2pt + accent), body)
 
 #let guide(title, version, introduction, body) = {

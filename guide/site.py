@@ -19,11 +19,11 @@ from secretariat.core.text_normalization import normalize
 from secretariat.core.user_guide import PICTURE, GuidePage
 
 _STYLE = """
-.wy-side-nav-search, .wy-nav-top { background: #2547a8; }
+.wy-side-nav-search, .wy-nav-top { background: #2746a6; }
 .wy-menu-vertical p.caption { color: #b9c8f5; }
-.rst-content a, .rst-content a:visited { color: #2547a8; }
+.rst-content a, .rst-content a:visited { color: #2746a6; }
 .rst-content h1, .rst-content h2, .rst-content h3 { font-family: inherit; }
-.rst-content blockquote { margin-left: 0; padding-left: 12px; border-left: 3px solid #2547a8; }
+.rst-content blockquote { margin-left: 0; padding-left: 12px; border-left: 3px solid #2746a6; }
 .rst-content .section ol li { margin-bottom: 6px; }
 .wy-nav-content { max-width: 900px; }
 """
