@@ -81,7 +81,7 @@ def bank(scene: Scene) -> Subject:
     return scene.window
 
 
-@picture("dons", on="cluster")
+@picture("dons", on="cluster", size=_WIDE)
 def gift(scene: Scene) -> Subject:
     return scene.go_to(NewGiftRoute())
 

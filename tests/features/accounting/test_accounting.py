@@ -194,7 +194,7 @@ def test_the_payments_of_the_file_add_up_one_line_for_each_due_and_the_cancelled
     assert total["Montant"] == 450.5
     pdf_text = flat(extract_pdf_text(files["Reste dû au 31 décembre 2027.pdf"]))
     for text in (flat(below), pdf_text):
-        assert "du 1er janvier au 31 décembre 2027 ; établi le 1er juin 2027" in text
+        assert "du 1er janvier au 31 décembre 2027. Document établi le 1er juin 2027" in text
         assert "provisoires" in text
     assert "Total 3 749,50 €" in pdf_text
 

@@ -294,7 +294,7 @@ def test_a_mistake_counts_for_no_day_and_is_no_line(app: Application, brume: int
 
 def test_a_cheque_that_is_kept_is_no_line_yet(app: Application, brume: int) -> None:
     kept = pay(app, brume, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
-    with pytest.raises(ValidationError, match="gardé"):
+    with pytest.raises(ValidationError, match="est différé"):
         match_bank_line(app, import_bank_lines(app, BRUME)[0].id, MatchKind.PAYMENT, transaction_id=kept)
 
 

@@ -221,7 +221,7 @@ def test_what_a_kept_cheque_pays_is_not_paid_again_unasked(app: Application) -> 
     assert (app.dues.payer_accounts()[company].expected_amount, app.dues.payer_accounts()[company].owed) == (0, 1200)
     again = RecordPayment(party_id=company, paid_on=date(2027, 5, 30), amount=Decimal(600))
     for command in (again, replace(again, allocation={due_of(app, company).id: Decimal(600)})):
-        with pytest.raises(DuplicatePaymentError, match="gardé"):
+        with pytest.raises(DuplicatePaymentError, match="à encaisser le"):
             app.dues.record_payment(command)
     app.dues.record_payment(replace(again, is_another=True))
 

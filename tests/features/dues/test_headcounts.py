@@ -314,7 +314,7 @@ def test_credit_pays_whatever_raises_a_due(app: Application, members: dict[str, 
 
 
 def test_reminders_say_that_no_call_was_written(app: Application, members: dict[str, int]) -> None:
-    assert app.dues_letters.prepare_reminders().subtitle.startswith("Aucun appel 2027")
+    assert app.dues_letters.prepare_reminders().subtitle.startswith("Aucun appel de cotisation 2027")
 
 
 def test_a_name_is_recognised_despite_legal_form_and_punctuation_if_one_member_fits(

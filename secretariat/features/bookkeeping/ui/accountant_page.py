@@ -122,9 +122,7 @@ def _format_years(span: AccountingPeriod) -> str:
 def open_unlock_dialog(page: Page, accounts: PeriodAccounts) -> None:
     """Ask for a reason, then unlock the displayed period and all later ones."""
     form, first_on = FormWidget(), accounts.span.first_on
-    form.add(
-        "reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("The reason is kept in the history.")
-    )
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True)
     FormDialog(
         page,
         form,

@@ -51,7 +51,7 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
     """Build the form that changes the amount of a due, for a reduction or waiver."""
     form = FormWidget()
     form.add("amount", _("New amount"), MoneyEdit(due.called, currency=get_currency(currency_code)), required=True)
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(due.reason), required=True, help=_("Kept in the history."))
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(due.reason), required=True)
     if due.paid:
         form.add("keep_credit", _("Overpayment"), QCheckBox(_("Keep it as credit, to be used or refunded")))
     sentence = _(
@@ -79,7 +79,7 @@ def build_adjust_due_form(due: DueRow, currency_code: str, drafts: FormDrafts) -
 def build_cancel_due_form(dues: Sequence[DueRow], drafts: FormDrafts) -> SideForm:
     """Build the form that cancels dues called by mistake, all for the same reason."""
     form, first = FormWidget(), dues[0]
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Kept in the history."))
+    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True)
     title = _("Cancel the due")
     sentence = _(
         "{name} will no longer be asked to pay {reference}.",

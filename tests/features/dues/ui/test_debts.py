@@ -120,7 +120,7 @@ def test_instalments_leave_late_only_what_has_its_day_behind_it_until_they_are_e
         4,
         CollectionStatus.TO_COME,
     )
-    assert view.inspector._since.text().startswith(f"dont {format_money(row.owed / 4, 'EUR')} à régler")
+    assert view.inspector._since.text().startswith(f"dont {format_money(row.owed / 4, 'EUR')} à payer")
     choose("Mettre fin à l’échéancier")
     assert next(debt.late for debt in view.list.model.rows if debt.id == row.id) == row.owed
 

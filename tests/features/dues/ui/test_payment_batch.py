@@ -282,7 +282,7 @@ def test_a_gap_and_a_cheque_without_a_number_are_told_and_block_no_deposit_slip(
     hands.type("1400", into=batch.total.control_total_edit)
     enter(hands, "", "nac")
     hands.press("Ctrl+Return")
-    assert "pas de numéro" in batch.total.checks_label.text()
+    assert "sans numéro" in batch.total.checks_label.text()
     for answer in (False, True):
         window.context.ask = ask = Mock(return_value=answer)
         hands.press("Ctrl+P")

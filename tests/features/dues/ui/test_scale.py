@@ -81,7 +81,7 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
     hands.wait(300)
     assert beside(view) == ["1 adhérent inchangé", "1 adhérent +20,00 €", "0 adhérent", "1 adhérent −50,00 €"]
     assert total(view) == "2 070,00 € −30,00 € par rapport à 2027, soit −1,4 %"
-    assert view.frame.panel.legend.accessibleName() == "1 paie plus, 1 pareil, 1 moins"
+    assert view.frame.panel.legend.accessibleName() == "1 paie plus, 1 autant, 1 moins"
     assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
     assert_accessible(view)
     assert_no_cut_text(view)
@@ -294,7 +294,7 @@ def test_calling_by_a_scale_that_waits_for_its_vote_says_so(opened: MainWindow, 
     dialog = RequestAnnualDuesDialog(opened, opened.context, draft)
     dialog.show()
     hands.wait()
-    assert "pas encore voté" in dialog.vote.text()
+    assert "seront soumis à l’assemblée" in dialog.vote.text()
     dialog.form.set_values({"scale_id": next(scale.id for scale in draft.scales if scale.years)})
     dialog.form.changed.emit("scale_id")
     assert not dialog.vote.isVisible()
