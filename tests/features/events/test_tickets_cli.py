@@ -24,7 +24,7 @@ def test_tickets_are_tried_imported_once_and_refused_as_members(run: Run, demo: 
     nameless = write_ticket_file(tmp_path, "1;2", "3;4", name="a.csv")
     for arguments, message in (
         (("members", "import", file), "events import"),
-        (("events", "import", event, nameless), "Aucune colonne"),
+        (("events", "import", event, nameless), "pas de colonne de noms"),
         (("events", "import", event, "--text", "Bonjour"), "Aucune personne"),
     ):
         ran = run("--db", demo, *arguments)

@@ -146,7 +146,7 @@ def test_a_members_contact_typed_as_a_guest_counts_for_the_member(
     (row,) = (row for row in app.events.registrations(event_id) if row.name == "Karim Gacem")
     assert (row.person_id, row.organisation_id) == ids
     doubt = send_action(door, gesture("guest", text="Théo Bonnet", organisation="Fibralis"))
-    assert (doubt["tone"], "De chez Fibralis Réseaux" in doubt["detail"]) == ("warn", True)
+    assert (doubt["tone"], "Travaille chez Fibralis Réseaux" in doubt["detail"]) == ("warn", True)
 
 
 def test_a_guest_is_added_once_and_nobody_of_another_event_is_touched(

@@ -41,7 +41,7 @@ def test_the_letter_is_looked_at_and_given_to_the_outbox_once(run: Run, file: Pa
     pages = tmp_path / "lettres.pdf"
     assert "1 lettre" in run("--db", file, "mail", "letter", "send", pages).out
     assert pages.stat().st_size
-    assert "déjà partie" in run("--db", file, "mail", "letter", "send", pages).err
+    assert "déjà envoyée" in run("--db", file, "mail", "letter", "send", pages).err
     assert letter("show")["state"] == "sent"
 
 

@@ -374,7 +374,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         watch.poll()
         hands.wait()
         assert set(states(app.outbox.messages(mailing)).values()) == {"refused"}
-        assert "est revenu" in notice.text.text()
+        assert "n’a pas été distribué" in notice.text.text()
         box.on_password = "NO IMAP is off"
         watch.poll()
         hands.wait()
