@@ -29,7 +29,7 @@ holder.extraordinary_holder | 17 | personne (pouvoirs interdits)
 cap | 16 | 1 pouvoir
 majority | 16 | la majorité simple
 secret | 16 | d’un membre
-advance | 16 | n’est pas admis ; est admis
+advance | 16 | n’est pas autorisé ; est autorisé
 extraordinary_quorum | 17 | les deux tiers au moins ; membres ; présents en personne
 change | 17 | la majorité simple ; en assemblée générale
 change.dissolution | 19 | la majorité ; suffrages exprimés ; en assemblée extraordinaire
@@ -55,14 +55,14 @@ quorum.dissolution_quorum | 17 | la moitié plus un
 second | RI 8.5 | dans les 15 jours ; quel que soit le nombre de présents
 second.extraordinary_second | 16 | au moins 15 jours plus tard ; quel que soit le nombre de présents
 holder | 8 | un autre membre
-holder.carried | RI 8.3 | vaut aussi
+holder.carried | RI 8.3 | reste valable
 cap | 8 | 5 pouvoirs
-cap.president_cap | RI 8.3 | ne vaut pas
+cap.president_cap | RI 8.3 | n’est pas valable
 blank | RI 8.3 | attribué au président
 majority | RI 8.5 | la majorité ; membres présents ou représentés
 tie | 8 | est prépondérante
 secret.secret_elections | 5 | au scrutin secret
-advance | 8 | est admis ; est admis
+advance | 8 | est autorisé ; est autorisé
 advance.advance_for | 8 | pour les élections seulement
 extraordinary_quorum | 16 | le quart au moins ; membres ; présents en personne
 change | 16 | la majorité des deux tiers ; membres présents ou représentés ; en assemblée générale
@@ -95,7 +95,7 @@ holder | 18 | un autre membre
 cap | 18 | 1 pouvoir
 majority | 19 | la majorité simple
 secret.secret_elections | 20 | au scrutin secret
-advance | 18 | est admis ; n’est pas admis
+advance | 18 | est autorisé ; n’est pas autorisé
 extraordinary_quorum | 19 | le cinquième au moins ; membres à jour ; présents, représentés ou ont voté à l’avance
 extraordinary_quorum.bounds | 19 | 20 ; 200
 change | 19 | la majorité des deux tiers ; suffrages exprimés ; en assemblée générale
@@ -121,7 +121,7 @@ remote.extraordinary_remote | 12 | comptent comme présents
 holder | 12 | la personne de son choix
 cap | 13 | sans limite
 majority | 13 | la majorité ; suffrages exprimés
-advance | 13 | est admis ; est admis
+advance | 13 | est autorisé ; est autorisé
 extraordinary_quorum | 14 | les deux tiers au moins ; membres ; présents ou représentés
 change | 14 | la majorité des deux tiers ; suffrages exprimés ; en assemblée extraordinaire
 change.dissolution | 16 | la majorité des deux tiers ; suffrages exprimés ; en assemblée extraordinaire

@@ -223,7 +223,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
     assert {key: (article, " ".join(words.split())) for key, (article, words) in read.items()} == {
         "convener": ("11", "le ou la secrétaire"),
         "notice": ("11", "15 jours ; en jours francs"),
-        "voters": ("7", "les membres à jour de leur cotisation ; au jour de l’assemblée"),
+        "voters": ("7", "les membres à jour de leur cotisation ; le jour de l’assemblée"),
         "seniority": ("7", "6 mois"),
         "votes": ("7", "une voix"),
         "quorum": ("12", "le quart au moins ; membres à jour ; présents ou représentés"),

@@ -310,7 +310,7 @@ def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
         app,
         "quorum | 1 | les trois quarts au moins\nsecond | 2 | au moins 8 jours plus tard ; avec le tiers des membres",
     )
-    record_answers(app, "holder.carried | 3 | vaut aussi")
+    record_answers(app, "holder.carried | 3 | reste valable")
     first, members = no_rules.meeting_id, no_rules.members
     app.proxies.record(RecordProxy(meeting_id=first, giver_id=members["Perdue"], holder_id=members["Abeille"]))
     with app.store.write("No quorum") as unit:

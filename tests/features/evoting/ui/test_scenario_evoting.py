@@ -47,7 +47,7 @@ notice | 11 | 21 jours
 quorum | 12 | la moitié au moins ; membres ; présents, représentés ou ont voté à l’avance
 majority | 13 | la majorité ; suffrages exprimés
 secret.secret_elections | 14 | au scrutin secret
-advance | 14 | est admis ; n’est pas admis
+advance | 14 | est autorisé ; n’est pas autorisé
 advance.advance_for | 14 | pour les élections seulement
 board | 15 | Le conseil compte ; 3 membres au moins ; 3 au plus ; pour 3 ans
 board.election | 15 | au plus grand nombre de voix

@@ -173,7 +173,7 @@ def test_a_pouvoir_that_does_not_count_is_refused_with_its_reason_and_kept_on_de
     proxies_view: ProxiesView, settle: Settle, app: Application, sample: MeetingSample
 ) -> None:
     type_proxy(proxies_view, settle, "amie", "abe")
-    assert "n’a pas de voix" in proxies_view.status_strip.text.text() or "voix" in proxies_view.status_strip.text.text()
+    assert "sans droit de vote" in proxies_view.status_strip.text.text()
     assert proxies_view.anyway.isVisible()
     assert not app.proxies.detail(sample.meeting_id).rows
     QTest.keyClick(proxies_view.anyway, Qt.Key.Key_Space)

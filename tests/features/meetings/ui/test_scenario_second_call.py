@@ -32,7 +32,7 @@ quorum | 15 | le quart au moins ; membres ; présents ou représentés
 second | 15 | sans délai fixé ; quel que soit le nombre de présents
 second.extraordinary_second | 19 | au moins 15 jours plus tard ; avec le tiers des membres
 holder | 16 | un autre membre
-holder.carried | 16 | vaut aussi
+holder.carried | 16 | reste valable
 cap | 16 | 2 pouvoirs
 extraordinary_quorum | 18 | les deux tiers au moins ; membres ; présents ou représentés
 change | 20 | la majorité des deux tiers ; suffrages exprimés ; en assemblée extraordinaire
