@@ -14,6 +14,7 @@ from secretariat.core.resources import resource_path
 from secretariat.core.user_guide import PICTURE_SCALE, GuidePage, filter_passages, list_passage_names, load_all_pages
 
 TITLE = "Guide de Secrétariat"
+_ALL_NAMES = list_passage_names(get_features(), MemberKind.BOTH)
 _LABELS = {"club": "Pour un club", "organisations": "Pour des organisations"}
 _KIND_PASSAGE = re.compile(r"<!-- (club|organisations) -->(.*?)<!-- /\1 -->", re.DOTALL)
 _INLINE_PASSAGE = r"<!-- {0} -->(?:(?!<!-- /{0}).)*<!-- /{0} -->"
@@ -25,13 +26,12 @@ _LINE_START = re.compile(r"\A\s*(?:[-|] |\d+\. |#+ )?")
 def load_complete_guide() -> list[GuidePage]:
     """Return every page with every passage. What concerns only some readers says so."""
     set_language("fr")
-    names = list_passage_names(get_features(), MemberKind.BOTH)
     pages = []
     for page in load_all_pages().values():
         text = _KIND_PASSAGE.sub(_label_passage, _ALTERNATIVES.sub(_join_alternatives, page.text))
-        title, _newline, body = filter_passages(text, names | {"club"}).partition("\n")
+        title, _newline, body = filter_passages(text, _ALL_NAMES | {"club"}).partition("\n")
         text = "\n".join((title, *_describe_needs(page), body))
-        pages.append(replace(page, part=filter_passages(page.part, names), text=text))
+        pages.append(replace(page, part=filter_passages(page.part, _ALL_NAMES), text=text))
     return pages
 
 
@@ -46,6 +46,9 @@ def _join_alternatives(pair: re.Match[str]) -> str:
 def _label_passage(passage: re.Match[str]) -> str:
     """Say whom a passage is for, unless it is only part of a sentence or says so itself."""
     kind, text = passage[1], passage[2]
+    if "\n\n" in text.strip():  # a rule in the margin shows where a long passage ends
+        lines = [f"*{_LABELS[kind]}\u00a0:*", "", *filter_passages(text, _ALL_NAMES).strip().splitlines()]
+        return "\n" + "".join(f"> {line}\n" for line in lines) + "\n"
     rest = _LINE_START.sub("", text)
     if not rest.lstrip("*[")[:1].isupper() or re.match(r"(Si|Pour) .*(organisation|entreprise)", rest):
         return passage[0]

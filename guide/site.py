@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import logging
 import re
 import shutil
 import tempfile
@@ -43,6 +44,7 @@ def build_site(folder: Path) -> None:
     """Write the site into a folder, which is emptied first. Any warning of MkDocs stops the build."""
     if folder.is_dir() and any(folder.iterdir()) and not (folder / "guide.css").exists():
         raise SystemExit(f"{folder} holds other files, which would be deleted: choose an empty folder.")
+    logging.basicConfig(level=logging.WARNING)  # or MkDocs would stop without saying why
     pages = load_complete_guide()
     parts: dict[str, list[GuidePage]] = {}
     for page in pages:
@@ -70,7 +72,7 @@ def _format_index(parts: dict[str, list[GuidePage]]) -> str:
 
 
 def _format_page(page: GuidePage) -> str:
-    text = re.sub(r"^ {2,3}(?=\S)", "    ", page.text, flags=re.MULTILINE)  # MkDocs nests with four spaces
+    text = re.sub(r"^(> )? {2,3}(?=\S)", r"\1    ", page.text, flags=re.MULTILINE)  # MkDocs nests with four spaces
     return PICTURE.sub(_format_picture, text)
 
 
