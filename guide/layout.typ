@@ -4,8 +4,8 @@
 
 #let guide(title, version, introduction, body) = {
   set document(title: title)
-  set text(font: ("Inter", "DejaVu Sans"), size: 10.5pt, lang: "fr")
-  set page(paper: "a4", margin: (x: 22mm, y: 20mm))
+  set text(font: ("Inter", "DejaVu Sans"), size: 10pt, lang: "fr")
+  set page(paper: "a4", margin: (x: 22mm, y: 17mm))
   set block(spacing: 1.1em)
   set list(spacing: 0.9em)
   set enum(spacing: 0.9em)
@@ -14,7 +14,8 @@
   show heading.where(level: 1): set text(size: 24pt, fill: accent)
   show heading.where(level: 2): set text(size: 17pt)
   show heading.where(level: 3): set text(size: 12.5pt)
-  show outline.entry: set block(above: 0.65em)
+  show outline: set block(spacing: 0.55em)
+  show outline.entry: set block(above: 0.55em)
   show outline.entry.where(level: 1): set block(above: 1.4em)
   show outline.entry.where(level: 1): set text(weight: "bold")
 

@@ -15,8 +15,8 @@ from secretariat import __version__
 from secretariat.core.resources import resource_path
 
 _POINTS_PER_PIXEL = 0.55
-_MAX_PICTURE_WIDTH, _MAX_PICTURE_HEIGHT = 470, 320  # points
-_WRAPPERS = {"paragraph": "block", "strong": "strong", "em": "emph", "blockquote": "note", "th": "strong"}
+_MAX_PICTURE_WIDTH, _MAX_PICTURE_HEIGHT = 470, 290  # points
+_WRAPPERS = {"strong": "strong", "em": "emph", "blockquote": "note", "th": "strong"}
 _LISTS = {"bullet_list": "list", "ordered_list": "enum"}
 
 
@@ -43,6 +43,8 @@ def _translate(node: SyntaxTreeNode) -> str:
     match node.type:
         case "text" | "code_inline" | "fence" | "code_block":
             return f"text({_quote(node.content)})" if node.type == "text" else f"raw({_quote(node.content)})"
+        case "paragraph":  # one that announces what follows stays on its page
+            return f"block(sticky: {str(node.children[0].content.rstrip('*').endswith(':')).lower()}, {content})"
         case "softbreak":
             return "[ ]"
         case "hardbreak":
