@@ -252,6 +252,6 @@ def test_a_member_without_a_vote_is_named_as_one_with_who_came_for_it(app: Appli
     in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Perdue", "Tramontane", "Amie")))
     app.live_meeting.close_meeting(sample.meeting_id)
     assert re.match(
-        r"sans droit de vote : [^,(]*Amie[^,(]* \([^,)]+\)\.",
-        written(app, sample.meeting_id, "réunion, sans droit de vote"),
+        r"à la réunion, sans droit de vote : [^,(]*Amie[^,(]* \([^,)]+\)\.",
+        written(app, sample.meeting_id, "à la réunion, sans droit de vote"),
     )

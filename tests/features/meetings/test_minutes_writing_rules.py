@@ -158,7 +158,7 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         ),
         (
             vote(VoteTally(for_count=8, against_count=8), verdict=Verdict.CASTING_FOR),
-            "la voix prépondérante de la présidente de séance l’emporte\u00a0: cette résolution est **adoptée**.",
+            "La voix prépondérante de la présidente de séance l’emporte\u00a0: cette résolution est **adoptée**.",
         ),
         (
             vote(VoteTally(abstention_count=4), ResolutionState.REJECTED, verdict=Verdict.NOBODY),
@@ -379,7 +379,7 @@ def test_minutes_state_each_fact_once_in_plain_french() -> None:
         "Convocation de la présidente envoyée le 1er juin 2027 par e-mail et par courrier.",
         "À l’ouverture, on compte 2 membres présents et un représenté.",
         "Mme Hélène Fournier détient le pouvoir de M. Karim Khelifi.",
-        "Le quorum est atteint : 52 présents ou représentés sur 178 (minimum : 45).",
+        "Le quorum est atteint : 52 présents ou représentés sur 178, pour 45 requis.",
         "## 1. Comptes 2026",
         "**Résolution.** L’assemblée approuve les comptes.",
         "Résolution **adoptée** à l’unanimité (52 voix). Vote à main levée. Majorité requise : plus de la moitié des"

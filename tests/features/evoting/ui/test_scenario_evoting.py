@@ -81,7 +81,7 @@ MINUTES = (
     "La séance est présidée par Mme Claire Aubert. M. Simon Prat assure le secrétariat de séance. Scrutateurs : Mme"
     " Nora Gillet, M. Yves Tanguy.",
     "9 membres présents, 6 qui ont seulement voté avant la séance et 5 absents.",  # 20 - 9 - 6 = 5
-    "Le quorum est atteint : 15 participants sur 20 (minimum : 10)."
+    "Le quorum est atteint : 15 participants sur 20, pour 10 requis."
     " Il est fixé à la moitié au moins des membres (art. 12).",
     "Vote en ligne du 3 juin au 9 juin : 13 votants, 13 voix. Une réponse n’a pas été comptée.",
     "plus de la moitié des suffrages exprimés (art. 13).",

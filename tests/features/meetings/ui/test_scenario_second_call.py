@@ -75,7 +75,7 @@ MINUTES = (
     "Seconde convocation du conseil d’administration envoyée le 26 mars 2027 par e-mail.",
     "10 membres présents, 3 représentés et 12 absents.",  # 25 - 10 - 3 = 12
     *POUVOIRS,
-    "Le quorum est atteint : 13 présents ou représentés sur 25 (minimum : 9)."
+    "Le quorum est atteint : 13 présents ou représentés sur 25, pour 9 requis."
     " Il est fixé au tiers au moins des membres (art. 19).",
     "Les résolutions sont votées à main levée."
     " Majorité requise : deux tiers au moins des suffrages exprimés (art. 20).",

@@ -79,7 +79,7 @@ FACTS = (
     "110 membres présents en salle, 10 à distance, 8 représentés et 52 absents",
     "Abeille Data (M. Basile Bonneau-Aubert) détient les pouvoirs de Nacre Études (Mme Édith Aubert-Évrard) et de Nacre"
     " Formation (M. Karim Bonneau-Évrard)",
-    "Le quorum est atteint : 128 présents ou représentés sur 180 (minimum : 45)."
+    "Le quorum est atteint : 128 présents ou représentés sur 180, pour 45 requis."
     " Il est fixé au quart au moins des membres (art. 12).",
     "Les résolutions sont votées à main levée. Majorité requise : plus de la moitié des suffrages exprimés.",
     # the ten resolutions, the three departures and what they changed
