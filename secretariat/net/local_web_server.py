@@ -199,7 +199,8 @@ class _Request(BaseHTTPRequestHandler):
         self.request, self._incoming = connection, incoming
         self.rfile = io.BufferedReader(self._incoming)
         self.raw_requestline = self.rfile.readline()
-        if not self.parse_request():
+        # HTTP/0.9 has no headers, and recent Pythons give it a plain dict in their place.
+        if not self.parse_request() or self.request_version == "HTTP/0.9":
             raise _RequestRejectedError(HTTPStatus.NOT_FOUND)
 
     def send_error(self, code: int, message: str | None = None, explain: str | None = None) -> None:
