@@ -280,7 +280,7 @@ def test_payments_of_helloasso_have_an_account_of_their_own(bank: Application) -
 def test_a_statement_among_the_members_is_told_its_place(bank: Application, text: str, tmp_path: Path) -> None:
     file = tmp_path / "mars.csv"
     file.write_text(text, encoding="utf-8")
-    with pytest.raises(UserError, match=r"relevé de banque.*secretariat bank import"):
+    with pytest.raises(UserError, match=r"relevé bancaire.*secretariat bank import"):
         bank.imports.import_file(file)
 
 

@@ -374,7 +374,7 @@ def test_a_deposit_slip_that_was_typed_afterwards_takes_the_day_of_its_line_and_
     assert [balances(app, until(day)) for day in (4, 5, 8)] == [(0, 1500), (600, 1500), (0, 2100)]
     assert [cheque.unpaid_on for cheque in app.accounting.accounts(YEAR).cheques] == [date(2027, 5, 8)]
     app.service(BankService).unmatch(row.id)
-    with pytest.raises(DepositSlipFinalError, match="impayé"):
+    with pytest.raises(DepositSlipFinalError, match="a rejeté le chèque"):
         app.dues.undo_deposit_slip(deposit_slip.id)
 
 

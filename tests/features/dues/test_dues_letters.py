@@ -110,7 +110,7 @@ def test_a_campaign_was_sent_once_everybody_who_owes_has_his_call(app: Applicati
 
     everybody = [addressee.party_id for addressee in app.dues_letters.prepare_calls(2027).addressees]
     send(members["Awa"], members["Horizon"])
-    calling = next(row for row in app.history() if row.message == "Dues {year} called")
+    calling = next(row for row in app.history() if row.message == "Dues {year} requested")
     with pytest.raises(UserError):
         app.undo(calling.id)
     assert app.dues.campaign_detail(2027).campaign.sent_on is None  # type: ignore[union-attr]

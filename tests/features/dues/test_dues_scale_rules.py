@@ -42,38 +42,38 @@ def test_bounds_are_inclusive() -> None:
         (
             (line(0, 9), line(11, None)),
             1,
-            "n’a pas de tarif entre les tranches 0–9 et 11 et +. Faites commencer la seconde à 10.",
+            "{name} n’a pas de tarif entre les tranches 0–9 et 11 et +. Faites commencer la seconde à 10.",
         ),
         (
             (line(0, 10), line(10, None)),
             1,
-            "les tranches 0–10 et 10 et + se chevauchent. Corrigez l’une des deux.",
+            "Dans {name}, les tranches 0–10 et 10 et + se chevauchent. Corrigez l’une des deux.",
         ),
         (
             (line(1, None),),
             0,
-            "la première tranche doit commencer à 0, et non à 1.",
+            "{name}\u00a0: la première tranche doit commencer à 0, et non à 1.",
         ),
         (
             (line(0, 9), line(10, 50)),
             1,
-            "n’a pas de tarif au-delà de 50 salariés. Laissez vide le maximum de la tranche 10–50.",
+            "{name} n’a pas de tarif au-delà de 50 salariés. Laissez vide le maximum de la tranche 10–50.",
         ),
         (
             (line(0, 9), line(10, 5), line(10, None)),
             1,
-            "le maximum de la tranche 10–5 est inférieur à son minimum. Corrigez l’un des deux.",
+            "Dans {name}, le maximum de la tranche 10–5 est inférieur à son minimum. Corrigez l’un des deux.",
         ),
         (
             (line(0, None), line(10, None)),
             1,
-            "les tranches 0 et + et 10 et + se chevauchent. Corrigez l’une des deux.",
+            "Dans {name}, les tranches 0 et + et 10 et + se chevauchent. Corrigez l’une des deux.",
         ),
     ],
 )
 def test_a_faulty_bracket_is_named(lines: tuple[ScaleLineRow, ...], index: int, sentence: str) -> None:
     faults = find_bracket_errors(lines)
-    assert str(faults[index]) == f"«\u00a0Entreprises\u00a0»\u00a0: {sentence}"
+    assert str(faults[index]) == sentence.format(name="«\u00a0Entreprises\u00a0»")
     with pytest.raises(ValidationError) as refused:
         SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=lines)
     assert f"lines.{index}" in refused.value.errors
