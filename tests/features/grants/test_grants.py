@@ -448,7 +448,7 @@ def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app:
         "03 · Liste des personnes",
         "04 · Comptes",
         "05 · Rapport du commissaire",
-        "06 · Rapport d’activité 2026 : rapport à figer",
+        "06 · Rapport d’activité 2026 : rapport à finaliser",
         "07 · Budget",
         "Objectifs de l’action",
         "à signer",
@@ -743,7 +743,7 @@ def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=80))
     spend(app, id_, "Salles", 10_000)
     pay(app, id_, 5000)
-    assert "tombe à 3 000 €" in cautions(app, id_)
+    assert "réduit à 3 000 €" in cautions(app, id_)
     pay(app, id_, 3000, kind=GrantStepKind.BALANCE)
     assert cautions(app, id_) == cautions(app, other) == ""
     assert (
@@ -781,7 +781,7 @@ def test_an_import_that_brings_nothing_says_why(app: Application, tmp_path: Path
     id_, fair, file = granted(app), granted(app, action="Salon"), tmp_path / "balance.csv"
     file.write_text("Libellé;Montant\nAffiches;1 200,50", "utf-8")
     app.service(GrantsService).import_expenses(id_, file)
-    for grant_id, message in ((id_, "déjà là"), (fair, "Affiches")):
+    for grant_id, message in ((id_, "déjà importées"), (fair, "Affiches")):
         with pytest.raises(UserError, match=message):
             app.service(GrantsService).import_expenses(grant_id, file)
     file.write_text("Libellé;Montant\nAffiches;5\nStand;9", "utf-8")

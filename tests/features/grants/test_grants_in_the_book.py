@@ -158,7 +158,7 @@ def test_an_import_for_a_locked_year_books_on_the_first_open_day_and_says_so(app
     file.write_text("Libellé;Payé\nAffiches;90", "utf-8")
     service.import_expenses(id_, file)
     assert ([cost.on for cost in service.detail(id_).costs], "01/01/2027" in notices[0]) == ([date(2027, 1, 1)], True)
-    with pytest.raises(UserError, match="déjà là"):
+    with pytest.raises(UserError, match="déjà importées"):
         service.import_expenses(id_, file)
 
 

@@ -97,7 +97,7 @@ def test_before_its_embargo_a_release_goes_only_to_who_accepted_and_never_to_who
     (message,) = (app.outbox.message_content(row.id) for row in app.outbox.messages(send(app, release_id)))
     assert (message.address, "embargo" in message.text + message.subject) == ("desk@brise.example", False)
     assert [(row.sent, row.sent_on) for row in app.service(PressService).releases()] == [(1, TODAY)]
-    with pytest.raises(UserError, match="il reste"):
+    with pytest.raises(UserError, match="ne peut pas être supprimé"):
         app.service(PressService).remove_release(release_id)
 
 

@@ -154,7 +154,7 @@ def test_after_a_rejection_another_opinion_keeps_the_recusals(app: Application, 
     committee.write_opinion(project, Opinion.REFUSED)
     assert [voter.name for voter in committee.vote(project, 6).recused] == ["Fabrice Nollet"]
     assert [opinion.is_given for opinion in app.service(ProjectsService).project(project).opinions] == [False, True]
-    with pytest.raises(ProjectStageError, match="Aucun projet"):
+    with pytest.raises(ProjectStageError, match="aucune attestation"):
         app.service(ProjectsService).issue_attestations(committee.current_opinion(project).meeting_id)
 
 
@@ -281,7 +281,7 @@ def test_a_second_meeting_takes_the_project_up_where_the_first_left_it(
 
 def test_a_meeting_is_one_of_a_committee_before_the_closing(app: Application, committee: CommitteeSample) -> None:
     project = committee.add_reviewed_project()
-    with pytest.raises(ValidationError, match="clos le 15"):
+    with pytest.raises(ValidationError, match="se termine le 15"):
         app.service(ProjectsService).schedule(
             ScheduleProjectReview(project_id=project, held_on=CLOSES_ON + timedelta(days=1), starts=time(10))
         )

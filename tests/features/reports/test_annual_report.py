@@ -273,7 +273,7 @@ def test_a_sentence_is_corrected_and_proposed_again(app: Application, firms: lis
     assert app.reports.report(2026).sentences[ReportCard.AREAS] == ("Depuis l’antenne.", True)
     app.reports.reset_sentence(2026, ReportCard.AREAS)
     assert app.reports.report(2026).sentences[ReportCard.AREAS] == proposed
-    with pytest.raises(UserError, match="raccourcissez"):
+    with pytest.raises(UserError, match="Raccourcissez"):
         SaveReportSentence(year=2026, card=ReportCard.AREAS, text="a" * 601)
 
 

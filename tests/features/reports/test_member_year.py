@@ -199,7 +199,7 @@ def test_a_small_difference_is_not_boasted_of(app: Application, currency: str, p
     firm = create_debtors(app, currency=currency)["Horizon"]
     event(app, "Soirée", MARCH, (firm, "Luc Morin"), guest_price=Decimal(price))
     text = page(app, firm)
-    assert ("de moins" in text) is is_mentioned
+    assert ("d’économie" in text) is is_mentioned
     assert "Vos rencontres 10 mars 2026 Soirée 1" in text
     assert "mois par mois" not in text
 

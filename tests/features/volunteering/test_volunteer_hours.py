@@ -116,7 +116,7 @@ def test_tv_ben_02_and_tv_net_10_hours_are_valued_at_the_rate_of_their_day(app: 
 def test_a_rate_of_the_association_replaces_the_minimum_wage_from_its_day(app: Application) -> None:
     create_board(app)
     give(app, person(app, "Ali Zeller"), (date(2026, 2, 1), 1), (date(2026, 12, 5), 1), (date(2027, 1, 5), 1))
-    assert "vérifiez" in format_rate_warning(app.service(VolunteeringService).hours_year(2027))
+    assert "Vérifiez" in format_rate_warning(app.service(VolunteeringService).hours_year(2027))
     since = date(2026, 3, 1)
     assert_undoable(
         app, lambda: app.service(VolunteeringService).set_hour_rate(SetHourRate(since=since, amount=Decimal("15.76")))
@@ -136,7 +136,7 @@ def test_in_francs_hours_have_no_worth_until_a_rate_in_whole_francs_is_set(app: 
     app.association.create_association(CreateAssociation(name="Lagon", city="Nouméa", currency="XPF"))
     give(app, person(app, "Ali Zeller"), (date(2026, 3, 1), 0.25))
     assert sum_volunteer_hours(app.service(VolunteeringService).hours(2026)) == (15, 0, 15)
-    assert "Aucun taux" in format_rate_warning(app.service(VolunteeringService).hours_year(2026))
+    assert "manque un taux" in format_rate_warning(app.service(VolunteeringService).hours_year(2026))
     with pytest.raises(ValidationError):
         app.service(VolunteeringService).set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal("990.5")))
     app.service(VolunteeringService).set_hour_rate(SetHourRate(since=date(2026, 1, 1), amount=Decimal(990)))

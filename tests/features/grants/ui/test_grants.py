@@ -75,7 +75,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     view, year = grants(opened), opened.context.today().year - 2
     hands.click(view.list.create_button)
     fill(opened, hands, funder="Feder", action="Cyber", asked="24000", year_from=str(year))
-    assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à finir")
+    assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à terminer")
 
     app = opened.context.opened
     book(app, -61_000, CategoryKey.SALARIES, date(year, 5, 4), description="Paies")
@@ -98,7 +98,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     dialog, request = prepared(opened, hands, home / "demande.zip")
     assert {"01-demande.pdf", "03-administrateurs.pdf"} < set(request.namelist())
     assert "02 · Statuts en vigueur" in request.read("00-a-fournir.txt").decode()
-    assert view.pill.text == "Demande à finir"
+    assert view.pill.text == "Demande à terminer"
     hands.click(dialog.sent_button)
     fill(opened, hands, done_on=f"02/01/{year}")
     assert view.pill.text == "Décision attendue"
@@ -137,7 +137,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     dialog, account = prepared(opened, hands, home / "compte.zip")
     assert {"01-compte-rendu.pdf", "03-convention.pdf", "06-recit.pdf"} < set(account.namelist())
     left = account.read("00-a-fournir.txt").decode()
-    assert ("04 · Justificatifs" in left, "Récit" in left, "Convention" in left) == (True, False, False)
+    assert ("04 · Justificatifs" in left, "Bilan de l’action" in left, "Convention" in left) == (True, False, False)
     hands.click(dialog.sent_button)
     fill(opened, hands)
     step(view, hands, 5)
