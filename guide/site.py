@@ -21,6 +21,8 @@ from secretariat.core.user_guide import PICTURE, GuidePage
 
 _STYLE = """
 .wy-side-nav-search, .wy-nav-top { background: #2746a6; }
+.wy-side-nav-search { position: sticky; top: 0; }
+.wy-menu-vertical a { scroll-margin-top: 160px; }
 .wy-menu-vertical p.caption { color: #b9c8f5; }
 .rst-content a, .rst-content a:visited { color: #2746a6; }
 .rst-content h1, .rst-content h2, .rst-content h3 { font-family: inherit; }
@@ -35,7 +37,7 @@ _CONFIG = {
     "theme": {"name": "readthedocs", "locale": "fr", "highlightjs": False, "titles_only": True},
     "extra_css": ["guide.css"],
     "markdown_extensions": ["sane_lists"],
-    "plugins": [{"search": {"lang": "fr", "indexing": "full", "separator": r"[\s\-’']+"}}],
+    "plugins": [{"search": {"lang": "fr"}}],
     "validation": {"omitted_files": "warn", "unrecognized_links": "warn", "anchors": "warn"},
 }
 
@@ -82,12 +84,12 @@ def _format_picture(picture: re.Match[str]) -> str:
 
 
 def _index_whole_pages(file: Path, pages: list[GuidePage]) -> None:
-    """Make the search give each page once, and know its keywords and its title without accents."""
+    """Make the search give each page once, and know its keywords and its words as people type them, without accents."""
     index = json.loads(file.read_text(encoding="utf-8"))
     entries = {entry["location"]: entry for entry in index["docs"]}
     index["docs"] = []
     for page in pages:
-        entry, words = entries[f"{page.name}.html"], f"{page.title} {page.keywords}"
-        text = entry["text"].removeprefix(page.title)
-        index["docs"].append({**entry, "text": f"{text} {words} {normalize(words)}"})
+        entry, names = entries[f"{page.name}.html"], f"{page.title} {page.keywords}"
+        spellings = (names, normalize(names).replace("’", "'"), *page.word_weights)
+        index["docs"].append({**entry, "text": " ".join((entry["text"].removeprefix(page.title), *spellings))})
     file.write_text(json.dumps(index), encoding="utf-8")

@@ -43,10 +43,14 @@ class GuidePage:
     text: str
 
     @cached_property
+    def name_weights(self) -> dict[str, int]:
+        """Return what each normalised word of its title and keywords is worth in a search."""
+        return dict.fromkeys(tokenize(self.keywords), _IN_KEYWORDS) | dict.fromkeys(tokenize(self.title), _IN_TITLE)
+
+    @cached_property
     def word_weights(self) -> dict[str, int]:
-        """Return what each of its normalised words is worth in a search."""
-        places = ((LINK.sub(r"\1", PICTURE.sub("", self.text)), _IN_TEXT), (self.keywords, _IN_KEYWORDS))
-        return {word: weight for text, weight in (*places, (self.title, _IN_TITLE)) for word in tokenize(text)}
+        """Return ``name_weights`` and the words of its text."""
+        return dict.fromkeys(tokenize(LINK.sub(r"\1", PICTURE.sub("", self.text))), _IN_TEXT) | self.name_weights
 
     @property
     def summary(self) -> str:
@@ -126,13 +130,15 @@ def search_guide(pages: Iterable[GuidePage], query: SearchQuery, *, reads_text: 
         reads_text: Whether to look beyond titles and keywords.
     """
     needed = [term for term in query.terms if not term.is_vague] or query.terms
-    least = _IN_TEXT if reads_text else _IN_KEYWORDS
-    matches = [page for page in pages if needed and all(_weigh(page, term) >= least for term in needed)]
-    return sorted(matches, key=lambda page: (-sum(_weigh(page, term) for term in query.terms), len(page.title)))
+    matches = []
+    for page in pages:
+        weights = page.word_weights if reads_text else page.name_weights
+        if needed and all(_weigh(term, weights) for term in needed):
+            matches.append((sum(_weigh(term, weights) for term in query.terms), page))
+    return [page for _score, page in sorted(matches, key=lambda match: (-match[0], len(match[1].title)))]
 
 
-def _weigh(page: GuidePage, term: QueryTerm) -> int:
-    weights = page.word_weights
+def _weigh(term: QueryTerm, weights: dict[str, int]) -> int:
     literal = min(
         max((weight for token, weight in weights.items() if word.matches(token)), default=0) for word in term.words
     )
