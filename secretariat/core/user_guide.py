@@ -21,6 +21,7 @@ _LONE_MARKER = re.compile(r"^ *(<!-- /?\w+ -->) *\n", re.MULTILINE)
 _WHOLE_LINE_PASSAGE = re.compile(r"^( *)(<!-- (\w+) -->)((?:(?!<!-- /\3).)*)(<!-- /\3 -->) *\n", re.MULTILINE)
 _INDEX_LINE = re.compile(r"^## (?P<part>.+)|^- \[(?P<title>.+)\]\((?P<name>.+)\.md\)", re.MULTILINE)
 _IN_TITLE, _IN_KEYWORDS, _IN_TEXT = 9, 4, 1
+_SYNONYM_SHARE = 0.6
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -138,9 +139,9 @@ def search_guide(pages: Iterable[GuidePage], query: SearchQuery, *, reads_text: 
     return [page for _score, page in sorted(matches, key=lambda match: (-match[0], len(match[1].title)))]
 
 
-def _weigh(term: QueryTerm, weights: dict[str, int]) -> int:
+def _weigh(term: QueryTerm, weights: dict[str, int]) -> float:
     literal = min(
         max((weight for token, weight in weights.items() if word.matches(token)), default=0) for word in term.words
     )
-    synonyms = (min(_IN_KEYWORDS, *(weights.get(word, 0) for word in phrase)) for phrase in term.synonyms)
+    synonyms = (_SYNONYM_SHARE * min(weights.get(word, 0) for word in phrase) for phrase in term.synonyms)
     return max((literal, *synonyms))

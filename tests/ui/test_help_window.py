@@ -13,7 +13,6 @@ from secretariat import bootstrap
 from secretariat.core.routes import HelpRoute, MembersImportRoute, MembersRoute
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.shell.main_window import MainWindow
-from secretariat.ui.widgets.layout_containers import EmptyState
 from tests.helpers.club import create_club
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle
@@ -87,7 +86,7 @@ def test_a_dialog_blocks_the_main_window_but_not_the_guide(club: MainWindow) -> 
 def test_an_empty_screen_links_to_its_page(club: MainWindow) -> None:
     club.go_to(MembersRoute())
     settle(club)
-    next(state for state in club.findChildren(EmptyState) if state.isVisible()).help.click()
+    club.current_page().empty.help.click()
     assert "members" in club.help_window.pages[club.help_window.page_name].screens
 
 

@@ -14,7 +14,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.routes import NewMemberRoute, NewTaskRoute
 from secretariat.core.search_query import SearchQuery, parse_search_query
 from secretariat.core.search_words import tokenize
-from secretariat.core.user_guide import GuidePage, list_passage_names, load_guide, search_guide
+from secretariat.core.user_guide import GuidePage, list_passage_names, load_all_pages, load_guide, search_guide
 from secretariat.features.search.rows import format_search_changes
 from secretariat.features.search.rules import MatchQuality, count_precise_terms
 from secretariat.features.search.service import RESULTS_PER_GROUP
@@ -231,6 +231,7 @@ class PaletteController(QObject):
         search, is_stale, self._is_index_stale = self._search, self._is_index_stale, False
 
         def work(progress: Progress) -> int:
+            load_all_pages()  # so that the first key does not wait for the guide's files
             return search.update_index(progress) if is_stale else search.extract_document_texts(progress, is_all=False)
 
         self._job = job = act(self._context, work, lane="files", on_done=self._on_job_done, owner=self)

@@ -19,7 +19,7 @@ from tests.helpers.ui.windows import settle
 
 COMPANY_WORDS = re.compile(
     r"organisation|représentant(?! légal)|effectif|emploi|siret|raison sociale|salarié|collège|réseau|prospect"
-    r"|entreprise|société|siège|barème",
+    r"|entreprise|société|siège(?!s)|barème",  # « sièges » are the seats of a board
     re.IGNORECASE,
 )
 
