@@ -185,7 +185,7 @@ def test_the_letter_says_all_that_is_mandatory(app: Application, tmp_path: Path)
         "La présidente",
         "Hélène Fournier",
         "Clermont-Ferrand, le 1er juin 2027",
-        "Un quart des membres inscrits, présents ou représentés (art. 12 des statuts), soit 2 sur 5",
+        "Il faut réunir un quart des membres inscrits, présents ou représentés (art. 12 des statuts), soit 2 sur 5",
         "Une personne peut détenir deux pouvoirs au plus",
         "le 15 juin 2027 à 12 h",
         "Madame, chère adhérente,",

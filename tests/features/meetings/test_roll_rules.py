@@ -143,7 +143,7 @@ def test_a_quorum_of_votes_is_reached_with_votes() -> None:
     def count(party_id: int) -> QuorumCount:
         return count_quorum(figures, {1: 6, 2: 1}, {party_id: ParticipationMode.ROOM}, {})
 
-    assert format_quorum_result(figures, count(1)).startswith("6 sur 7, pour 4 requis")
+    assert format_quorum_result(figures, count(1)).startswith("6 sur 7, minimum 4")
     assert "non atteint" in format_quorum_result(figures, count(2))
 
 

@@ -234,7 +234,7 @@ def test_the_convocation_says_what_was_recorded(app: Application, no_rules: Meet
     item(app, meeting, "Dissolution de l’association")
     printed = letter(app, meeting)
     for sentence in (
-        "Un cinquième des membres à jour de leur cotisation, présents ou représentés, ou ayant voté à l’avance, entre"
+        "un cinquième des membres à jour de leur cotisation, présents ou représentés, ou ayant voté à l’avance, entre"
         " 20 et 200 (art. 19",
         "soit 2 sur 4",
         "quorum réduit à un dixième, entre 10 et 100",
@@ -264,7 +264,7 @@ def test_the_majority_of_a_dissolution_is_not_that_of_the_other_items(
     meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.EXTRAORDINARY))
     item(app, meeting, "Dissolution")
     sale = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Vente", ballot=Ballot.OPEN))
-    assert re.search("Trois quarts au moins.*pour dissoudre.*sinon deux tiers au moins", letter(app, meeting))
+    assert re.search("trois quarts au moins.*pour dissoudre.*et deux tiers au moins.*autres", letter(app, meeting))
     if is_convened:
         convoke(app, meeting)
     add_resolution(app, meeting, "Vente", agenda_item_id=sale)
@@ -319,7 +319,7 @@ def test_a_second_assembly_has_a_reduced_quorum_and_the_proxies_of_the_first(
     assert [app.meetings.roll(meeting_id).quorum.threshold for meeting_id in (first, second)] == [4, 2]
     assert app.planning.plan(second).proxy_count == 1
     printed = letter(app, second)
-    assert "Un tiers des membres inscrits, présents ou représentés (art. 2 des statuts), soit 2 sur 5" in printed
+    assert "un tiers des membres inscrits, présents ou représentés (art. 2 des statuts), soit 2 sur 5" in printed
 
 
 def test_rarer_sentences_are_applied(app: Application, no_rules: MeetingSample) -> None:

@@ -73,7 +73,7 @@ ANSWERS = (
 CONVOCATION = (
     "le jeudi 10 juin 2027 à 18 h 30 (lieu : Salle Vercors, Grenoble).",
     "Le salon reçoit 9 000 €.",
-    "La moitié des membres inscrits, présents ou représentés, ou ayant voté à l’avance (art. 12 des statuts), soit 10"
+    "la moitié des membres inscrits, présents ou représentés, ou ayant voté à l’avance (art. 12 des statuts), soit 10"
     " sur 20.",
 )
 MINUTES = (

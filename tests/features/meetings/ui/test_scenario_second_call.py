@@ -49,7 +49,7 @@ SECOND_CALL = (
     "Sur seconde convocation, faute de quorum le 25 mars 2027",
     "le jeudi 15 avril 2027 à 18 h 30 (lieu : Salle Jaurès, Albi).",
     "À l’article 3, le siège est fixé à Castres.",
-    "Un tiers des membres inscrits, présents ou représentés (art. 19 des statuts), soit 9 sur 25.",
+    "Il faut réunir un tiers des membres inscrits, présents ou représentés (art. 19 des statuts), soit 9 sur 25.",
 )
 POUVOIRS = (
     "Chorale Albi (Mme Odile Bastide) détient les pouvoirs de Chorale Lisle (Mme Odile Fabre) et de Chorale Viane (Mme"
