@@ -359,7 +359,7 @@ def test_a_ticket_for_guests_that_was_sold_below_their_price_leaves_the_rest_to_
 
 def test_an_amount_that_is_none_and_a_cancelled_event_are_refused(app: Application) -> None:
     event_id = prepare_workshop(app)
-    with pytest.raises(InvalidParticipantListError, match="Ligne 3"):
+    with pytest.raises(InvalidParticipantListError, match="la ligne 3"):
         app.tickets.import_participants(
             build_list_import(event_id, HELLOASSO, TWELVE_TICKETS[1], ticket(3, "Paul Martin", "", "quarante"))
         )

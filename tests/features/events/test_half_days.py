@@ -191,7 +191,7 @@ def test_a_certificate_tells_the_hours_that_each_attended(
     with pytest.raises(CertificateUnavailableError, match="dernière demi-journée"):
         service.write_certificates(training, file)
     clock.instant = AFTERWARDS
-    with pytest.raises(CertificateUnavailableError, match="Aucune présence"):
+    with pytest.raises(CertificateUnavailableError, match="Cochez d’abord les présences"):
         service.write_certificates(training, file, only=zoe)
     service.record_attendance(training, [zoe], ALL, is_present=True)
     assert service.write_certificates(training, file) == 2

@@ -259,7 +259,7 @@ def test_the_next_letter_begins_as_the_last_one_was(app: Application, clock: Fix
     assert later.subject == "La lettre d’Arvenne Numérique, semaine 23"
     assert line.key in {entry.key for entry in later.dates}
     letter.remove_block(WEEK, added)
-    with pytest.raises(UserError, match="décochez"):
+    with pytest.raises(UserError, match="Décochez-la"):
         letter.remove_block(WEEK, GREETING)
     with pytest.raises(NotFoundError):
         letter.remove_block(WEEK, added)
@@ -278,7 +278,7 @@ def test_a_colleague_who_writes_is_named_for_five_minutes(app: Application, cloc
 
 
 def test_a_part_that_every_letter_has_is_not_added_again() -> None:
-    with pytest.raises(ValidationError, match="cochez"):
+    with pytest.raises(ValidationError, match="Cochez-la"):
         AddBlock(week=WEEK, kind=BlockKind.PROGRAMME)
 
 
