@@ -23,7 +23,7 @@ def home(scene: Scene) -> Subject:
     return scene.window
 
 
-@picture("reglages")
+@picture("reglages", on="empty")
 def settings(scene: Scene) -> Subject:
     return scene.open_settings("association")
 

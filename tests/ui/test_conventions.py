@@ -254,5 +254,6 @@ def test_an_empty_tab_explains_itself_and_offers_the_first_action(empty: MainWin
     empty_states = [widget for widget in page.findChildren(EmptyState) if widget.isVisible()]
     assert empty_states
     buttons = [widget for state in empty_states for widget in state.findChildren(QPushButton) if widget.isVisible()]
-    assert buttons
+    names = {widget.text() for widget in buttons}
+    assert names > {"Lire le guide"}
     assert_no_cut_text(page)

@@ -45,6 +45,7 @@ from secretariat.ui.live_query import LiveQuery
 
 _MAX_GROUP_RESULTS = 500  # the heading shows the total
 _MAX_PAGES = 3  # of the guide
+_MIN_GUIDE_LETTERS = 2
 _USES_SETTING = "search_uses"
 
 
@@ -116,7 +117,7 @@ class PaletteController(QObject):
         """Put the page that answers a query first, or else list the pages that mention it last."""
         guide = load_guide(list_passage_names(self._context.features, self._context.member_kind))
         pages = search_guide(guide.values(), query, reads_text=False)
-        if not pages:
+        if not pages or len(query.concatenated) < _MIN_GUIDE_LETTERS:
             return results
         sections = [] if results.has_no_match and not _is_name(query) else list(results.listing.sections)
         if _is_best_answer(pages[0], query, sections):

@@ -406,7 +406,7 @@ def test_everyday_questions_are_answered_among_the_first_three(opened: MainWindo
     for question, answer in (
         ("qui n’a pas payé", "en retard"),
         ("prochaine AG", "^Assemblée générale"),
-        ("changer d’ordinateur", "^Sauvegardes"),
+        ("changer d’ordinateur", "^Changer d’ordinateur"),
         ("qui vient à la formation", "^Formation"),
         ("subvention région", "Financement · Région"),
         (f"facture {debtor}", f"€ / {debtor}.*(Facture|Cotisation)"),
