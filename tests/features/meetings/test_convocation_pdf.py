@@ -120,7 +120,7 @@ def test_a_letter_reads_in_order() -> None:
                 "Fait à",
                 "Bon pour pouvoir",
                 "Signature",
-                "Retournez ce pouvoir par courrier",
+                "Retour par courrier",
                 "Page 2 sur 2",
             ],
         ),

@@ -107,7 +107,7 @@ def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> N
         in rules_text
     )
     assert "À envoyer aujourd’hui au plus tard" in rules_text
-    assert "4 voix\u00a0: 6 adhérents moins 2 sans droit de vote" in page.view.quorum.sentence.text()
+    assert "4 voix pour 6 adhérents, dont 2 sans droit de vote" in page.view.quorum.sentence.text()
     page.view.rules.toggle_computation()
     assert not page.view.rules.steps.isHidden()
 

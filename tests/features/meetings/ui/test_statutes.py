@@ -106,7 +106,7 @@ def test_the_interview_is_answered_by_keys_and_resumed_from_the_first_page(
     with ThreadPoolExecutor(1) as away:
         lines = away.submit(load_todos, app).result()
     (line,) = (row for row in lines if row.route == StatutesRoute())
-    assert (line.verb, line.detail.split()[0]) == ("Reprendre", "17")
+    assert (line.verb, line.detail.split()[2]) == ("Reprendre", "17")
     assert asked(open_statutes(new)) == "seniority"
 
 
@@ -206,7 +206,7 @@ def test_one_rule_is_changed_from_the_assembly_that_voted_it(opened: MainWindow)
     assert dialog.change is not None
     assert dialog.change.day.value() == held_on
     assert "Assemblée du" in dialog.change.hint_label.text()
-    assert re.search(r"\d+ adhérents → \d+ adhérents.*inchangée", texts(dialog.effects))
+    assert re.search(r"\d+ adhérents → \d+ adhérents.*conserve les règles", texts(dialog.effects))
     dialog.change.day.setText("01/01/1999")
     dialog.change.save.click()
     assert "Choisissez une date plus tardive" in texts(dialog.list)
