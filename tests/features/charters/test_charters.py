@@ -310,7 +310,7 @@ def test_only_what_was_allowed_is_published(app: Application, tmp_path: Path) ->
     )
     certificate_text = printed(app.service(CharterDocumentsService).write_certificates, text, [ids[WOMAN]])
     assert f"{WOMAN} a signé le 15 janvier 2027" in certificate_text
-    assert "donnée par Claire Aubert, gérante" in certificate_text
+    assert "signé par Claire Aubert, gérante" in certificate_text
 
 
 def test_a_long_wall_loses_no_name(app: Application) -> None:

@@ -143,7 +143,7 @@ def test_an_import_adds_to_the_book_only_what_is_not_there(app: Application, tmp
     for amount, key in ((-600, CategoryKey.RENT), (-700, CategoryKey.RENT), (-420, CategoryKey.OTHER_EXPENSES)):
         book(app, amount, key)
     file.write_text("Compte;Libellé;Payé\n613;Loyers;2000", "utf-8")
-    with pytest.raises(UserError, match="deux fois"):
+    with pytest.raises(UserError, match="éviter un doublon"):
         service.import_expenses(id_, file)
     file.write_text("Compte;Libellé;Payé\n613;Loyers;1300\n;Traiteur;420\n623;Affiches;90", "utf-8")
     service.import_expenses(id_, file, account_id=cash)

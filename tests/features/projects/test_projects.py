@@ -193,7 +193,7 @@ def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
     assert set(refused.value.errors) == {"call_title", "partners"}
     with pytest.raises(ProjectStageError, match="a déjà rendu son avis"):
         service.give_marks(SaveReviewScores(review_id=service.project(project).reviews[0].id, marks=GOOD_MARKS[1]))
-    with pytest.raises(ProjectStageError, match="conservé"):
+    with pytest.raises(ProjectStageError, match="ne peut pas être supprimé"):
         service.remove(project)
     with pytest.raises(ValidationError, match="Label retiré"):
         service.stop(StopProject(project_id=project, stop=ProjectStopReason.INADMISSIBLE, reason="Non"))

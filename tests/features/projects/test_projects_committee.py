@@ -67,9 +67,9 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
 
     letters = app.service(ProjectsService).build_notifications(meeting)
     texts = {addressee.detail: plain(proofread_letter(letters, addressee)[1]) for addressee in letters.addressees}
-    assert "Son avis : labellisé." in texts["Hydra"]
+    assert "Voici son avis : labellisé." in texts["Hydra"]
     assert all(phrase in texts["Ibis"] for phrase in ("avec réserves.", "Réserves : Le calendrier.", "LAB-2027-002"))
-    assert all(phrase in texts["Koala"] for phrase in ("Son avis : ajourné.", "Points à améliorer : Un associé."))
+    assert all(phrase in texts["Koala"] for phrase in ("Voici son avis : ajourné.", "Points à améliorer : Un associé."))
     assert all(phrase in texts["Lynx"] for phrase in ("label refusé.", f"Motif {ids[4]}."))
     assert "LAB-" not in texts["Koala"] + texts["Lynx"]
     sent = {
@@ -206,7 +206,7 @@ def test_what_was_voted_gets_its_reasons_but_no_other_opinion(app: Application, 
     app.undo()
     assert app.service(ProjectsService).issue_attestations(meeting) == ("LAB-2027-002",)
     committee.send(app.service(ProjectsService).build_notifications(meeting))
-    with pytest.raises(ProjectStageError, match="notifié"):
+    with pytest.raises(ProjectStageError, match="a été envoyé"):
         committee.write_opinion(project)
     with pytest.raises(ProjectStageError, match="a déjà rendu son avis"):
         committee.schedule(project)

@@ -170,7 +170,7 @@ def test_gatherings_are_counted_where_each_had_one_place_and_francs_have_one_sig
         event(
             app, "Matin", date(2026, month, 5), (firm, "Luc Morin"), kind=EventKind.BREAKFAST, guest_price=Decimal(2000)
         )
-    assert "2 petits-déjeuners compris 4 000 F En tout compris 4 000 F Soit 4 000 F de moins" in page(app, firm)
+    assert "2 petits-déjeuners compris 4 000 F En tout compris 4 000 F Soit 4 000 F d’économie" in page(app, firm)
 
 
 def test_the_box_of_the_hours_widens_for_the_name_of_a_body(app: Application) -> None:
@@ -239,7 +239,7 @@ def test_a_person_is_spoken_to_alone_and_a_newcomer_of_a_first_year(app: Applica
     assert "Vos participants" not in page(app, ids["Awa"])
     assert "Écume, votre première année avec nous" in page(app, ids["Écume"], None)
     assert "Nous ne vous avons pas vue en 2027." in page(app, ids["Awa"], 2027)
-    with pytest.raises(YearSummaryUnavailableError, match="adhérents en 2026"):
+    with pytest.raises(YearSummaryUnavailableError, match="adhérents de 2026"):
         pdf(app, ids["Écume"])
 
 
