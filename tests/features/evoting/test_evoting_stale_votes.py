@@ -40,7 +40,7 @@ def withdraw(held: EvotingSample) -> None:
 
 @pytest.mark.parametrize(
     ("are_counted", "left", "expected"),
-    [(True, 2, "décide de compter ces voix"), (False, 0, "ne pas compter ces voix")],
+    [(True, 2, "décide de compter ces voix"), (False, 0, "décide de ne pas compter ces voix")],
 )
 def test_votes_on_a_text_that_changed_wait_for_the_chair(
     held: EvotingSample, are_counted: bool, left: int, expected: str

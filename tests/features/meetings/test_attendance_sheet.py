@@ -94,7 +94,7 @@ def test_each_line_tells_the_hours_of_who_came_or_went_and_the_fate_of_pouvoirs(
     )
     assert row_texts(rows["Léa"]) == (
         "3",
-        "Pouvoirs d’Inès Carlier (caduc à 15 h 40) et de Hugo Delmas (tombé à 15 h 20)",
+        "Pouvoirs d’Inès Carlier (plus valable à partir de 15 h 40) et de Hugo Delmas (annulé à 15 h 20)",
         "En salle, 14 h – 15 h 40",
         "",
     )
@@ -189,7 +189,7 @@ def test_the_printed_sheet_cuts_no_line(app: Application, clock: FixedClock) -> 
     of_rows = [page for page in pages if "Administrat" in page]
     assert all("Signature, ou représenté par" in page for page in of_rows)
     (page,) = [page for page in of_rows if "Léa Guérin Administratrice" in page]
-    assert "et de Hugo Delmas (tombé à 15 h 20) En salle, 14 h – 15 h 40" in page
+    assert "et de Hugo Delmas (annulé à 15 h 20) En salle, 14 h – 15 h 40" in page
 
 
 def test_members_without_a_vote_sign_in_a_part_of_their_own_and_are_not_counted(

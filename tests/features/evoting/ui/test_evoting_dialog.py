@@ -122,7 +122,7 @@ def test_the_result_stands_there_at_once_unless_a_line_may_change_it(held: Held,
     assert "Cette ligne ne change aucun résultat" in texts(dialog.import_view.bar)
     assert "4 pour, 1 contre, 0 abstention 3 voix requises" in texts(dialog.import_view.result)
     drop(dialog, held.settle, written(tmp_path, "Nom;Rapport moral", "Lucie Vannier;Pour", "Yann K.;Contre"))
-    assert "peut changer : Résolution 1" in texts(dialog.import_view.bar)
+    assert "peut changer le résultat de : Résolution 1" in texts(dialog.import_view.bar)
     assert "pour" not in texts(dialog.import_view.result)
     press(dialog, held.settle, ENTER)
     assert "1 pour, 1 contre" in texts(dialog.import_view.result)

@@ -190,6 +190,7 @@ def _iter_meeting_checks(facts: MeetingFacts, text: str) -> Iterator[MinutesChec
         facts.channels
         or facts.is_convened_verbally
         or any(_normalize_for_search(_(phrase)) in text for phrase in CONVOCATION_WAYS.values())
+        or "par courriel" in text  # the catalogue only has « par e-mail »
     )
     yield _build_check(N_("how the convocation was sent"), has_channel, MinutesFixTarget.CONVOCATION, hint=opening)
     has_agenda = facts.agenda or re.search(_normalize_for_search(_("Agenda")) + " ?:", text)
