@@ -127,7 +127,10 @@ def test_commands_encrypt_use_change_and_remove_the_key(
     assert run("--db", demo, "decrypt").code == 0
     forget_keys_but("")
     history = run("--db", demo, "history").out
-    assert all(text in history for text in ("Fichier protégé", "Clé du fichier changée", "Protection par mot de passe"))
+    assert all(
+        text in history
+        for text in ("Fichier protégé", "Clé de secours du fichier changée", "Protection par mot de passe")
+    )
     assert {read_file_key(backup.path) for backup in list_backups(demo)} == {None}
 
 

@@ -189,10 +189,10 @@ def test_the_history_tells_an_action_from_its_undoing(run: Run, demo: Path) -> N
         row for row in json.loads(run("--db", demo, "members", "list", "--json").out) if row["standing"] == "late"
     )
     assert run("--db", demo, "dues", "pay", late["number"], "10").code == 0
-    assert run("--db", demo, "undo").out.startswith("Annulé\u00a0: Paiement de 10,00")
-    assert run("--db", demo, "redo").out.startswith("Rétabli\u00a0: Paiement de 10,00")
+    assert run("--db", demo, "undo").out.startswith("Action annulée : Paiement de 10,00")
+    assert run("--db", demo, "redo").out.startswith("Action rétablie : Paiement de 10,00")
     lines = run("--db", demo, "history", "--limit", "3").out
-    assert [word in lines for word in ("Annulé\u00a0: Paiement", "Rétabli\u00a0: Paiement")] == [True, True]
+    assert [word in lines for word in ("Action annulée : Paiement", "Action rétablie : Paiement")] == [True, True]
     kinds = [row["kind"] for row in json.loads(run("--db", demo, "history", "--limit", "3", "--json").out)]
     assert kinds == ["redo", "undo", "do"]
 

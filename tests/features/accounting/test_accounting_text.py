@@ -38,7 +38,8 @@ def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> No
     accounts = app.accounting.accounts(YEAR)
     (gap,) = (gap for gap in accounts.gaps if gap.lack is ClosingIssueKind.LINES)
     assert (
-        flat(format_closing_issue(gap, "EUR")[1]) == "250,00 € reçus et 900,00 € dépensés, pas encore dans les comptes"
+        flat(format_closing_issue(gap, "EUR")[1])
+        == "250,00 € reçus et 900,00 € dépensés à enregistrer dans les comptes"
     )
     assert gap.amount == Decimal(-650)
     assert (

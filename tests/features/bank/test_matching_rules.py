@@ -118,7 +118,7 @@ def test_a_payer_who_was_matched_once_is_known_by_the_iban() -> None:
     assert (proposal.is_certain, proposal.proof, proposal.shares[0].party_id) == (True, MatchProof.PAYER, 2)
     assert (
         format_match_clue(proposal.clues[0], "EUR").replace("\u00a0", " ")
-        == "a déjà payé pour cet adhérent le 4 juin 2026"
+        == "ce payeur a déjà payé pour cet adhérent le 4 juin 2026"
     )
 
 
@@ -189,7 +189,7 @@ def test_the_same_text_is_proposed_next_month_then_certain() -> None:
     ]
     once, twice = (first(line("PRLV SCI LOYER MAI 2027", -820), lessons=history) for history in (before[1:], before))
     assert (once.is_certain, once.shares[0].label) == (False, "Loyer")
-    assert (twice.is_certain, format_match_proof(twice)) == (True, "Comme en avril")
+    assert (twice.is_certain, format_match_proof(twice)) == (True, "Même opération qu’en avril")
     assert not first(line("PRLV SCI LOYER MAI 2027", -8200), lessons=before).is_certain
 
 

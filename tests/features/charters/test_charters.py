@@ -72,7 +72,7 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
     )
 
     detail = app.service(ChartersService).detail(charter)
-    assert plain(format_signature_rate(detail)) == "121 signataires sur 184 (65,8 %)"
+    assert plain(format_signature_rate(detail)) == "121 signataires sur 184 adhérents (65,8 %)"
     signed = [[signature.number for signature in line.signatures] for line in detail.lines]
     assert signed == [[1]] * 40 + [[2, 1]] * 110 + [[2]] * 11 + [[]] * 23
     assert [line.id for line in detail.to_ask] == [*ids[:40], *ids[161:]]

@@ -159,7 +159,7 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     assert [part.get_payload(decode=True) for part in parts if part.get_filename()] == [(home / name).read_bytes()]
     pay(opened)
     settle(opened)
-    assert view.pieces.pill.text == "À renvoyer"
+    assert view.pieces.pill.text == "À renvoyer au comptable"
     view.pieces.lines[AccountingDocumentKind.OWED].preview_button.click()
     settle(opened)
     preview_shown().reject()

@@ -116,7 +116,7 @@ def test_a_members_money_pays_her_dues_only_if_chosen_and_the_rest_needs_a_categ
     assert book.form.value("receivable_id") is None
     book.save(receivable_id="40", account_id="Chèques")
     assert book.form.invalid_keys() == ("category_id",)
-    assert simplify_amounts(book.form.fields["category_id"].title.text()) == "Catégorie du reste (60)"
+    assert simplify_amounts(book.form.fields["category_id"].title.text()) == "Catégorie du montant restant (60)"
     book.save(category_id="Dons")
     assert book.lines("label", "category", "income") == ["Alice Martin Cotisations, Dons 100"]
     assert (book.page.book.owed, book.balances()) == ((), "0 · 0 · 100")

@@ -101,7 +101,7 @@ def test_an_old_card_and_a_forged_one_are_refused_with_the_reason(
     door, key = screen.page.panel.check_in, app.association.detail().card_key
     hands.click(door.field)
     scan(hands, build_card_code(key, "0042", date(2025, 12, 31)))
-    assert result_text(door).startswith("Cette carte a expiré le 31 décembre 2025 : cherchez plutôt le nom.")
+    assert result_text(door).startswith("Cette carte a expiré le 31 décembre 2025. Cherchez la personne par son nom.")
     scan(hands, "ASSO1|M0042|20271231|AAAAAAAAAAAAAAAA")
     assert result_text(door).startswith("Ce QR code n’est pas reconnu")
     assert screen.page.panel.detail is not None
