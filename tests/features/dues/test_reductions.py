@@ -85,9 +85,9 @@ def test_a_call_asks_what_was_tried_and_what_its_preview_said(app: Application) 
     assert_undoable(app, lambda: app.dues.call_dues(call))
     detail = app.dues.campaign_detail()
     assert [(row.called, flat(row.reduction)) for row in detail.rows] == [
-        (300, "Créée il y a moins de 3 ans, −50 %"),
-        (210, "Groupe, dès la 2e société, −30 %"),
-        (840, "Groupe, dès la 2e société, −30 %"),
+        (300, "Société créée il y a moins de 3 ans, −50 %"),
+        (210, "Sociétés d’un même groupe, à partir de la 2e, −30 %"),
+        (840, "Sociétés d’un même groupe, à partir de la 2e, −30 %"),
     ]
     assert tried.total.after == preview.total == detail.figures.called.amount == 1350
     assert (preview.reductions.count, preview.reductions.amount, tried.former) == (3, 750, None)
@@ -130,7 +130,7 @@ def test_the_call_and_the_invoice_name_the_rule(app: Application) -> None:
     due_ids = (app.dues.member_dues(young)[0].id,)
     issued = app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
     assert (
-        "Créée il y a moins de 3 ans, −50 % 1 −300,00 €"
+        "Société créée il y a moins de 3 ans, −50 % 1 −300,00 €"
         in read_letter_texts(app.service(InvoicesService).prepare_invoices(issued), young)[0]
     )
 

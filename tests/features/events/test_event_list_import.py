@@ -223,7 +223,7 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
     assert [description[2] for description in describe_steps(plan_list_import(app, later))] == [
         "Mettre à jour",
         "Liste d’attente",
-        "Déjà en attente",
+        "Déjà en liste d’attente",
         "Désinscrire",
     ]
     assert [registration.name for registration in app.tickets.import_participants(later).promoted] == ["Yves Lebrun"]

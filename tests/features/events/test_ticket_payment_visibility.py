@@ -26,9 +26,9 @@ def test_the_first_page_asks_for_a_refund_whatever_its_cause_and_until_it_is_mad
     first, second = (pay(app, row, 90) for row in app.events.registrations(event_id))
     assert asked() == []
     app.events.cancel_registration(first.id)
-    assert asked() == [f"Rembourser 90,00 € : {TITLE}"]
+    assert asked() == [f"Rembourser 90,00 € pour « {TITLE} »"]
     app.events.cancel_event(event_id)
-    assert asked() == [f"Rembourser 180,00 € : {TITLE}"]
+    assert asked() == [f"Rembourser 180,00 € pour « {TITLE} »"]
     accept_first_proposals(app, *import_bank_lines(app, f"28/05/2027;VIR EMIS {first.name};90,00;"))
     app.tickets.keep_overpaid(second.id)
     assert asked() == []

@@ -70,8 +70,8 @@ def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: Headcou
     assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucune cotisation à corriger", False)
     answer(hands, "caill", "19")
     messages = [field.message for field in view.entry.form.fields.values()]
-    assert messages == ["9 salariés jusqu’ici", "Tranche 10–25"]
-    assert flat(view.entry.effect_label.text()) == "300,00 € de plus : 600,00 €"
+    assert messages == ["Effectif précédent : 9 salariés", "Tranche 10–25"]
+    assert flat(view.entry.effect_label.text()) == "300,00 € de plus, soit une cotisation de 600,00 €"
     with hands.slow_computer():
         hands.press("Return", "Return")
         answer(hands, "brume", "14")
@@ -79,7 +79,7 @@ def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: Headcou
         hands.press("Return")
     hands.wait()
     assert declared(view) == {"Caillou & Fils": 19, "Atelier Brume": 14, "Nacelle": None}
-    assert flat(view.detail.whole_text()) == "Appel du 4 janvier : 2 réponses sur 3"
+    assert flat(view.detail.whole_text()) == "Appel de cotisation du 4 janvier : 2 réponses sur 3"
     assert_accessible(view)
     assert_no_cut_text(view)
 
@@ -112,7 +112,7 @@ def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
         "Corriger les 2 cotisations",
     ]
     hands.double_click(panel.correct)
-    assert flat(app.history(limit=1)[0].label) == "2 cotisations corrigées, +600,00 €"
+    assert flat(app.history(limit=1)[0].label) == "2 cotisations corrigées (différence : +600,00 €)"
     hands.click(view.request_button)
     screen.page.on_escape()
     assert (screen.went, screen.notices) == ([SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()], [])

@@ -433,7 +433,7 @@ def test_a_sale_is_offered_beside_the_dues_and_a_stranger_pays_his_own(
     add_sale(get_app(window), "Concert", 12, counterparty="Luc Roy")
     settle(window)
     enter(hands, "cai")
-    assert " ".join(batch.row.also_owed.text.text().split()) == "Doit aussi 25,00 € : Formation"
+    assert " ".join(batch.row.also_owed.text.text().split()) == "Cet adhérent doit aussi 25,00 € : Formation"
     hands.click(batch.row.add_owed_link)
     enter(hands, "11", "luc", "12")
     assert list_parts(batch) == [[("2027", 300), ("Formation", 25)], [("Concert", 12)]]

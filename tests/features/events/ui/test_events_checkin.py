@@ -116,7 +116,9 @@ def test_a_card_that_is_not_on_the_list_never_opens_a_menu_that_the_next_one_wou
     scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
     assert result_text(door) == "Hugo Delmas n’est pas sur la liste / Abeille IA"
     scan(hands, build_card_code(key, "0043", date(2027, 12, 31)))
-    assert result_text(door) == "Personne n’est inscrit pour Abeille IA / Appuyez sur Entrée pour choisir la personne."
+    assert (
+        result_text(door) == "Personne n’est inscrit au nom d’Abeille IA / Appuyez sur Entrée pour choisir la personne."
+    )
     scan(hands, build_card_code(key, "0042", date(2027, 12, 31)))
     assert result_text(door).startswith("Yasmine Toumi est présente")
     scan(hands, build_card_code(key, "0043-01", date(2027, 12, 31)))
