@@ -301,7 +301,8 @@ def test_a_payment_that_exceeds_the_dues_names_the_option_that_keeps_the_rest(ru
     refused = run("--db", demo, "dues", "pay", late["number"], amount)
     assert (refused.code, len(refused.err.splitlines())) == (1, 1)
     assert refused.err.endswith(
-        "conservez le trop-perçu en avoir. Ajoutez à la commande l’option --credit pour un avoir, ou --gift pour un don.\n"
+        "conservez le trop-perçu en avoir. "
+        "Ajoutez à la commande l’option --credit pour un avoir, ou --gift pour un don.\n"
     )
     assert run("--db", demo, "dues", "pay", late["number"], amount, "--credit").code == 0
 

@@ -55,7 +55,7 @@ HARMLESS = (
     "Imprimer l’étiquette",
     "ou saisissez son code de contrôle",
     "Comparer à un document",
-    "Cotisation commune avec quelle adresse envoyer",
+    "Avec quelle adresse envoyer",
 )
 """Parts of the names of the forms, fields and buttons that change nothing in the association."""
 FORBIDDEN_SCREENS = ("meeting notes", "desk")  # opening them starts a change

@@ -55,7 +55,7 @@ def test_a_call_says_how_much_for_what_by_when_and_how_to_pay(app: Application, 
         assert "ARVENNE NUM ASSOC" in text
         assert "FR76 9999 9000 0100 0123 4567 809" in text
         assert "Si votre paiement pour 2027 nous est parvenu entre-temps" in text
-        assert "Effectif déclaré : Écume (adhérent n° 0006)" in text
+        assert "Effectif d’Écume (adhérent n° 0006)" in text
         assert "reste dû pour" not in text
 
 
@@ -63,9 +63,7 @@ def test_a_call_asks_for_what_is_left_of_earlier_years_too(app: Application, mem
     for text in read_letter_texts(app.dues_letters.prepare_calls(2027), members["Nuage"]):
         assert "Madame, Monsieur, cher adhérent," in text
         assert "Total 1 200,00 € — 1 200,00 €" in text
-        assert (
-            "Cotisation commune avec le reste dû pour la cotisation 2026, le total à régler est de 1 200,00 €." in text
-        )
+        assert "Avec le reste dû pour la cotisation 2026, le total à régler est de 1 200,00 €." in text
         assert "COT-2026-0007 COT-2027-0008" in text
 
 
@@ -218,7 +216,7 @@ def test_the_formal_notice_follows_and_never_says_that_a_striking_off_is_valid(
     company = addressee(letters, members["Horizon"])
     assert (company.exclusion_reason, company.channel, company.email) == (None, Channel.REGISTERED, "")
     text, _email = read_letter_texts(letters, members["Horizon"])
-    assert "Mis en demeure le de payer Lettre recommandée avec avis de réception" in text
+    assert "Mise en demeure de payer Lettre recommandée avec avis de réception" in text
     assert (
         "Par la présente, nous vous mettons en demeure de régler la somme de 1 200,00 € dans un délai de 30 jours à "
         "compter de la réception de ce courrier. À défaut, le conseil d’administration pourra prononcer la radiation "

@@ -65,7 +65,7 @@ def test_undoing_a_payment_cancels_it_and_gives_the_balances_back(app: Applicati
     app.undo()
     assert balances(app) == before
     (row,) = app.dues.payments()
-    assert (row.number, row.cancelled_on, row.cancel_reason) == ("PAI-2027-0001", TODAY, "Total saisi : par erreur")
+    assert (row.number, row.cancelled_on, row.cancel_reason) == ("PAI-2027-0001", TODAY, "Saisi par erreur")
     app.redo()
     assert balances(app) == after
     assert app.dues.payments()[0].cancelled_on is None

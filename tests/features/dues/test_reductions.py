@@ -126,7 +126,9 @@ def test_the_call_and_the_invoice_name_the_rule(app: Application) -> None:
     know(app, young, founded_on=date(2026, 6, 1))
     app.dues.call_dues(build_dues_call(app.dues.save_scale(scale(YOUNG, year=2028)), year=2028))
     for text in read_letter_texts(app.dues_letters.prepare_calls(2028), young):
-        assert "300,00 €, pour un effectif déclaré de 12 salariés, après la réduction « Créée il y a moins" in text
+        assert (
+            "300,00 €, pour un effectif déclaré de 12 salariés, après la réduction « Société créée il y a moins" in text
+        )
     due_ids = (app.dues.member_dues(young)[0].id,)
     issued = app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
     assert (

@@ -113,7 +113,7 @@ def test_no_sample_is_left_out_and_the_process_apart_reads_the_same() -> None:
 
 
 @pytest.mark.parametrize(
-    "header", ["A voté", "Voté", "Voted", "A participé", "Émargement", "Mode de participation", "A voté résolution 1"]
+    "header", ["A voté", "Voté", "Voted", "A participé", "Émargement", "Participation", "A voté résolution 1"]
 )
 def test_a_list_of_who_voted_never_becomes_a_vote(held: EvotingSample, header: str) -> None:
     """MEETINGS-01."""

@@ -273,7 +273,7 @@ def test_a_meeting_whose_convocations_are_given_up_is_not_convened(app: Applicat
 def test_what_changed_meanwhile_is_refused_and_leaves_no_file(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     text = app.meetings.convocation_letters(sample.meeting_id)
-    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point personne ajoutée"))
+    app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point ajouté"))
     before = dump_tables(app.store)
     with pytest.raises(ConvocationChangedError):
         queue_mailing(

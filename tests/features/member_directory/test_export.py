@@ -216,7 +216,7 @@ def test_an_export_is_ready_for_a_mail_merge_of_firms_and_people_alike(app: Appl
     create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
     app.overview.export_members(tmp_path / "un.xlsx")
     table = read_table(tmp_path / "un.xlsx")
-    assert table.headers[-2:] == ("Publipostage appel de cotisation", "Publipostage adresse")
+    assert table.headers[-2:] == ("Publipostage appel", "Publipostage adresse")
     assert [(row.cells[-2], row.cells[-1].splitlines()) for row in table.rows] == [
         ("Madame", ["Alpha", "Mme Claire AUBERT", "1 RUE HAUTE", "79000 NIORT"]),
         ("Monsieur", ["M. Luc ROUX", "2 RUE BASSE", "64000 PAU"]),

@@ -317,7 +317,7 @@ def test_the_history_says_in_french_what_changed(app: Application, cluster: dict
         "Roy ajouté à Œuvre d’Été",
         "Œuvre d’Été : statut « Suspendu »",
         "Adhérent Œuvre d’Été modifié",
-        "4 adhérents personnes ajoutées",
+        "4 adhérents ajoutés",
     ]
     assert {line.actor for line in history} == {"Camille Morel"}
     changed = {detail.replace("\u00a0", " ") for detail in history[2].details}

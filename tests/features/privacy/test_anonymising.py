@@ -196,9 +196,7 @@ def test_a_namesake_and_a_shared_telephone_are_left_to_who_else_bears_them(app: 
     assert app.members.member(other) == before
     assert app.members.member(gone).phone == ""
     assert app.notes.notes_of(firm)[0].text == note_text.replace("a@petit.example", "[effacé]")
-    assert [entry.label for entry in app.history() if "Jean Petit" in entry.label] == [
-        "Adhérent Jean Petit personne ajoutée"
-    ]
+    assert [entry.label for entry in app.history() if "Jean Petit" in entry.label] == ["Adhérent Jean Petit ajouté"]
 
 
 @on_a_file

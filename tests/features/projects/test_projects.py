@@ -188,7 +188,7 @@ def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
     project, service = committee.add_labelled_project(), app.service(ProjectsService)
     with pytest.raises(ValidationError, match="LAB-2027-001") as refused:
         service.save_project(
-            committee.build_command(call_title="Un autre appel de cotisation", partners=("Duna",), project_id=project)
+            committee.build_command(call_title="Un autre appel", partners=("Duna",), project_id=project)
         )
     assert set(refused.value.errors) == {"call_title", "partners"}
     with pytest.raises(ProjectStageError, match="a déjà rendu son avis"):

@@ -14,9 +14,7 @@ from tests.helpers.services.voting_sample import VotingSample, board_in_session
 VERSIONS = VoteQuestion(
     way=VotingMethod.VERSIONS, proposals=("Trois collèges.", "Deux *collèges*.", "Un seul collège.")
 )
-HOURS = VoteQuestion(
-    way=VotingMethod.MENTIONS, proposals=("7 h à 20 h", "7 h à 22 h", "Cotisation commune avec un badge")
-)
+HOURS = VoteQuestion(way=VotingMethod.MENTIONS, proposals=("7 h à 20 h", "7 h à 22 h", "Avec un badge"))
 
 
 def opened(app: Application, clock: FixedClock, question: VoteQuestion, **rules: object) -> VotingSample:

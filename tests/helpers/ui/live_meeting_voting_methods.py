@@ -12,8 +12,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 VERSIONS = VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Trois collèges.", "Deux collèges.", "Un seul collège."))
 HOURS = VoteQuestion(
-    way=VotingMethod.MENTIONS,
-    proposals=("7 h à 20 h, tous les jours", "7 h à 22 h, en semaine", "Cotisation commune avec un badge"),
+    way=VotingMethod.MENTIONS, proposals=("7 h à 20 h, tous les jours", "7 h à 22 h, en semaine", "Avec un badge")
 )
 
 

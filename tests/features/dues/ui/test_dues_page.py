@@ -656,11 +656,7 @@ def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: 
     view.card.write.click()
     menu = view.build_row_menu(tuple(view.list.model.rows[:2]))
     next(action for action in menu.actions() if action.text() == "Relancer").trigger()
-    next(
-        action
-        for action in view.card.build_more_menu().actions()
-        if action.text() == "Envoyer les appels de cotisation"
-    ).trigger()
+    next(action for action in view.card.build_more_menu().actions() if action.text() == "Envoyer les appels").trigger()
     assert screen.went == [
         SendRemindersRoute(),
         SendRemindersRoute((members["Brume"], members["Caillou"])),
@@ -674,7 +670,7 @@ def test_calls_are_written_until_they_left_or_their_day_has_passed(
     prepare(app)
     app.dues.call_dues(replace(build_dues_call(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
     screen = Screen(qtbot, app_theme, app)
-    assert screen.page.campaign.card.write.text() == "Envoyer les appels de cotisation"
+    assert screen.page.campaign.card.write.text() == "Envoyer les appels"
     screen.page.campaign.year_actions.mark_sent()
     screen.settle()
     assert screen.page.campaign.card.write.isHidden()

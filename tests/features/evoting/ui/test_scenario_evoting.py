@@ -164,7 +164,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     online = {candidate.name: election.round_rows[0].votes[candidate.id] for candidate in election.candidates}
     assert online == {MORIN: 5, AUBERT: 11, HADDAD: 7, LENOIR: 9}
     shown = visible_text(office.live_meeting.centre)
-    assert "seulement les votes de la salle. 13 bulletins reçus à l’avance seront personnes ajoutées" in shown
+    assert "seulement les votes de la salle. 13 bulletins reçus à l’avance seront ajoutés" in shown
     assert "Serait" not in shown
     assert not office.live_meeting.election.main.isEnabled()
     assert not any(box.text() for box in office.live_meeting.election.candidates.boxes)

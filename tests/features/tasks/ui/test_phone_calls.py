@@ -49,7 +49,7 @@ def test_a_prospect_is_typed_on_the_first_screen_and_called_so(opened: MainWindo
     row = page.view.current_row()
     assert (row.name, row.state, row.phone) == ("Lumen", State.PROSPECT, "+33465710099")
     assert [contact.last_name for contact in page.app.members.member(row.id).contacts] == ["Roy"]
-    assert "Prospect Lumen personne ajoutée" in [label.text() for label in opened.overlay.notice.findChildren(QLabel)]
+    assert "Prospect Lumen ajouté" in [label.text() for label in opened.overlay.notice.findChildren(QLabel)]
     assert " candidats et 1 prospect" in " ".join(format_print_summary(page.view.shown_rows())[0].split())
     assert formatters_and_sort_keys.format_dues_cell(row, "EUR") == "adhésion non demandée"
     assert page.view.visualRect(page.view.currentIndex()).bottom() < page.view.height() * 2 / 3, "not under the message"
