@@ -127,7 +127,7 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
         while not ended.wait(0.02):
             progress.update(0, 0)
 
-    opened.context.runner.submit(work, title="Copie en cours")
+    opened.context.runner.submit(work, title="Copie")
     assert began.wait(60)
     qtbot.waitUntil(jobs.isVisible)
     assert jobs.window() is dialog

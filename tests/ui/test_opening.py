@@ -399,7 +399,7 @@ def test_no_e_mail_leaves_from_an_association_that_was_left(
 def test_nothing_is_opened_under_the_banner_of_a_copy(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
     """The real file took payments under « Rien ne peut être modifié ici »."""
     original, before = home / "demo.secretariat", opened.context.app
-    opened.opening.open_read_only_copy(original, "Copie en cours")
+    opened.opening.open_read_only_copy(original, "Copie")
     settle(opened)
     (look,) = opened.looks
     settle(look)
@@ -454,7 +454,7 @@ def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
 ) -> None:
     area = QRect(0, 0, 911, 472)
     monkeypatch.setattr("secretariat.ui.shell.window_geometry.work_areas", lambda: [area])
-    opened.opening.open_read_only_copy(home / "demo.secretariat", "Copie en cours")
+    opened.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
     settle(opened)
     (look,) = opened.looks
     settle(look)

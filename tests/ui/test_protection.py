@@ -323,7 +323,7 @@ def test_a_locked_backup_asks_for_the_password_before_it_is_shown(
     backup = make_backup(Path(app.store.target), now=app.clock.now(), member_count=40)
     close(opened, qtbot)
     unlocking.append(lambda dialog: fill(dialog, qtbot, password=PASSWORD))
-    opened.opening.open_read_only_copy(backup.path, "Copie en cours")
+    opened.opening.open_read_only_copy(backup.path, "Copie")
     settle(opened)
     (viewer,) = opened.looks
     assert (unlocking, viewer.context.opened.store.is_read_only) == ([], True)

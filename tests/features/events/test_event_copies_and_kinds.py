@@ -44,7 +44,7 @@ def _described(app: Application) -> None:
 
 
 def once(event_id: int) -> DuplicateEvents:
-    return DuplicateEvents(copies=((event_id, AUTUMN),), title="Copie en cours")
+    return DuplicateEvents(copies=((event_id, AUTUMN),), title="Copie")
 
 
 def test_a_copy_has_what_the_event_offers_and_nothing_of_its_people(app: Application) -> None:

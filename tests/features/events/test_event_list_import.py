@@ -322,7 +322,7 @@ def test_no_sign_and_no_negation_of_a_file_is_dropped(app: Application) -> None:
         *(ticket(3, "Anne Petit", "", amount) for amount in ("45,00", "-15,00")),
         ticket(4, "Luc Roy", "", status="Non payé"),
         ticket(5, "Paul Martin", "", status="Contesté"),
-        ticket(6, "Marc Fontanel", "", status="Paiement Non remboursé"),
+        ticket(6, "Marc Fontanel", "", status="Non remboursé"),
     )
     take_twice(app, build_list_import(event_id, HELLOASSO, *lines))
     take_twice(

@@ -92,7 +92,7 @@ def test_every_other_code_is_refused_with_its_reason() -> None:
     try:
         expired = build_card_code(KEY, "0042", date(2026, 12, 31))
         with pytest.raises(
-            CodeRejectedError, match=r"^Cette carte a expiré le 31 décembre 2026\W+cherchez plutôt le nom\.$"
+            CodeRejectedError, match=r"^Cette carte a expiré le 31 décembre 2026\. Cherchez la personne par son nom\.$"
         ):
             READER.read_valid(expired)
         with pytest.raises(CodeRejectedError, match=r"une autre réunion \(2026-AGO-01\)"):

@@ -139,7 +139,7 @@ def test_his_leaving_has_a_line_of_its_own_in_the_journal_and_so_has_the_making_
     move(app, he, since=app.today)
     titles = [entry.title for entry in app.overview.load_record(he.members["Abeille"]).journal]
     assert "Marc Fontanel quitte Abeille Data pour Atelier Brume" in titles
-    assert titles.count("Association « Fiche » créée") == 1
+    assert titles.count("Fiche créée") == 1
 
 
 def test_a_change_that_lies_ahead_is_told_with_its_day_and_the_present_firm_is_found_first(app: Application) -> None:
