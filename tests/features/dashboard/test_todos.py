@@ -142,7 +142,7 @@ def test_nothing_to_do_gives_no_line() -> None:
 @pytest.mark.parametrize(
     ("days", "urgency", "when"),
     [
-        (0, Urgency.URGENT, "dernier jour"),
+        (0, Urgency.URGENT, "dernier jour pour convoquer"),
         (-3, Urgency.URGENT, "délai dépassé"),
         (2, Urgency.URGENT, "jusqu’au 3\u00a0juin"),
         (6, Urgency.TODAY, "jusqu’au 7\u00a0juin"),

@@ -275,7 +275,7 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
     cost_id = assert_undoable(app, lambda: spend(app, id_, "Salles", 30_500, shares=shares))
     for grant_id in (id_, fair):
         assert cautions(app, grant_id).startswith(
-            "3 050 € sont demandés deux fois Salles : 3 050 € de trop (Animation 60 %"
+            "3 050 € de dépenses sont demandés deux fois aux financeurs Salles : 3 050 € de trop (Animation 60 %"
         )
     spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
     assert (
@@ -325,7 +325,8 @@ def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
     id_, _other = granted(app, 8000), granted(app, 6000, funder="État", year_to=2027)
     spend(app, id_, "Salles", 10_000)
     assert (
-        cautions(app, id_) == "1 000 € sont demandés deux fois Région 8 000 € + État 3 000 €, pour un coût de 10 000 €"
+        cautions(app, id_)
+        == "Financements : 1 000 € sont demandés deux fois Région 8 000 € + État 3 000 €, alors que l’action coûte 10 000 €"
     )
 
 
@@ -617,7 +618,7 @@ def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app
     spend(app, id_, "Salle", 1000, 1100, nature="61", year=2027, shares=(("Animation", 50), ("Salon", 60)))
     assert "rembourser" not in cautions(app, id_)
     twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
-    assert twice.startswith("À vérifier : 100 € sont demandés deux fois (Salle")
+    assert twice.startswith("À vérifier : 100 € de dépenses sont demandés deux fois aux financeurs (Salle")
     assert over.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
     assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
     assert "Explication de l’écart pour « Loyers et salles »" in form
@@ -704,7 +705,7 @@ def test_a_report_frozen_before_the_end_of_its_year_is_said_not_to_do(app: Appli
     )
     assert (document.is_available, plain(document.detail)) == (
         False,
-        "à finaliser après le 31 décembre, pour l’année entière",
+        "rapport à finaliser après le 31 décembre, pour couvrir l’année entière",
     )
 
 

@@ -103,7 +103,7 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
         server.behaviour.rcpt_replies["deux@asso.example"] = "550 5.1.1 User unknown"
         sending = run("--db", file, "mail", "send")
         assert (sending.code, "550 5.1.1 User unknown" in sending.out) == (1, True)
-        assert "2 échecs ignorés" in run("--db", file, "mail", "forget", mailing).out
+        assert "2 échecs d’envoi ignorés" in run("--db", file, "mail", "forget", mailing).out
     letter = tmp_path / "letter.eml"
     letter.write_bytes(b"From: ami@x.example\n\nMerci")
     assert "aucun e-mail envoyé" in run("--db", file, "mail", "report", letter).err

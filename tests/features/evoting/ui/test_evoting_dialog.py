@@ -137,7 +137,7 @@ def test_a_list_of_who_voted_asks_for_the_totals(held: Held, tmp_path: Path, siz
     is_sound(dialog)
     press(dialog, held.settle, "2", ENTER, "r", ENTER, ENTER, "1")
     assert "3 sur 3" in texts(dialog.import_view.totals)
-    assert "reste 2 voix" in texts(dialog.import_view.totals)
+    assert "2 voix à répartir" in texts(dialog.import_view.totals)
     assert not record(dialog, held.settle)
     press(dialog, held.settle, "r")
     assert record(dialog, held.settle)
@@ -280,7 +280,7 @@ def test_the_voters_and_the_questions_leave_by_a_copy_or_a_file(held: Held, tmp_
     held.settle()
     is_sound(dialog)
     assert dialog.export_view.proxies.text().startswith("Aucun pouvoir")
-    assert dialog.export_view.copy_voters.text() == "Copier les 8 lignes"
+    assert dialog.export_view.copy_voters.text() == "Copier le budget les 8 lignes"
     dialog.export_view.copy_voters.click()
     assert QGuiApplication.clipboard().text().startswith("lucie.vannier@exemple.example,0001,1\n")
     dialog.export_view.copy_questions.click()

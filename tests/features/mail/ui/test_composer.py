@@ -561,7 +561,7 @@ def test_whose_letter_has_more_pages_is_named(opened: MainWindow, hands: Simulat
         composer.list.table.channels_chosen.emit(reader, (Channel.PAPER,))
     hands.wait(400)
     texts = [label.text() for label in composer.options.pages_check.findChildren(QLabel) if label.isVisible()]
-    assert texts[-2:] == ["Certaines lettres sont plus longues", three[1].name]
+    assert texts[-2:] == ["Certaines lettres ont plus de pages que les autres", three[1].name]
 
 
 def test_attachments_too_heavy_for_microsoft_block_sending(

@@ -17,8 +17,8 @@ FRIDAY = datetime(2027, 6, 4, 9, 0)
         (1, 0, 1, "1\u00a0min"),
         (152, 200, 1, "3\u00a0min"),
         (500, 200, 1, "2\u00a0h"),
-        (5_000, 200, 1, "terminé samedi"),
-        (1_200, 500, 24, "terminé dimanche"),
+        (5_000, 200, 1, "fin prévue samedi"),
+        (1_200, 500, 24, "fin prévue dimanche"),
     ],
 )
 def test_the_duration_follows_what_the_host_takes(emails: int, most: int, hours: int, expected: str) -> None:

@@ -176,7 +176,7 @@ def test_what_was_cut_is_decided_by_a_person(driver: MailPageDriver) -> None:
     page = driver.open(MailingRoute(calls))
     (line,) = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)
     driver.hands.click(line.fix_button)
-    driver.choose("Bien reçu")
+    driver.choose("Marquer comme reçu")
     assert list(states(driver.app.outbox.messages(calls)).values()) == ["accepted"]
 
 
@@ -415,7 +415,7 @@ def test_one_decision_serves_all_that_are_uncertain(driver: MailPageDriver) -> N
     driver.app.outbox.mark_queued_uncertain()
     driver.app.outbox.finish_delivery_run()
     driver.hands.click(driver.open(MailingRoute(calls)).panel.failed_deliveries.decide)
-    driver.choose("Non reçus : les renvoyer")
+    driver.choose("Renvoyer les e-mails non reçus")
     assert [row.state for row in driver.app.outbox.messages(calls)] == [MessageState.WAITING] * 3
 
 
