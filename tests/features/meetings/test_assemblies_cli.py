@@ -30,7 +30,7 @@ def test_the_planning_tells_each_day_and_where_it_stands(run: Run, demo: Path) -
     assert steps[-1] == "meeting"
     result = run("--db", demo, "meetings", "planning", assembly)
     assert result.code == 0
-    assert "Date limite d’envoi" in result.out
+    assert "Date limite de convocation" in result.out
 
 
 def test_a_meeting_goes_to_a_calendar(run: Run, demo: Path, tmp_path: Path) -> None:

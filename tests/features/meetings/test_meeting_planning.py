@@ -340,7 +340,7 @@ def test_a_calendar_holds_the_meeting_and_its_deadlines(app: Application, tmp_pa
     assert text.count("BEGIN:VEVENT") == count == len(app.planning.plan(meeting).deadlines)
     assert "DTSTART:20270617T163000Z" in text
     assert "DTSTART;VALUE=DATE:20270601" in text
-    assert "Date limite d’envoi" in text
+    assert "Date limite de convocation" in text
     assert app.planning.export_calendar(tmp_path / "tout.ics") == count
 
 

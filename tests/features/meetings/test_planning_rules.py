@@ -140,7 +140,10 @@ def test_the_computation_says_when_a_day_moved_back_to_a_worked_one() -> None:
     sending = plan(statutes=usual_statutes(notice_days=30))[PlanningStep.SENDING]
     assert sending.on == date(2027, 5, 14)
     explanation = plain(format_deadline_rule(sending, HELD_ON))
-    assert explanation == "30 jours francs avant le 17 juin 2027, date avancée car le 17 mai n’est pas un jour ouvré"
+    assert (
+        explanation
+        == "30 jours francs avant la réunion du 17 juin 2027, date avancée car le 17 mai n’est pas un jour ouvré"
+    )
 
 
 def test_the_accounts_given_to_an_auditor_never_raise_an_alarm() -> None:

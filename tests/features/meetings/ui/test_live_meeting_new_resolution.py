@@ -65,7 +65,7 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     vote = assembly.page.vote
     assert vote.isVisible()
     assert vote.card.title.text() == "Revocation du tresorier"
-    assert vote.card.late.text == "Absente de la convocation"
+    assert vote.card.late.text == "Résolution hors convocation"
     assert "Incident de seance" in vote.card.late_reason.text()
     assert_no_cut_text(assembly.page, allow_elided=True)
     names = [button.accessibleName() for button in assembly.page.agenda.findChildren(QAbstractButton)]

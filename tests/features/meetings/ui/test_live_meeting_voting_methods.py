@@ -102,7 +102,7 @@ def test_many_versions_are_lines_and_a_secret_count_shows_no_partial_result(held
     screen, vote = show_room_screen(held, hands), held.page.vote
     count_keys(hands, "e10 d2")
     assert len({box.y() for box in vote.boxes.values()}) == 7
-    assert plain(vote.counts.counted.text()) == plain(screen.progress.text()) == "12 bulletins sur 17"
+    assert plain(vote.counts.counted.text()) == plain(screen.progress.text()) == "12 bulletins déposés sur 17"
     assert (vote.boxes["E"].detail.text(), {line[2] for line in screen.lines}) == ("", {""})
     app_theme(held)
     count_keys(hands, "sr")
@@ -123,7 +123,10 @@ def test_mentions_are_typed_line_by_line_and_explained(held: Held, hands: Simula
     count_boxes(hands, 5, 6, 3, 2, "r", 4, 5, 4, 2, "r", 1, 2, 3, 5, 4)
     assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == ("Proposition C : il manque 2 voix.", False)
     hands.type("r")
-    assert read_result_strip(page)[:2] == ("Proposition A retenue", "Mention « Bien », devant B et C.")
+    assert read_result_strip(page)[:2] == (
+        "Proposition A retenue",
+        "Cette proposition obtient la mention « Bien », devant B et C.",
+    )
     panel = page.vote.mentions
     assert [line.mention.text for line in panel.lines.values()] == ["Bien", "Bien", "Insuffisant"]
     assert plain(panel.step_labels[1].text()).endswith("Voix en dessous de « Bien » : 6 pour A, 8 pour B.")
@@ -159,7 +162,10 @@ def test_mentions_are_typed_for_each_college(assembly: Held, hands: SimulatedUse
             panel.focus_box(box)
             count_keys(hands, "r")
             hands.wait(3000)
-    assert read_result_strip(page)[:2] == ("Proposition B retenue", "Mention « Très bien », devant C et A.")
+    assert read_result_strip(page)[:2] == (
+        "Proposition B retenue",
+        "Cette proposition obtient la mention « Très bien », devant C et A.",
+    )
 
 
 def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: SimulatedUser) -> None:
@@ -175,7 +181,7 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Sim
     count_boxes(hands, 0)
     assert card.order == ballot[::-1]
     states = [plain(card.lines[candidate_id].state.text) for candidate_id in card.order]
-    assert states == ["Élue", "Élu", "3e pour 2 sièges", "Majorité de non"]
+    assert states == ["Élue", "Élu", "3e pour 2 sièges", "Plus de non que de oui"]
     assert [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order] == [
         False,
         False,

@@ -58,8 +58,8 @@ def board(app: Application, on: date, state: MeetingState | None = None) -> int:
 
 def test_the_page_shows_each_day_with_its_count(page: MeetingsPage, app: Application, settle: Settle) -> None:
     shown = planning_text(page)
-    assert "Date limite d’envoi" in shown
-    assert "15 jours francs avant le 17 juin 2027" in shown
+    assert "Date limite de convocation" in shown
+    assert "15 jours francs avant la réunion du 17 juin 2027" in shown
     assert "Retour des pouvoirs" in shown
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
