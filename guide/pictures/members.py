@@ -146,3 +146,11 @@ def data_request(scene: Scene) -> Subject:
 @picture("adherents-lies", on="cluster")
 def related_voters(scene: Scene) -> Subject:
     return scene.go_to(RelatedVotersRoute())
+
+
+@picture("cartes-imprimees")
+def printed_cards(scene: Scene) -> Subject:
+    scene.go_to(PrintCardsRoute())
+    scene.choose_file(file := scene.folder / "cartes.pdf")
+    scene.click("Enregistrer en PDF")
+    return file

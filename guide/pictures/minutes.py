@@ -111,3 +111,10 @@ def online_vote(scene: Scene) -> Subject:
     scene.wait()
     scene.go_to(MeetingRoute(_find_assembly(scene, is_past=False)))
     return scene.go_to(OnlineVotingRoute())
+
+
+@picture("proces-verbal-imprime", size=_WIDE)
+def printed_minutes(scene: Scene) -> Subject:
+    scene.go_to(MeetingRoute(_find_assembly(scene, is_past=True), MeetingStep.MINUTES))
+    scene.click("PDF")
+    return scene.get_previewed_pdf()
