@@ -70,7 +70,7 @@ def test_a_version_needs_the_majority_of_the_resolution() -> None:
     assert (ranking.retained, ranking.order, ranking.staying) == ("B", "BAC", "")
     result, ranking = judge(stage, versions(13, 34, 5), TWO_THIRDS)
     assert (ranking.retained, ranking.staying) == ("", "AB")
-    assert plain(format_outcome_title(stage, result)) == "Aucune version n’obtient 35 voix"
+    assert plain(format_outcome_title(stage, result)) == "Aucune version du texte n’obtient 35 voix"
 
 
 def test_whoever_is_level_with_the_second_goes_on_and_rounds_come_to_an_end() -> None:
@@ -165,7 +165,7 @@ def test_perfect_equals_wait_for_the_tie_rule_and_uneven_rows_are_named() -> Non
     stage, tally = stage_of(VotingMethod.MENTIONS, 3), mentions(HOURS[3], HOURS[0], HOURS[0])
     result, ranking = judge(stage, tally, settled="A")
     assert (result.awaits_casting, ranking.retained) == (True, "")
-    assert format_outcome_title(stage, result) == "B et C sont à égalité parfaite"
+    assert format_outcome_title(stage, result) == "Les propositions B et C sont à égalité parfaite"
     assert judge(stage, tally, settled="C")[1].order == "CBA"
     short = find_missing_grades(stage, [GroupTally(tally=tally.with_votes("B1", 16))])
     assert short is not None

@@ -314,7 +314,7 @@ def test_the_history_says_in_french_what_changed(app: Application, cluster: dict
     app.members.add_contact(AddContact(organisation_id=party, contact=NewContact(last_name="Roy")))
     history = app.overview.detail(party).history
     assert [line.label.replace("\u00a0", " ") for line in history] == [
-        "Roy ajouté à Œuvre d’Été",
+        "Contact Roy ajouté à Œuvre d’Été",
         "Œuvre d’Été : statut « Suspendu »",
         "Adhérent Œuvre d’Été modifié",
         "4 adhérents ajoutés",

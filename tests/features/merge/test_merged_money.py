@@ -36,7 +36,9 @@ def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_loc
         with app.store.write("Locked") as unit:
             unit.add(PeriodLock(until=date(2027, 3, 31), locked_on=app.today, locked_by=""))
     before = dump_tables(app.store)
-    assert "1 somme due, 1 opération" in [effect.title for effect in app.merge.compare(both.old, both.new).effects]
+    assert "1 somme due, 1 opération comptable" in [
+        effect.title for effect in app.merge.compare(both.old, both.new).effects
+    ]
     merge_id = merge(app, both.old, both.new)
     others = ReceivableFilter(party_id=both.old, kinds=(ReceivableKind.OTHER,))
     assert [row.id for row in app.finance.receivables(others)] == [claim]
@@ -44,7 +46,9 @@ def test_a_claim_and_a_gift_follow_the_merge_and_return(app: Application, is_loc
     with app.store.read() as unit:
         booked_to = {unit.get(Receivable, claim).booked_to, unit.get(Transaction, gift).booked_to}
     assert booked_to == {both.new if is_locked else None}
-    assert {"1 somme due", "1 opération"} <= {effect.title for effect in app.merge.preview_unmerge(merge_id).returns}
+    assert {"1 somme due", "1 opération comptable"} <= {
+        effect.title for effect in app.merge.preview_unmerge(merge_id).returns
+    }
     app.merge.unmerge(merge_id)
     assert dump_tables(app.store) == before
 

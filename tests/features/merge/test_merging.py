@@ -51,7 +51,7 @@ def test_the_older_record_is_kept_and_each_difference_has_its_proposal(app: Appl
     assert "SIRET" in [point.title for point in seen.same]
     assert app.merge.compare(both.new, both.old, kept_id=both.new).kept.id == both.new
     assert [item.title for item in seen.effects][1:3] == ["2 contacts", "1 cotisation, 1 paiement"]
-    assert "Karim Khelifi était dans les deux fiches" in seen.effects[1].detail
+    assert "Karim Khelifi figurait parmi les contacts des deux fiches" in seen.effects[1].detail
 
 
 def test_one_record_is_left_with_the_chosen_values_its_people_and_one_call(app: Application) -> None:

@@ -115,7 +115,7 @@ def test_a_gesture_sent_again_is_not_done_again_even_by_another_door(
     assert send_action(door, action) == first
     door.close()
     with closing(MobileCheckInServer(app, event_id, "127.0.0.1", port=0)) as again:
-        assert send_action(again, action)["text"] == "Déjà enregistré"
+        assert send_action(again, action)["text"] == "Pointage déjà enregistré"
     assert zoe(app, event_id).state is RegistrationState.REGISTERED
 
 

@@ -58,7 +58,7 @@ def test_m_and_a_digit_choose_the_way_and_counted_votes_are_asked_about(held: He
     hands.type("Ailleurs")
     hands.press("Ctrl+Return")
     hands.wait()
-    assert page.vote.card.voting_method_button.text() == "Entre 2 versions"
+    assert page.vote.card.voting_method_button.text() == "Choix entre 2 versions"
     count_keys(hands, "a9 br")
     assert read_result_strip(page)[:2] == ("Version A retenue", "9 voix sur 17, il en fallait 9.")
     asked = answer(held)
@@ -77,7 +77,7 @@ def test_versions_go_to_a_second_round_and_to_a_final_vote(
     hands.wait()
     count_keys(hands, "a5 b7 c3 sr")
     assert read_result_strip(page) == (
-        "Aucune version n’obtient 8 voix",
+        "Aucune version du texte n’obtient 8 voix",
         "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.",
         "Second tour entre B et A",
     )
@@ -133,7 +133,10 @@ def test_mentions_are_typed_line_by_line_and_explained(held: Held, hands: Simula
     app_theme(held)
     hands.type("b")
     count_boxes(hands, 5, 6, 3, 2, 1)
-    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == ("A et B sont à égalité parfaite", False)
+    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == (
+        "Les propositions A et B sont à égalité parfaite",
+        False,
+    )
     page.vote.settle.click()
     hands.wait()
     assert read_result_strip(page)[0].endswith("retenue")

@@ -95,7 +95,7 @@ def test_minutes_are_signed_then_approved_then_sealed(
     assert len(app.minute_book.approval(meeting).documents) == 1
     assert steps(header)[1:3] == ["Signé, faite, le 24 juin", "Approuver, étape en cours, le 14 sept."]
     assert (header.sign.isVisible(), header.seal.isVisible(), header.pdf.text()) == (False, False, "PDF signé")
-    assert "sera proposée à l’ordre du jour de la réunion du 14 sept." in visible_text(panel)
+    assert "l’approbation sera proposée à l’ordre du jour de la réunion du 14 sept." in visible_text(panel)
     assert_accessible(page.minutes)
     assert_no_cut_text(page.minutes, allow_elided=True)
     header.rail.setFocus()
@@ -182,7 +182,7 @@ def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
     context.ask_open = lambda *_args: statutes
     for widget in meetings_page(context, settle):
         _header, panel = shown(widget, settle, assembly)
-        assert "L’article 12 a changé mettre à jour la règle ?" in visible_text(panel)
+        assert "L’article 12 a changé faut-il mettre à jour la règle enregistrée ?" in visible_text(panel)
         panel.buttons["article 12"].click()
         panel.buttons["pack"].click()
         settle()
