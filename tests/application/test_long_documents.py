@@ -30,13 +30,13 @@ Box = tuple[float, float, float, float]
 
 
 def boxes(page: pypdfium2.PdfPage) -> list[Box]:
-    """Where each piece of text of a page stands: left, bottom, right, top in points à traiter."""
+    """Where each piece of text of a page stands: left, bottom, right, top in points."""
     text = page.get_textpage()
     return [text.get_rect(rank) for rank in range(text.count_rects())]
 
 
 def overlap(one: Box, other: Box) -> bool:
-    """Whether two pieces stand on each other by more than a point à traiter."""
+    """Whether two pieces stand on each other by more than a point."""
     width = min(one[2], other[2]) - max(one[0], other[0])
     height = min(one[3], other[3]) - max(one[1], other[1])
     return width > 1 and height > 1.5

@@ -58,9 +58,7 @@ def test_votes_on_a_text_that_changed_wait_for_the_chair(
     voting.record_chair_ruling(held.meeting, doubt, are_counted=are_counted)
     with pytest.raises(VoteStateError):
         voting.record_chair_ruling(held.meeting, doubt, are_counted=are_counted)
-    assert f"modifié après avoir reçu 2 voix voix exprimées à l’avance. La présidence de séance {expected}." in minutes(
-        held
-    )
+    assert f"modifié après avoir reçu 2 voix exprimées à l’avance. La présidence de séance {expected}." in minutes(held)
     held.app.undo()
     assert voting.advance_vote_issues(held.meeting) == (doubt,)
     held.app.redo()

@@ -261,7 +261,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
 def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(key: str, expected: str) -> None:
     text = (
         "Article 8 - Assemblée générale ordinaire\nLe conseil d’administration convoque l’assemblée. La convocation"
-        " part quinze jours avant la réunion du assemblée. Un dixième des membres doit prendre part au vote ou être représenté."
+        " part quinze jours avant l’assemblée. Un dixième des membres doit prendre part au vote ou être représenté."
         " Sans quorum, on en convoque une autre dans les quinze jours, sans quorum. Il faut la majorité des membres"
         " participants et représentés.\nArticle 16 - Modification des statuts\nUn quart des membres doit être présent."
         " La seconde assemblée se tient huit jours plus tard au moins, sans quorum."
@@ -341,7 +341,7 @@ def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
     limit = compute_convocation_deadline(DAY, statutes, Territory.METROPOLE, SINCE)
     sentence = " ".join(format_sending_deadline(limit, DAY).split())
     assert sentence == (
-        "Le délai est de quinze jours (plus un jour par prudence) avant la réunion du 17 juin."
+        "Le délai est de quinze jours (plus un jour par prudence) avant le 17 juin."
         " La date limite d’envoi est le mardi 1er juin."
     )
     assert explain_sending_deadline(limit, DAY)[1].startswith("Par prudence")

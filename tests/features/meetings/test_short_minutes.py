@@ -63,14 +63,11 @@ def read_pdf(app: Application, page: ShortMinutesPage) -> str:
 @pytest.mark.parametrize(
     ("line", "expected"),
     [
-        (
-            "Catherine demande le devis, avant la réunion du 15/01.",
-            ("Catherine demande le devis", NAMES[1], date(2027, 1, 15)),
-        ),
+        ("Catherine demande le devis, avant le 15/01.", ("Catherine demande le devis", NAMES[1], date(2027, 1, 15))),
         ("réserver l’église (Yves) pour le 1er mars", ("Réserver l’église (Yves)", NAMES[2], date(2027, 3, 1))),
         ("Catherine et Yves rangent la salle", ("Catherine et Yves rangent la salle", "", None)),
         ("Catherine Roux apporte le café", ("Catherine Roux apporte le café", "", None)),
-        ("Écrire à Yves avant la réunion du 31/02", ("Écrire à Yves avant la réunion du 31/02", "", None)),
+        ("Écrire à Yves avant le 31/02", ("Écrire à Yves avant le 31/02", "", None)),
         ("Louer un car pour 30 personnes", ("Louer un car pour 30 personnes", "", None)),
     ],
 )

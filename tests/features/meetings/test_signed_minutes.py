@@ -208,7 +208,7 @@ def test_the_sealed_minutes_name_those_who_were_there_when_they_were_signed(
 def test_a_signature_is_taken_back_and_made_again(app: Application, clock: FixedClock) -> None:
     meeting, _writes = every_write(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Texte", chaired_by="A", secretary="B"))
-    with pytest.raises(UserError, match="ouverte à convoquer"):
+    with pytest.raises(UserError, match="encore ouverte"):
         app.minute_book.sign(meeting, is_held=True)
     close(app, clock, meeting)
     assert_undoable(app, lambda: app.minute_book.sign(meeting))

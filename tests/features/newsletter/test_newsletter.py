@@ -84,7 +84,7 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
     woman, man = newsletter_text(letters, WOMAN), newsletter_text(letters, MAN)
     assert woman.startswith("Bonjour Claire, ")
     assert "jeu. 17 juin Les mots de passe, 8 h 30 · vous êtes inscrite" in woman
-    assert "Un appel d’offres pour vous Audit du CHU Réponse avant la réunion du 15 juin · pour votre domaine" in woman
+    assert "Un appel d’offres pour vous Audit du CHU Réponse avant le 15 juin · pour votre domaine" in woman
     assert "vacances" not in woman
     assert "Audit" not in man
     assert "s’inscrire (objet « Inscription : Les mots de passe »)" in man

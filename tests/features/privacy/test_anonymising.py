@@ -215,7 +215,7 @@ def test_all_that_is_to_be_done_first_is_told_at_once(app: Application, sample: 
         RegisterParticipant(event_id=add_event(app, date(2027, 9, 7), "Rentrée"), person_id=sample.contact)
     )
     first, second = app.privacy.plan_erasure([sample.contact]).obstacles
-    assert ("un contact à convoquer" in first, "Rentrée" in second) == (True, True)
+    assert ("encore un contact" in first, "Rentrée" in second) == (True, True)
 
 
 @on_a_file
@@ -241,7 +241,7 @@ def test_whoever_is_still_tied_is_refused_with_what_to_do_first(app: Application
         assert obstacle in str(raised.value)
         return obstacle
 
-    assert "un contact d’Atelier Brume à convoquer" in find_obstacle(sample.member, sample.contact)
+    assert "encore un contact d’Atelier Brume" in find_obstacle(sample.member, sample.contact)
     assert "est une organisation" in find_obstacle(sample.firm)
     member = add_person_member(app, "Noé", "Brel", email="nb@example.org")
     assert "Enregistrez d’abord son départ" in find_obstacle(member)

@@ -1,4 +1,4 @@
-"""What the floor brings in a sitting: an amendment, a tie that age breaks, somebody who voted on some points à traiter."""
+"""What the floor brings in a sitting: an amendment, a tie that age breaks, somebody who voted on some points."""
 
 from __future__ import annotations
 

@@ -204,9 +204,7 @@ def test_signed_minutes_lead_to_all_that_follows_them(
     save_complete_minutes(app, meeting)
     app.minute_book.sign(meeting)
     _header, panel = shown(page, settle, meeting)
-    assert "Déclarer le changement de dirigeants à la préfecture, avant la réunion du 17 septembre" in visible_text(
-        panel
-    )
+    assert "Déclarer le changement de dirigeants à la préfecture, avant le 17 septembre" in visible_text(panel)
     panel.buttons["pack"].click()
     settle()
     pack = dialog(PrefecturePackDialog)

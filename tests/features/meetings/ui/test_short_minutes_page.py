@@ -26,7 +26,7 @@ NAMES = ("Françoise Allain", "Michel Barbier", "Catherine Bertin", "Yves Briand
 LINES = (
     "1. Concert",
     "Décision : louer le piano.",
-    "À faire : Catherine demande le devis, avant la réunion du 15/01.",
+    "À faire : Catherine demande le devis, avant le 15/01.",
     "2. Comptes",
     "Tout va bien.",
     "3. Divers",

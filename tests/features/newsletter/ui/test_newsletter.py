@@ -275,7 +275,7 @@ def test_without_anything_to_say_the_page_says_until_when(
     event(app, "La rentrée", date(2027, 9, 7))
     hands.wait(300)
     assert page.empty.isVisible()
-    assert page.empty.title.text() == "Aucun rendez-vous avant la réunion du 7 septembre"
+    assert page.empty.title.text() == "Aucun rendez-vous avant le 7 septembre"
     page._skip()
     hands.wait(300)
     assert page.issue.state is IssueState.SKIPPED
