@@ -47,7 +47,7 @@ def test_bounds_are_inclusive() -> None:
         (
             (line(0, 10), line(10, None)),
             1,
-            "Étapes à suivre dans {name}, les tranches 0–10 et 10 et + se chevauchent. Corrigez l’une des deux.",
+            "Dans {name}, les tranches 0–10 et 10 et + se chevauchent. Corrigez l’une des deux.",
         ),
         (
             (line(1, None),),
@@ -62,12 +62,12 @@ def test_bounds_are_inclusive() -> None:
         (
             (line(0, 9), line(10, 5), line(10, None)),
             1,
-            "Étapes à suivre dans {name}, le maximum de la tranche 10–5 est inférieur à son minimum. Corrigez l’un des deux.",
+            "Dans {name}, le maximum de la tranche 10–5 est inférieur à son minimum. Corrigez l’un des deux.",
         ),
         (
             (line(0, None), line(10, None)),
             1,
-            "Étapes à suivre dans {name}, les tranches 0 et + et 10 et + se chevauchent. Corrigez l’une des deux.",
+            "Dans {name}, les tranches 0 et + et 10 et + se chevauchent. Corrigez l’une des deux.",
         ),
     ],
 )

@@ -275,7 +275,8 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
     cost_id = assert_undoable(app, lambda: spend(app, id_, "Salles", 30_500, shares=shares))
     for grant_id in (id_, fair):
         assert cautions(app, grant_id).startswith(
-            "3 050 € de dépenses sont demandés deux fois aux financeurs Salles : 3 050 € de trop (Animation 60 %"
+            "3 050 € de dépenses sont demandés deux fois aux financeurs "
+            "Salles : 3 050 € demandés en trop (Animation 60 %"
         )
     spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
     assert (
@@ -324,9 +325,9 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
 def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
     id_, _other = granted(app, 8000), granted(app, 6000, funder="État", year_to=2027)
     spend(app, id_, "Salles", 10_000)
-    assert (
-        cautions(app, id_)
-        == "Financements : 1 000 € sont demandés deux fois Région 8 000 € + État 3 000 €, alors que l’action coûte 10 000 €"
+    assert cautions(app, id_) == (
+        "1 000 € de dépenses sont demandés deux fois aux financeurs "
+        "Financements : Région 8 000 € + État 3 000 €, alors que l’action coûte 10 000 €"
     )
 
 
@@ -668,7 +669,7 @@ def test_a_story_does_not_keep_a_cost_that_has_changed(app: Application) -> None
 
     def load_narrative() -> tuple[str, bool]:
         dossier = app.service(GrantsService).dossier(id_)
-        return plain(dossier.story), any(document.detail == "relu" for document in dossier.documents)
+        return plain(dossier.story), any(document.detail == "texte relu" for document in dossier.documents)
 
     spend(app, id_, "Salaires", 900)
     app.service(GrantsService).save_answers(

@@ -48,7 +48,7 @@ def test_the_roll_is_listed_then_frozen(run: Run, demo: Path) -> None:
     after = json.loads(run("--db", demo, "roll", assembly, "--json", "--freeze").out)
     assert after["frozen_at"]
     assert after["voters"] == before["voters"]
-    assert "Liste validée" in run("--db", demo, "roll", assembly).out
+    assert "Liste électorale validée" in run("--db", demo, "roll", assembly).out
 
 
 def test_a_proxy_is_recorded_listed_and_refused_with_its_reason(run: Run, demo: Path) -> None:

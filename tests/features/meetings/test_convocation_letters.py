@@ -179,10 +179,7 @@ def test_those_who_vote_and_those_who_do_not_read_two_versions(app: Application)
 
 def test_the_desk_says_whether_the_statutes_are_kept(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
-        "Étapes à suivre dans les délais",
-        "ok",
-    )
+    assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == ("Dans les délais", "ok")
     clock.instant = clock.instant.replace(day=3)
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
         "Délai dépassé de 2 jours",

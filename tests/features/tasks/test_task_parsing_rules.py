@@ -145,7 +145,7 @@ def test_a_verb_of_doing_makes_a_task(note: str, tasks: list[tuple[str, int | No
     "note",
     [
         "Paiera jeudi",
-        "Étapes à suivre dans deux semaines",
+        "Dans deux semaines",
         "Va envoyer son chèque demain",
         "Va signer et envoyer le bulletin demain",
         "S’engage à envoyer le chèque lundi",

@@ -42,7 +42,7 @@ class SampleCorrespondence(Correspondence):
         return "Sans droit de vote" if addressee.party_id % 5 == 0 else "Votants"
 
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
-        return "Étapes à suivre dans les délais", "ok"
+        return "Dans les délais", "ok"
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
         if addressee.party_id % 17 == 0:

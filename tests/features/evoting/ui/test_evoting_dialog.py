@@ -280,7 +280,7 @@ def test_the_voters_and_the_questions_leave_by_a_copy_or_a_file(held: Held, tmp_
     held.settle()
     is_sound(dialog)
     assert dialog.export_view.proxies.text().startswith("Aucun pouvoir")
-    assert dialog.export_view.copy_voters.text() == "Copier le budget les 8 lignes"
+    assert dialog.export_view.copy_voters.text() == "Copier les 8 lignes"
     dialog.export_view.copy_voters.click()
     assert QGuiApplication.clipboard().text().startswith("lucie.vannier@exemple.example,0001,1\n")
     dialog.export_view.copy_questions.click()

@@ -82,11 +82,11 @@ def office(opened: MainWindow, hands: SimulatedUser, tmp_path: Path, monkeypatch
 
 
 def test_what_was_written_for_one_is_not_offered_for_another_and_is_found_again(office: Office) -> None:
-    office.write("Vote secret")
+    office.write("Secret")
     office.go(WriteToMembersRoute((office.other,)))
-    assert ("Vote secret" in office.composer.correspondence.body, office.composer.enclosure_keys()) == (False, ())
+    assert ("Secret" in office.composer.correspondence.body, office.composer.enclosure_keys()) == (False, ())
     office.choose(0)
-    office.assert_whole("Vote secret")
+    office.assert_whole("Secret")
 
 
 def test_what_was_being_typed_is_found_again_the_next_day(office: Office) -> None:
