@@ -168,8 +168,8 @@ def test_one_sponsor_of_many_newcomers_and_many_pouvoirs_in_one_hand_are_told(ap
     give(app, meeting, ids[:3], [ids[7]] * 3)
     text = report_text(app, meeting)
     for phrase in (
-        "Paul Roy parraine 5 d’entre eux.",
-        "3 pouvoirs désignent Firme 007.",
+        "Paul Roy parraine 5 de ces nouveaux votants.",
+        "3 pouvoirs sont donnés à Firme 007.",
         "1 de ces pouvoirs dépasse la limite",
     ):
         assert phrase in text

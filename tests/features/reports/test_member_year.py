@@ -298,7 +298,9 @@ def test_the_page_goes_with_the_call_behind_a_letter_and_beside_an_e_mail(app: A
     event(app, "Soirée", MARCH, (ids["Horizon"], "Luc Morin"))
     calls = app.dues_letters.prepare_calls(2027)
     (offered,) = (enclosure for enclosure in calls.enclosures if enclosure.key == YEAR_SUMMARY_KEY)
-    assert flat(offered.detail) == "2026 : 1 adhérent venu, une page courte pour les 6 autres"
+    assert (
+        flat(offered.detail) == "2026 : 1 adhérent venu au moins une fois, un bilan court pour les 6 autres adhérents"
+    )
     keys = [enclosure.key for enclosure in calls.enclosures if enclosure.is_selected]
     ways = {ids["Horizon"]: {Channel.EMAIL}, ids["Nuage"]: {Channel.PAPER}, ids["Écume"]: {Channel.PAPER}}
     mailing = queue_mailing(app, calls, ways, enclosures=keys, letters_to=tmp_path / "calls.pdf")

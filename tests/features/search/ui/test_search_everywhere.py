@@ -167,7 +167,10 @@ def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: Main
     hands.type("06 39 98 77")
     palette = opened.search_palette
     assert palette is not None
-    assert (palette.results_view.sections[0].heading, palette.preview.title.text()) == ("Ce numéro", debtor.name)
+    assert (palette.results_view.sections[0].heading, palette.preview.title.text()) == (
+        "Ce numéro de téléphone",
+        debtor.name,
+    )
     assert any(
         "à payer" in widget.text() for widget in palette.preview.briefing.findChildren(QLabel) if widget.isVisible()
     )
