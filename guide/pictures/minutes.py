@@ -68,7 +68,7 @@ def candidates(scene: Scene) -> Subject:
     item = next(item for item in scene.app.meetings.detail(meeting_id).agenda if item.subject == "election")
     scene.find(MeetingsPage).record_actions.edit_election(item)
     scene.wait()
-    scene.click("Plus d’informations")
+    scene.click("Plus")
     return scene.dialog
 
 

@@ -443,7 +443,7 @@ def test_the_dues_of_a_chosen_year_follow_its_own_scale_and_say_whom_they_leave_
     assert run("new", file, "--name", "Essai").code == 0
     app = Application(Store.open(file))
     category = app.members.save_category(SaveCategory(name="Entreprises"))
-    for name, headcount in (("Avec", 5), ("Sans effectif déclaré", None)):
+    for name, headcount in (("Avec", 5), ("Sans effectif", None)):
         counted_on = None if headcount is None else date(2026, 1, 1)
         app.members.add_member(
             AddMember(

@@ -265,7 +265,7 @@ def fill_blanks(line: FillInSentence, words: str) -> dict[str, BlankValue]:
 
 
 def parse_answers(text: str, since: date = SINCE) -> list[AnswerQuestion]:
-    """Parse a statutes text into one answer for each of the twenty questions sur vos statuts."""
+    """Parse a statutes text into one answer for each of the twenty questions."""
     rows = [[part.strip() for part in row.split("|")] for row in text.strip().splitlines()]
     commands = []
     for question in QUESTIONS:

@@ -139,7 +139,7 @@ def test_items_added_late_are_said_to_be(app: Application) -> None:
     sample = prepare(app)
     app.meetings.convene(sample.meeting_id)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point tardif"))
-    assert "Contact Ce point a été ajouté à l’ordre du jour après l’envoi" in generate_minutes(app, sample.meeting_id)
+    assert "Ce point a été ajouté à l’ordre du jour après l’envoi" in generate_minutes(app, sample.meeting_id)
 
 
 def test_who_passes_from_the_room_to_a_remote_seat_and_back_is_told_without_another_quorum(

@@ -154,7 +154,7 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
         ),
         (
             vote(VoteTally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.TIE),
-            "Les versions Les voix sont à égalité (8 voix pour et 8 contre) : cette résolution est **rejetée**.",
+            "Les voix sont à égalité (8 voix pour et 8 contre) : cette résolution est **rejetée**.",
         ),
         (
             vote(VoteTally(for_count=8, against_count=8), verdict=Verdict.CASTING_FOR),

@@ -76,7 +76,7 @@ def test_a_second_round_and_a_final_vote_are_all_told(app: Application, clock: F
     board.vote(15, 2)
     app.voting.proclaim(board.resolution)
     assert (
-        "**Premier tour**. 17 voix peuvent s’exprimer. Aucune version du texte n’obtient les 9 voix requises (6 pour A, 8 pour B"
+        "**Premier tour**. 17 voix peuvent s’exprimer. Aucune version n’obtient les 9 voix requises (6 pour A, 8 pour B"
         " et 3 pour C). Un autre tour a lieu entre B et A. **Deuxième tour**. 17 voix peuvent s’exprimer. La version A"
         " est **retenue** par 9 voix, contre 8 pour B. **Vote final sur la version A**."
         " Résolution **adoptée** par 15 voix pour et 2"

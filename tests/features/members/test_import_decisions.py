@@ -34,7 +34,7 @@ def _club(app: Application) -> None:
 
 
 def run(app: Application, folder: Path, text: str, answer: str = "", name: str = "liste.csv") -> ImportReport:
-    """Import a list, giving the same answer to each of its questions sur vos statuts."""
+    """Import a list, giving the same answer to each of its questions."""
     (folder / name).write_text(text, encoding="utf-8")
     preview = app.imports.import_file(folder / name, dry_run=True)
     questions = preview.value_questions if answer else ()

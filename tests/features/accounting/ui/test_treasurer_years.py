@@ -73,8 +73,8 @@ def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
 
 
 def silent(count: int, year: int) -> str:
-    title = f"{count} adhérents n’ont pas confirmé leur effectif déclaré"
-    return f"{title} · Les cotisations {year} sont calculées avec l’ancien effectif déclaré"
+    title = f"{count} adhérents n’ont pas confirmé leur effectif"
+    return f"{title} · Les cotisations {year} sont calculées avec l’ancien effectif"
 
 
 def call(she: Treasurer) -> str:

@@ -570,7 +570,7 @@ def test_the_footer_says_how_many_of_how_many_and_adds_up(screen: Screen) -> Non
     screen.page.campaign.list.search.clear()
     screen.page.campaign.list.table.selectAll()
     screen.settle()
-    assert "3 cotisations résolutions sélectionnées" in footer_text(footer)
+    assert "3 cotisations sélectionnées" in footer_text(footer)
     assert "demandé 2\u202f100,00\u00a0€" in footer_text(footer)
 
 

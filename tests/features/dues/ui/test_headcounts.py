@@ -149,7 +149,7 @@ def test_the_first_page_leads_to_the_silent_ones_then_to_the_calls_to_correct(
         todos = away(lambda: load_todos(app))
         return [flat(line.title) for line in todos if line.route == HeadcountsRoute()]
 
-    assert lines() == ["3 adhérents n’ont pas confirmé leur effectif déclaré"]
+    assert lines() == ["3 adhérents n’ont pas confirmé leur effectif"]
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
     assert lines() == ["1 cotisation à corriger : l’effectif a changé"]
 
@@ -233,7 +233,7 @@ def test_headcounts_are_imported_before_any_call_and_one_message_tells_the_resul
     screen.page.go_to(HeadcountsRoute())
     hands.wait()
     buttons = {button.text(): button for button in screen.page.findChildren(QPushButton) if button.isVisible()}
-    hands.click(buttons["Importer les effectifs déclarés"])
+    hands.click(buttons["Importer les effectifs"])
     hands.press("Return")
     hands.wait()
     assert flat(screen.notices[-1]) == (

@@ -89,7 +89,7 @@ MINUTES = (
     "Texte modifié en séance, proposé par Mme Renard : Le salon reçoit 12 000 €.",
     "Résolution adoptée par 6 voix pour, 2 contre et une abstention.",
     "Version A : Méca Alpes Version B : Les Journées de la pièce Version C : Usinalp",
-    "Aucune version du texte n’obtient les 5 voix requises (4 pour A, 3 pour B et 2 pour C). Un autre tour a lieu entre A et B.",
+    "Aucune version n’obtient les 5 voix requises (4 pour A, 3 pour B et 2 pour C). Un autre tour a lieu entre A et B.",
     "La version B est retenue par 5 voix, contre 3 pour A ; 1 abstention.",
     "3 sièges sont à pourvoir. Le scrutin est secret.",
     "Dépouillement : 15 bulletins, 1 blanc, 0 nul, 14 suffrages exprimés. Majorité relative : le plus grand nombre de"
