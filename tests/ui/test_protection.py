@@ -402,5 +402,5 @@ def test_sheet_stays_out_of_the_shared_folder_and_the_others_are_mentioned(
     assert list(dialog.form.fields) == ["key"]
     fill(dialog, qtbot, key=text)
     settle(opened)
-    assert any("Donnez la fiche aux autres" in notice for notice in notices)
+    assert any("Donnez la fiche de secours à vos collègues" in notice for notice in notices)
     close(opened, qtbot)

@@ -145,7 +145,7 @@ def test_a_paper_without_a_date_has_the_day_it_came_in_the_zone_of_the_meeting(
     app: Application, clock: FixedClock
 ) -> None:
     meeting, people = prepare_board(app)
-    with app.store.write("Zone couverte") as unit:
+    with app.store.write("Zone") as unit:
         unit.get(Meeting, meeting).time_zone = "Pacific/Noumea"
     morning = datetime(2027, 6, 10, 8, 0, tzinfo=NOUMEA)  # still the 9th in UTC
     clock.instant = morning
