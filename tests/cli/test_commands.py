@@ -466,7 +466,7 @@ def test_the_dues_of_a_chosen_year_follow_its_own_scale_and_say_whom_they_leave_
     assert ran.out == f"1 cotisation {year} demandée.\n"
     assert ran.err.splitlines() == [
         "Cotisation non demandée\u00a0: Sans effectif "
-        "(L’effectif n’est pas connu. Saisissez-le sur la fiche de l’adhérent.)"
+        "(Le nombre de salariés manque. Saisissez-le sur la fiche de l’adhérent.)"
     ]
     row = json.loads(run("--db", file, "dues", "list", "--json").out)[0]
     last_of_february = date(year, 3, 1) - timedelta(days=1)

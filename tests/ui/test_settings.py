@@ -667,9 +667,9 @@ def test_the_colleges_say_whether_their_weights_make_the_whole(
         app.members.save_college(SaveCollege(id=college.id, name=college.name, weight=weight))
     section: CategoriesSection = _section(settings, opened, "categories")
     until(opened, lambda: "1/4" in section.weights.text(), qtbot)
-    assert section.weights.text() == "Le total des poids n’atteint pas 100 %. Il manque 1/4."
+    assert section.weights.text() == "Les parts des collèges dans le vote ne totalisent pas 100 %. Il manque 1/4."
     card = section.colleges.cards[0]
     card.form.set_values({"weight": "75 %"})
     card.save()
     settle(opened)
-    assert section.weights.text() == "Le total des poids est de 100 %."
+    assert section.weights.text() == "Les parts des collèges dans le vote totalisent bien 100 %."

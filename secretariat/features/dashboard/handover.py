@@ -213,7 +213,7 @@ def _iter_amounts(app: Application, today: date) -> Iterator[str]:
     owed = [row for row in rows if row.balance > 0]
     for sentence, balances in (
         (_("{amount} of dues to receive"), [row.balance for row in owed if row.kind is ReceivableKind.DUE]),
-        (_("{amount} payable by the association"), [row.balance for row in owed if row.kind is not ReceivableKind.DUE]),
+        (_("{amount} of other sums to receive"), [row.balance for row in owed if row.kind is not ReceivableKind.DUE]),
         (_("{amount} that the association has to pay"), [-row.balance for row in rows if row.balance < 0]),
     ):
         if balances:

@@ -101,7 +101,7 @@ def test_the_preview_counts_without_writing_and_lists_who_cannot_be_called(app: 
             "École des mines",
             "La catégorie «\u00a0Écoles\u00a0» n’a pas de tarif. Ajoutez-le dans la grille.",
         ),
-        ("Sans Effectif", "L’effectif n’est pas connu. Saisissez-le sur la fiche de l’adhérent."),
+        ("Sans Effectif", "Le nombre de salariés manque. Saisissez-le sur la fiche de l’adhérent."),
     ]
 
 

@@ -66,7 +66,9 @@ class VoteTotalsCard(CardPanel):
         self._votes: dict[PollCollegeKey, int] = {}
         self._shape: object = None
         self._polls = column(spacing=8)
-        self._hint = wrap_layout(row(KeyCap("R"), (label(_("fills in the remaining votes"), "small"), 1)))
+        self._hint = wrap_layout(
+            row(KeyCap("R"), (label(_("This key fills the box with the remaining votes"), "small"), 1))
+        )
         self.add(row(label(_("Totals from the voting site"), "sub"), None, self.turnout), self._polls, self._hint)
 
     def show_preview(

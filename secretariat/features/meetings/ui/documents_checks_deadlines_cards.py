@@ -213,11 +213,7 @@ def _evaluate_rules(detail: MeetingDetail, plan: MeetingPlan | None) -> list[tup
     checks: list[tuple[str, str, str, str]] = []
     sending = detail.sending
     if detail.sending_progress is not None:
-        explanation = (
-            _("The meeting will be convened once all convocations are sent.")
-            if detail.state is MeetingState.DRAFT
-            else ""
-        )
+        explanation = _("Some convocations remain to be sent.") if detail.state is MeetingState.DRAFT else ""
         checks.append(("send", "warn", format_sending_progress(detail.sending_progress), explanation))
     is_coming = detail.held_on >= detail.today
     if detail.shows_deadline and is_coming and (detail.state is MeetingState.DRAFT or detail.to_send_count):

@@ -136,7 +136,7 @@ def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: Simulated
     hands.wait(300)
     (rule,) = card.rows
     assert not rule.effect_label.count.text()
-    assert flat(rule.complete.text()) == "Compléter 3 dates de création"
+    assert flat(rule.complete.text()) == "Saisir la date de création de 3 entreprises"
     hands.press("Tab")
     hands.type("150")
     hands.press("Ctrl+Return")

@@ -97,7 +97,10 @@ def test_the_door_says_on_which_points_somebody_has_voted(held: Held) -> None:  
     live, votes = held.page.live, [point for point in held.page.points if point.poll]
     assert live is not None
     live.advance_polls = {1: {votes[0].poll}, 2: {point.poll for point in votes}}
-    assert plain(format_arrival_advance_warning(live, 1, votes)) == f"a déjà voté, seulement au point {votes[0].number}"
+    assert (
+        plain(format_arrival_advance_warning(live, 1, votes))
+        == f"a voté à l’avance pour le point {votes[0].number} seulement"
+    )
     assert format_arrival_advance_warning(live, 2, votes) == "a déjà voté à l’avance"
 
 

@@ -378,7 +378,7 @@ def test_the_meeting_is_convened_once_the_sending_is_noted(
     assert page.view.pill.text == "À envoyer à 5 adhérents"
     rules = " ".join(label.text() for label in page.view.rules.findChildren(QLabel))
     assert "0 adhérent sur 4 convoqué par e-mail, 1 adhérent à convoquer par courrier" in rules
-    assert "La réunion sera convoquée quand toutes les convocations seront envoyées." in rules
+    assert "Il reste des convocations à envoyer." in rules
     page.view.main.click()
     settle()
     assert page.right.currentWidget() is page.register
