@@ -235,8 +235,8 @@ def _lose_pages(file: Path, first: int, end: int) -> None:
 @pytest.mark.parametrize(
     ("harm", "message"),
     [
-        (lambda file: _lose_pages(file, 0, 1), r"damaged|abîmé"),
-        (_lose_the_journal, r"damaged|abîmé"),
+        (lambda file: _lose_pages(file, 0, 1), r"est endommagé"),
+        (_lose_the_journal, r"est endommagé"),
         pytest.param(
             Path.unlink,
             r"déplacé ou supprimé",
@@ -318,7 +318,7 @@ def test_a_damaged_file_is_what_closing_names_not_the_room_on_the_disk(app: Appl
     file.write_bytes(file.read_bytes().replace(b"Amis", b"Amas"))
     altered = Application(Store.open(file))
     _write(altered, "Bonjour")
-    with pytest.raises(InfrastructureError, match=r"damaged|abîmé"):
+    with pytest.raises(InfrastructureError, match=r"est endommagé"):
         altered.close()
 
 

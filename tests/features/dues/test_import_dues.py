@@ -382,6 +382,6 @@ def test_no_payment_is_promised_of_a_newcomer_whom_the_scale_cannot_call(app: Ap
     path = listed(tmp_path, "Effectif;Cotisation 2027", "12;payé", ";450", names=("Optilux", "Biolab"))
     before = app.imports.preview(app.imports.read_source(path))
     assert "un adhérent a payé" in before.question
-    assert ["effectif n’est pas connu" in " ".join(line.warnings) for line in before.lines] == [False, True]
+    assert ["nombre de salariés manque" in " ".join(line.warnings) for line in before.lines] == [False, True]
     imported(app, path)
     assert paid(app) == {"Optilux": 600}

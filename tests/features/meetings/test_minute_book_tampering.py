@@ -126,7 +126,7 @@ def test_a_signature_that_was_undone_is_told_by_the_seat_and_refused_by_its_pape
     app.undo()
     comparison = app.minute_book.verify_against()
     assert (comparison.faults, "annulé depuis" in comparison.evidence_checks[-1].text) == ((), True)
-    assert "signature annulée" in app.minute_book.verify_against([signed.fingerprint]).verdict
+    assert "la signature a été annulée" in app.minute_book.verify_against([signed.fingerprint]).verdict
 
 
 def test_another_text_under_the_true_fingerprint_is_found(app: Application, clock: FixedClock, tmp_path: Path) -> None:
