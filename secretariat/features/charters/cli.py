@@ -49,7 +49,7 @@ def add_commands(commands: Any) -> None:
         parser.add_argument("file", type=Path, metavar="FILE.txt")
         parser.add_argument("--adopted-by", default="", metavar="NAME")
     show_parser = add_charter_command("show", show_charter, _("list the signatories and the version they signed"))
-    show_parser.add_argument("--to-ask", action="store_true", help=_("only members who have not signed"))
+    show_parser.add_argument("--to-ask", action="store_true", help=_("only members yet to sign"))
     sign_parser = add_charter_command(
         "sign", record_signatures, _("record the signatures of members (by number) or of a non-member")
     )

@@ -85,7 +85,7 @@ class ChartersService(BaseService):
             if earlier_editions and command.dated_on < earlier_editions[-1].dated_on:
                 raise _build_field_error(
                     "dated_on",
-                    N_("Version {number} is dated {date}. Enter a later date for the new version."),
+                    N_("Version {number} is dated {date}. The new version cannot be earlier."),
                     number=earlier_editions[-1].number,
                     date=format_date(earlier_editions[-1].dated_on),
                 )

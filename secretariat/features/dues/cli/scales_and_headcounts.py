@@ -203,7 +203,8 @@ def record_headcounts(context: CommandContext, arguments: Any) -> None:
     for spec in arguments.answers:
         if (match := _HEADCOUNT_PATTERN.fullmatch(spec)) is None:
             raise UserError(
-                N_("“{text}”. Enter the member’s number and its headcount, for example 0042=19."), text=spec
+                N_("“{text}” is not valid. Enter the member’s number and its headcount, for example 0042=19."),
+                text=spec,
             )
         counts[find_member_id(context.app, match[1])] = int(match[2])
     _save_and_echo(context, RecordHeadcounts(counts=counts), arguments)

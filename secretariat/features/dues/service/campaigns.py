@@ -200,7 +200,7 @@ def _build_already_called_error(campaign: CampaignRow) -> YearAlreadyCalledError
     year = campaign.label
     if campaign.is_automatic:
         return YearAlreadyCalledError(N_("The members already owe the {year} dues."), year=year)
-    message = N_("The {year} dues were already requested. You can still request them from new members.")
+    message = N_("The {year} dues were already requested. You can still request them from the members left out.")
     return YearAlreadyCalledError(message, year=year)
 
 

@@ -340,7 +340,7 @@ class DuesPaymentImporter:
         due = self._ledger.dues.get((member.ref, entry.year))
         if due is not None and due.received:
             label = self._years[entry.year].label
-            warning = _("The list shows {year} as unpaid, but a payment is already recorded.", year=label)
+            warning = _("The list does not show {year} as paid, but a payment is already recorded.", year=label)
             return [] if len(member.rate_sharers) > 1 else [warning]
         if entry.unclear:
             return [_("“{text}” is not recognised as a payment. No payment is recorded.", text=entry.unclear)]

@@ -325,7 +325,7 @@ def test_f4_leads_to_each_missing_thing_and_alt_left_back_to_the_line(
     with app.store.write("No text") as unit:
         unit.get(Resolution, app.voting.resolutions(meeting)[2].id).text = ""
     settle()
-    assert view.missing.title.text() == "4 informations manquantes"
+    assert view.missing.title.text() == "4 éléments manquants"
     assert view.outline.numbers["opening"] == (1, 2, 3)
     write_below(view, hands, HUGO, "Je m’arrête")
     hands.press("F4", "Space")
@@ -483,7 +483,7 @@ def test_in_a_narrow_window_plan_and_list_open_from_two_buttons(
     page.resize(911, 440)
     settle()
     assert (view.outline.isVisible(), view.missing.isVisible(), page.width()) == (False, False, 911)
-    assert view.side_button.text() == "3 informations manquantes"
+    assert view.side_button.text() == "3 éléments manquants"
     hands.click(view.outline_button)
     hands.press("End", "Return")
     assert (view.text.hasFocus(), view.outline.isVisible()) == (True, False)
