@@ -29,7 +29,7 @@ class AidType(TextChoices):
 
     MONEY = "money", N_("Public grant")
     DE_MINIMIS = "de_minimis", N_("Public grant, de minimis aid")
-    EMPLOYMENT = "employment", N_("Employment aid, excluded from the thresholds")
+    EMPLOYMENT = "employment", N_("Employment aid that the accountant excludes from the thresholds")
     IN_KIND = "in_kind", N_("In-kind aid")
     PRIVATE = "private", N_("Patronage or private fund")
     SERVICE = "service", N_("Service sold")

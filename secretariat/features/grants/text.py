@@ -324,7 +324,7 @@ def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ..
     if year.needs_auditor:
         sentences.append(_("Above {amount}, an auditor is needed.", amount=threshold_text))
     if year.tells_salaries:
-        sentences.append(_("The accounts must disclose the pay of the three highest-paid executives."))
+        sentences.append(_("The accounts must disclose the pay of the three most senior executives."))
     if len(sentences) > 1 and currency != EUR:
         sentences.append(_(_CONVERTED_THRESHOLD_NOTE))
     if year.loose:

@@ -346,7 +346,7 @@ def _issue_invoice(
     reader: MemberAddressee | None,
 ) -> Invoice:
     if not debt.is_invoiceable:
-        raise CannotInvoiceError(N_("{name} owes nothing. There is nothing to invoice."), name=debt.name)
+        raise CannotInvoiceError(N_("There is nothing to invoice to {name} for this item."), name=debt.name)
     if reader is None:
         message = N_("The address of {name} is missing. Issue this invoice on its own to enter it.")
         raise CannotInvoiceError(message, name=debt.name)

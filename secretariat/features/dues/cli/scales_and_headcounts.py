@@ -256,7 +256,7 @@ def _echo_headcounts(rows: Sequence[DueHeadcountRow], currency_code: str, argume
             pgettext("headcount", "Known"),
             pgettext("headcount", "Declared"),
             _("Difference"),
-            _("Dues requested"),
+            _("Effect on dues"),
         ),
         [
             (

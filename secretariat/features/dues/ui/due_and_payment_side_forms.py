@@ -343,7 +343,13 @@ def build_cancel_payment_form(
         if has_bank
         else _("A payment entered by mistake is removed from the accounts, except in locked periods."),
     )
-    form.add("ended_on", _("Since"), day, required=True, help=_("Enter the date given by the bank."))
+    form.add(
+        "ended_on",
+        _("Since"),
+        day,
+        required=True,
+        help=_("Enter the date given by the bank. The payment counts as received until then."),
+    )
     fee = form.add("fee", _("Bank fees"), MoneyEdit(currency=get_currency(currency_code)), 6, help=_("Optional"))
     fee.hide()
     reversal.value_changed.connect(lambda key: fee.setVisible(key == PaymentReversal.BOUNCED))

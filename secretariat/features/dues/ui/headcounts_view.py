@@ -157,7 +157,7 @@ def build_headcount_columns(context: DuesColumnContext) -> tuple[TableColumn, ..
         ),
         TableColumn(
             key="outcome",
-            title=lambda: _("Dues requested"),
+            title=lambda: _("Effect on dues"),
             text=lambda row: _(row.outcome.label),
             width=150,
             kind="pill",

@@ -190,7 +190,11 @@ class VoterExportView(EvotingSplitView):
         count = counts["unreached"]
         message = ngettext("{count} voter has no e-mail address", "{count} voters have no e-mail address", count)
         may_give = import_context.live_meeting.statutes.proxies_allowed
-        detail = _("They can give a proxy or vote at the meeting.") if may_give else _("They will vote at the meeting.")
+        detail = (
+            _("A voter without an e-mail address can give a proxy or vote at the meeting.")
+            if may_give
+            else _("A voter without an e-mail address can vote at the meeting.")
+        )
         self.unreached.set_result("warn", message if count else "", detail)
         self._proxies.setVisible(may_give)
         self.proxies.setText(_format_proxies_note(import_context, counts["represented"]))

@@ -258,7 +258,7 @@ def open_grant_instalment_form(
     form.add("due_on", _("Payment expected on"), _build_date_field(row, DateTense.COMING), 6, help=legal_hint)
     form.add("done_on", _("Payment received on"), _build_date_field(row, DateTense.PAST), 6)
     if row.aid is not AidType.IN_KIND:
-        hint = _("Once received, the payment is added to your transactions automatically.")
+        hint = _("Once received, the payment is added to your transactions automatically. Do not enter it there again.")
         form.add("account_id", _("Account"), _build_account_field(overview, step.account_id), help=hint)
     dialog = FormDialog(
         page,
