@@ -50,9 +50,7 @@ def iter_mailing_todos(all_mailings: Sequence[MailingRow], now: datetime) -> Ite
         )
     count, titles, mailings = summarize(*NEEDS_REVIEW_STATES)
     if count:
-        title = ngettext(
-            "{count} mailing has undelivered messages", "{count} mailings have undelivered messages", mailings
-        )
+        title = ngettext("{count} mailing has messages to check", "{count} mailings have messages to check", mailings)
         detail = ngettext("{count} recipient: {title}", "{count} recipients: {title}", count, title=titles)
         yield TodoItem(
             key="mail-redo",

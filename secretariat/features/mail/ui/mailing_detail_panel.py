@@ -312,7 +312,7 @@ class MailingPanel(SidePanel):
         self.more = icon_button("more", _("More actions"), on=self._open_more)
         self.set_head(4, self.family, self.state, None, self.more)
         self._build_figures()
-        self.failed_deliveries = FailedDeliveriesSection(context, actions, _("Undelivered"))
+        self.failed_deliveries = FailedDeliveriesSection(context, actions, _("Needs checking"))
         self.failed_deliveries.record_return_requested.connect(lambda: open_returned_letter_dialog(self, context))
         self._failed_section = self._add_part(self.failed_deliveries)
         self.waiting_emails = FailedDeliveriesSection(context, actions, _("Waiting"))
@@ -429,7 +429,7 @@ class MailingPanel(SidePanel):
             (self.delivered, emails, "ok_fill", ngettext("e-mail sent", "e-mails sent", emails)),
             (self.posted, letters, "plum_fill", ngettext("letter posted", "letters posted", letters)),
             (self.waiting, waiting, "neutral_fill", _("to be sent")),
-            (self.failed, failed, "bad_fill", _("to resend")),
+            (self.failed, failed, "bad_fill", _("to be checked")),
         )
         for figure, number, _token, text in figures:
             figure.set_count(number, text)

@@ -75,7 +75,7 @@ class MailPage(Page):
         self.chips = ChipBar()
         for key, text in (
             ("all", pgettext("mailings", "All")),
-            ("redo", _("Undelivered")),
+            ("redo", _("Needs checking")),
             ("send", _("To send")),
             ("post", _("To post")),
         ):

@@ -213,9 +213,7 @@ class SendingProgressCard(CardPanel):
             text = ngettext(
                 "{count} e-mail may not have been sent", "{count} e-mails may not have been sent", uncertain
             )
-            self.strip.set_result(
-                "warn", text, _("The connection was lost while sending. Nothing is resent unless you ask.")
-            )
+            self.strip.set_result("warn", text, _("Sending was interrupted. Nothing is resent unless you ask."))
             verb = _("See")
         elif is_mine and mail_sender.resumed is not None and mailing.created_at < mail_sender.resumed[0]:
             self.strip.set_result("info", self._format_resumed(mail_sender.resumed), _("No e-mail was sent twice."))

@@ -182,7 +182,7 @@ class ConvocationBuilder:
                 if signatory.is_default
             ),
             participation=self._build_participation(neutral),
-            mark=_("Verification code: {mark}", mark=draft.mark) if draft.mark else "",
+            mark=_("Verification code of our minutes: {mark}", mark=draft.mark) if draft.mark else "",
         )
         if meeting.is_informal:
             dated = content.place_and_date if draft.association.city else format_date(draft.issued_on)

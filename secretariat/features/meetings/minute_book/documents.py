@@ -80,7 +80,7 @@ def build_minute_book_listing(
             for row in rows
         ),
         notes=(
-            _("The fingerprints show whether a document was altered. Keep this page in a safe place."),
+            _("The fingerprints show whether a document was altered. Keep this page separately, in a safe place."),
             *filter(None, (latest_citation,)),
         ),
     )

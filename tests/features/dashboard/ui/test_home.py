@@ -99,7 +99,7 @@ def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened
     quorum = app.live_meeting.snapshot(meeting_id).quorum
     assert (quorum.room, quorum.represented) == (1, 1)
     until(opened, lambda: "1 présent" in card.legend.accessibleName(), qtbot)
-    assert card.sentence.text() == f"Quorum : {quorum.counted} voix comptées, {quorum.threshold} requises"
+    assert card.sentence.text() == f"Quorum : {quorum.counted} comptés, {quorum.threshold} requis"
 
 
 def test_only_the_most_urgent_line_has_a_primary_button(opened: MainWindow) -> None:

@@ -73,7 +73,7 @@ def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done
     page = driver.open()
     assert [row.title for row in page.model.shown_rows()] == ["Cartes de membre 2027", "Appel de cotisations 2027"]
     shown = {row.id: [column.text(row) for column in page.model.columns[2:]] for row in page.model.shown_rows()}
-    assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 non distribué"]}
+    assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 à vérifier"]}
     assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["Non distribués 1", "À poster 2"]
     assert len(names) == 3
     assert_accessible(page)
@@ -324,7 +324,7 @@ def test_the_first_page_counts_what_is_to_be_redone_and_posted(driver: MailPageD
     page.refresh()
     driver.hands.wait()
     lines = {line.title: line.route for line in page.today.visible_items()}  # type: ignore[attr-defined]
-    assert lines["1 envoi a des messages non distribués"] == FailedDeliveriesRoute()
+    assert lines["1 envoi a des messages à vérifier"] == FailedDeliveriesRoute()
     assert lines["1 lettre à poster"] == LettersToPostRoute()
 
 

@@ -46,7 +46,7 @@ def build_status_pill(row: MailingRow) -> PillSpec:
     to_redo, drafted = row.count(NEEDS_REVIEW_STATES), row.count((MessageState.DRAFTED,))
     printed = row.count((MessageState.PRINTED,))
     if to_redo:
-        return PillSpec(text=ngettext("{count} undelivered", "{count} undelivered", to_redo), tone="bad", sign="act")
+        return PillSpec(text=ngettext("{count} to check", "{count} to check", to_redo), tone="bad", sign="act")
     if row.count(OUTGOING_STATES):
         return build_sending_pill(row)
     if drafted:

@@ -202,7 +202,7 @@ class MessageListDialog(ModalDialog):
         self.search = SearchField(_("Name, address, subject"), widths=(200, 280))
         self.chips = ChipBar()
         self.chips.add_state("all", _("All of them"))
-        self.chips.add_state("redo", _("Undelivered"))
+        self.chips.add_state("redo", _("Needs checking"))
         self.model = RowTableModel(columns, search=build_message_search_key)
         self.table = RowTableView(self.model, row_height=44, lead=12, name=f"{subtitle}, {title}")
         self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
