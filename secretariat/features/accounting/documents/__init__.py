@@ -178,7 +178,7 @@ class AccountantArchive:
             ),
             SummarySection(
                 title=_("In the file"),
-                columns=(PdfColumn(title=_("File"), width=4.6), PdfColumn(title=_("Contents"), width=4.6), amount),
+                columns=(PdfColumn(title=_("File"), width=4.6), PdfColumn(title=_("Description"), width=4.6), amount),
                 rows=content_rows,
             ),
             SummarySection(
