@@ -26,8 +26,8 @@ if TYPE_CHECKING:
 def offer_repair(window: Any, file: Path) -> None:
     """Ask whether to repair a damaged file, then repair and open it. The damaged file is kept beside it."""
     text = _(
-        "Readable data will be recovered, and the rest will come from the last backup. A copy of the damaged file "
-        "will be kept."
+        "Readable data will be recovered, and the rest will come from the last good backup. A copy of the damaged "
+        "file will be kept."
     )
     title = _("“{name}” is damaged. Repair it?", name=file.name)
     if not window.context.ask(window, title, text, verb=_("Repair"), safe=_("Change nothing"), is_final=False):
