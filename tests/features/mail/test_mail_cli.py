@@ -98,7 +98,7 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
         assert run("--db", file, "mail", "post", mailing).code == 1  # nothing is left to post
         box.messages[1] = build_raw_report(POSTFIX, str(server.message("deux@asso.example")["Message-ID"]))
         assert [(row["name"], row["trouble"]) for row in mail("refusals")] == [("deux", "unknown")]
-        assert "0 e-mail à vérifier" in run("--db", file, "mail", "refusals").out
+        assert "0 e-mail non distribué" in run("--db", file, "mail", "refusals").out
         assert [row["name"] for row in mail("again", mailing)] == ["deux"]  # although it is said not to exist
         server.behaviour.rcpt_replies["deux@asso.example"] = "550 5.1.1 User unknown"
         sending = run("--db", file, "mail", "send")

@@ -35,7 +35,7 @@ UNDELIVERED_STATES = frozenset({MessageState.REFUSED, MessageState.RETURNED})
 """States in which a user or server has reported a failed delivery."""
 
 NEEDS_REVIEW_STATES = UNDELIVERED_STATES | {MessageState.UNCERTAIN}
-"""States listed under « À reprendre », in which a user decides whether to resend."""
+"""States listed under « À vérifier », in which a user decides whether to resend."""
 
 MANUAL_SEND_STATES = frozenset({MessageState.DRAFTED, MessageState.PRINTED})
 """States of messages that a user has to send and confirm."""

@@ -359,7 +359,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         dialog = open_account_dialog(opened, hands)
         hands.click(dialog.read_bounces)
         hands.click(dialog.test)  # the password is known
-        assert "Suivi des e-mails à vérifier activé" in checks_text(dialog)
+        assert "Suivi des e-mails non distribués activé" in checks_text(dialog)
         assert_accessible(dialog)
         assert_no_cut_text(dialog)
         hands.click(dialog.use_button)

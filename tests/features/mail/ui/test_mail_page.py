@@ -74,7 +74,7 @@ def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done
     assert [row.title for row in page.model.shown_rows()] == ["Cartes de membre 2027", "Appel de cotisations 2027"]
     shown = {row.id: [column.text(row) for column in page.model.columns[2:]] for row in page.model.shown_rows()}
     assert shown == {letters: ["", "2", "2 à poster"], calls: ["2", "1", "1 à vérifier"]}
-    assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["Non distribués 1", "À poster 2"]
+    assert [page.chips.chip(key).text() for key in ("redo", "post")] == ["À vérifier 1", "À poster 2"]
     assert len(names) == 3
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
