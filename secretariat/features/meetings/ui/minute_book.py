@@ -237,8 +237,8 @@ class MinuteBookView(MeetingSubview):
 
     def _forget_local_record(self) -> None:
         message = _(
-            "Do this only if you know the cause, such as a restored backup. This computer will not show the warning "
-            "again."
+            "Do this only if you know the cause, such as a backup restored on purpose. This computer will not show "
+            "the warning again, but documents already sent will still show the difference."
         )
         if self._context.ask(self, _("Dismiss this warning?"), message, verb=_("Discard the draft")):
             register = self._app.minute_book

@@ -527,7 +527,8 @@ def _warn_ignored_state_dates(change: MemberImportUpdate, values: dict[str, Any]
         if day and "state" not in change.values and day != change.current.values.get(key):
             change.warnings.append(
                 _(
-                    "{field}: {value} is not imported. First change the member’s status on the record.",
+                    "{field}: {value} is not imported, because the member’s status does not change. Make the change "
+                    "on the record.",
                     field=BY_KEY[key].label,
                     value=format_field_value(key, day),
                 )

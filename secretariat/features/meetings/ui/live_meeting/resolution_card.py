@@ -175,7 +175,7 @@ class ResolutionCard(CardPanel):
         if stage.is_final:
             text = resolution.question.get_proposal_text(stage.letters)
         elif stage.voting_method is VotingMethod.MENTIONS and not text and not self.is_compact:
-            text = _("Each voter grades each proposal. The best-rated proposal wins.")
+            text = _("Each voter grades each proposal. The proposal rated best by the majority wins.")
         if text != self._text:
             self._is_expanded = False
         self._text = text

@@ -256,7 +256,7 @@ class RuleChangeFooter(QWidget):
         is_correction, day = self.is_correction, self.day.value()
         self._date_row.setVisible(not is_correction)
         if self._since is None:
-            self.correct.setText(_("Change from a date") if is_correction else _("Apply to the past too"))
+            self.correct.setText(_("Change from a date") if is_correction else _("Apply without a start date"))
         else:
             self.correct.setText(_("Change from a date") if is_correction else _("Correct without changing the date"))
         self.save.setText(_("Correct the rule") if is_correction and self._since else _("Save the new rule"))

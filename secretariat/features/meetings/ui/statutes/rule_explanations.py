@@ -399,13 +399,13 @@ def explain_warning_threshold(name: str, share: Fraction | None, counts: RollSiz
     least = max(1, compute_quorum_threshold(counts.up_to_date, share, is_strict=False))
     if name == "admissions_watch":
         return ngettext(
-            "A warning is shown if {count} voter joined in the last three months",
-            "A warning is shown if {count} voters joined in the last three months",
+            "A warning is shown if at least {count} voter joined in the last three months",
+            "A warning is shown if at least {count} voters joined in the last three months",
             least,
         )
     return ngettext(
-        "A warning is shown if one person holds {count} vote by proxy",
-        "A warning is shown if one person holds {count} votes by proxy",
+        "A warning is shown if one person holds at least {count} vote by proxy",
+        "A warning is shown if one person holds at least {count} votes by proxy",
         least,
     )
 
