@@ -240,7 +240,7 @@ class MinuteBookView(MeetingSubview):
             "Do this only if you know the cause, such as a backup restored on purpose. This computer will not show "
             "the warning again, but documents already sent will still show the difference."
         )
-        if self._context.ask(self, _("Dismiss this warning?"), message, verb=_("Discard the draft")):
+        if self._context.ask(self, _("Dismiss this warning?"), message, verb=_("Ignore")):
             register = self._app.minute_book
             act(
                 self._context,

@@ -125,7 +125,7 @@ def open_data_request_dialog(
     dialog = FormDialog(
         page,
         form,
-        title=_("New application") if row is None else _("Request of {name}", name=row.name),
+        title=_("New request") if row is None else _("Request of {name}", name=row.name),
         verb=_("Record the request") if row is None else _("Save"),
         make=build_command,
         send=privacy.save_request,
