@@ -99,7 +99,7 @@ class MeetingForm(FormWidget):
                 _("Deadline for candidacies"),
                 DateEdit(DateTense.COMING, today=self._today),
                 5,
-                help=_("Optional"),
+                help=_("If empty, your statutes apply"),
             ),
             self.add("candidacy_text", _("Call for candidates"), candidacy),
         )
