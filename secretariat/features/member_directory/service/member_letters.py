@@ -137,7 +137,7 @@ class MemberLetters(LetterCorrespondence):
         letters = super().with_body(body)
         is_blank = bool(self.template.hint) and self.template.hint in body
         return replace(
-            letters, obstacle=_("Your message is empty. Click “Change the text” to write it.") if is_blank else ""
+            letters, obstacle=_("Your message is empty. Click “Edit the text” to write it.") if is_blank else ""
         )
 
     def is_member(self, addressee: Addressee) -> bool:
