@@ -25,6 +25,11 @@ from secretariat.hookspecs.window import PAGES
 
 _ROOT = Path(__file__).parent.parent
 _KINDS = {"organisations", "persons", "club"}
+# The menu bar is hidden and the settings button has no label. The welcome page has no logo to click, only Alt.
+_DIRECTIONS = {
+    "Fichier|Édition|Affichage|Association|Aide": ("logo bleu, en haut à gauche", "touche Alt"),
+    "Réglages": ("nom de votre association, en haut à gauche",),
+}
 _MARKER = re.compile(r"<!-- /?(\w+) -->")
 _PLACEHOLDER = re.compile(r"\{[^}]*\}")
 _NOT_PROSE = re.compile(r"`[^`]*`|<!--.*?-->|\]\([^)]*\)|<?https?://\S+|!\[|^[|: -]+$", re.MULTILINE)
@@ -60,6 +65,15 @@ def check_bold_texts() -> Iterator[str]:
 
 def _simplify(text: str) -> str:
     return " ".join(text.replace("&", "").split()).rstrip("… :")
+
+
+def check_directions() -> Iterator[str]:
+    """Check that a page says how to show the menus, or to open the settings, by the line that first uses them."""
+    for page in load_all_pages().values():
+        for path, directions in _DIRECTIONS.items():
+            use = re.search(rf"(\*\*(?:{path})\s›[^*]+\*\*).*", page.text)
+            if use and not any(words in page.text[: use.end()] for words in directions):
+                yield f"{page.name}: {use[1]} needs « {directions[0]} »"
 
 
 def check_passages() -> Iterator[str]:
@@ -134,6 +148,7 @@ def check_typography() -> Iterator[str]:
 CHECKS: tuple[Callable[[], Iterator[str]], ...] = (
     check_index,
     check_bold_texts,
+    check_directions,
     check_passages,
     check_links,
     check_pictures,
