@@ -223,7 +223,7 @@ def test_a_copy_that_is_refused_brings_no_journal_of_another_day_into_the_file(
     file.write_bytes(yesterday)
     Path(f"{file}-wal").write_bytes(journal)
     target = tmp_path / "other.secretariat"
-    with pytest.raises(SecretariatError, match=r"damaged|abîmé|endommagée"):
+    with pytest.raises(SecretariatError, match=r"endommagé"):
         copy_database(file, target) if gesture == "copied" else restore_backup(file, target, now=NOW)
     assert (file.read_bytes() == yesterday, Path(f"{file}-wal").read_bytes() == journal) == (True, True)
 

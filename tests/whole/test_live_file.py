@@ -13,7 +13,9 @@ from pathlib import Path
 import pytest
 
 import secretariat.bootstrap
+import secretariat.core.atomic_write
 import secretariat.core.catalogues
+import secretariat.core.error_trace
 import secretariat.core.i18n
 import secretariat.core.key_storage
 import secretariat.core.lock_preserving_file_reads
@@ -72,6 +74,7 @@ import secretariat.pdf.xmp_and_embedded_files
 import secretariat.selftest
 import secretariat.ui.design_tokens_and_stylesheet
 import secretariat.ui.dialogs.file_chooser
+import secretariat.ui.dialogs.problem_report_dialog
 import secretariat.ui.form_drafts
 import secretariat.ui.pdf_preview_and_printing
 import secretariat.ui.shell.about_dialog
@@ -142,6 +145,9 @@ OPENERS = {
     secretariat.features.evoting.service: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.shell.about_dialog: "the licences",
+    secretariat.core.error_trace: "the logs of this computer",
+    secretariat.core.atomic_write: "a temporary file that it has just created",
+    secretariat.ui.dialogs.problem_report_dialog: "a new file, made by replacing",
     secretariat.core.user_guide: "the guide of the program",
     secretariat.db.shared_folder: "the shared copy, which SQLite never opens, its notes and a new copy",
     secretariat.bootstrap: "no file: it starts the sharing of a folder",

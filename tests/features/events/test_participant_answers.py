@@ -276,7 +276,7 @@ def test_typed_name_is_linked_with_the_directory_when_certain(app: Application) 
     assert (app.events.add_walk_in(known).left, question) == (45, "")
     typed = RegisterParticipant(event_id=event_id, name="Théo Bonnet", organisation_name="Cobalt")
     unsure, question = app.tickets.identify_participant(typed)
-    assert (unsure, question.split()) == (typed, ["De", "chez", "Cobalt", "Sécurité", "?"])
+    assert (unsure, question.split()) == (typed, ["Travaille", "chez", "Cobalt", "Sécurité", "?"])
 
 
 def test_discounted_ticket_leaves_nothing_owed(app: Application) -> None:

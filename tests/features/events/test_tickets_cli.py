@@ -25,7 +25,7 @@ def test_tickets_are_tried_imported_once_and_refused_as_members(run: Run, demo: 
     for arguments, message in (
         (("members", "import", file), "events import"),
         (("events", "import", event, nameless), "pas de colonne de noms"),
-        (("events", "import", event, "--text", "Bonjour"), "Aucune personne"),
+        (("events", "import", event, "--text", "Bonjour"), "Aucun nom n’a été trouvé"),
     ):
         ran = run("--db", demo, *arguments)
         assert (ran.code, message in ran.err) == (1, True), ran.err

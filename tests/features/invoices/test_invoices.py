@@ -267,7 +267,7 @@ def test_an_invoice_that_is_credited_before_it_is_posted_is_pointed_out(
     commits: list[Changes] = []
     app.changes.subscribe(commits.append)
     app.service(InvoicesService).credit_invoice(CreditInvoice(id=ids[0], reason="erreur"))
-    assert "à poster : FAC-2027-0001." in flat(commits[0].notices[0])
+    assert "à poster pour une facture annulée (FAC-2027-0001)." in flat(commits[0].notices[0])
     app.outbox.withdraw_letters(app.outbox.find_stale_letters(mailing))
     assert [row.state for row in app.outbox.messages(mailing)] == [MessageState.WITHDRAWN]
 

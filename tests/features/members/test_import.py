@@ -397,6 +397,6 @@ def test_a_number_given_twice_never_blocks_the_next_list(app: Application, tmp_p
     again = [(*line[:4], "Cognac" if rank else "Ville") for rank, line in enumerate(lines)]
     report = app.imports.import_file(csv_file(tmp_path / "b.csv", again))
     assert report.to_change == 2
-    assert "garde" in " ".join(warning for line in report.lines for warning in line.warnings)
+    assert "conserve son numéro" in " ".join(warning for line in report.lines for warning in line.warnings)
     assert {row.name: row.number for row in app.overview.rows()} == numbers
     assert {row.city for row in app.overview.rows()} == {"Cognac"}

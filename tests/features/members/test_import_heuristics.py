@@ -39,7 +39,7 @@ def test_a_header_in_the_words_of_the_association_is_understood(app: Application
 def test_people_who_bought_a_ticket_are_no_members(app: Application, tmp_path: Path) -> None:
     """IMPORT-06"""
     headers = ("Order #", "First Name", "Last Name", "Email", "Ticket Type", "Attendee Status")
-    with pytest.raises(NotMemberListError, match="des billets plutôt que des adhérents"):
+    with pytest.raises(NotMemberListError, match="des billets, pas des adhérents"):
         _imported(app, tmp_path, headers, ("1", "Anna", "Berg", "anna@example.org", "VIP", "Not Attending"))
     assert names(app) == []
 

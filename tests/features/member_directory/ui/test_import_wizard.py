@@ -99,7 +99,10 @@ def test_a_list_is_imported_in_three_steps(
     report = wizard.review_step.report
     assert report is not None
     assert [line.status for line in report.lines] == [LineStatus.NEW, LineStatus.DOUBTFUL, LineStatus.REFUSED]
-    assert (wizard.next.text(), "1 ligne à choisir" in wizard.undecided_label.text()) == ("Importer 1 adhérent", True)
+    assert (wizard.next.text(), "1 ligne «\u00a0À choisir\u00a0»" in wizard.undecided_label.text()) == (
+        "Importer 1 adhérent",
+        True,
+    )
     qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
     assert (wizard.next.text(), wizard.undecided_label.text()) == ("Importer 2 adhérents", "")
