@@ -165,7 +165,7 @@ def _build_cancelled_invoice_notices(unit: WriteUnit) -> Iterator[str]:
     query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)
     if numbers := unit.session.scalars(query).all():
         yield _(
-            "A letter is still to be posted for a cancelled due ({numbers}). Remove it in “Mail”.",
+            "A letter is still to be posted for a cancelled invoice ({numbers}). Remove it in “Mail”.",
             numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
         )
 
