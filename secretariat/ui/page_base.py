@@ -29,6 +29,10 @@ class Page(QWidget):
     context: UiContext
     subtab = ""  # key of the sub-tab shown, in a page that has several
 
+    def get_help_page(self) -> str:
+        """Return the page of the guide about what is shown, or an empty string for that of the whole screen."""
+        return ""
+
     def show_subtab(self, key: str) -> None:
         """Show one of the page's sub-tabs. A page that has several extends this, and calls it for its routes."""
         self.subtab = key

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import time, timedelta
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,9 @@ from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.core.routes import HelpRoute, MembersImportRoute, MembersRoute
+from secretariat.features.association.rules import MeetingKind
+from secretariat.features.meetings.commands import SaveMeeting
+from secretariat.features.meetings.routes import MeetingRoute
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
@@ -39,6 +43,20 @@ def test_f1_and_the_question_mark_open_the_page_of_the_screen(club: MainWindow) 
     club.show_tab("members")
     club.header.help.click()
     assert "members" in guide.pages[guide.page_name].screens
+
+
+def test_f1_on_a_general_assembly_opens_the_page_of_its_step(club: MainWindow) -> None:
+    app = club.context.opened
+    meeting = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=app.today + timedelta(days=40), starts=time(18))
+    club.go_to(MeetingRoute(app.meetings.save_meeting(meeting)))
+    settle(club)
+    club.show_help()
+    assert club.help_window.page_name == "ag-preparer"
+    page = club.current_page()
+    for view, name in ((page.proxies, "ag-pouvoirs"), (page.decisions, "compte-rendu")):
+        page.right.setCurrentWidget(view)
+        club.show_help()
+        assert club.help_window.page_name == name
 
 
 def test_f1_from_the_same_screen_returns_to_the_page_being_read(window: MainWindow) -> None:

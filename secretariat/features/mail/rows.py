@@ -158,6 +158,7 @@ class Enclosure:
     is_personal: bool = True
     is_selected: bool = True
     is_printed: bool = True  # also printed after paper letters
+    is_email_only: bool = False  # not offered when everything goes on paper
     detail: str = ""
     make: Callable[[int], tuple[MailAttachment, ...]] | None = field(default=None, compare=False)
     page: Callable[[Any], Callable[[int], Callable[[int, int], object] | None]] | None = field(

@@ -82,12 +82,12 @@ class HelpWindow(QWidget):
         """Return the name of the page shown, or "" for the contents and for search results."""
         return self._visit.page
 
-    def present(self, page: str, *, screen: str = "") -> None:
-        """Come to the front on a page, by default that of a screen, or else on the contents.
+    def present(self, page: str, *, screen: str = "", default: str = "") -> None:
+        """Come to the front on a page, else on ``default``, else on that of a screen, or else on the contents.
 
         Asked again from the same screen, it stays on what the user was reading.
         """
-        request = page or next((other.name for other in self.pages.values() if screen in other.screens), "")
+        request = page or default or next((other.name for other in self.pages.values() if screen in other.screens), "")
         if page or request != self._last_request or not self.isVisible():
             self._open(_Visit(request))
         self._last_request = request

@@ -20,6 +20,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.hookspecs.background import BACKGROUND_WORKERS
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
+from secretariat.ui.page_base import Page
 from secretariat.ui.permissions import get_permission, needs, restrict
 from secretariat.ui.shell.loading_page import LoadingPage
 from secretariat.ui.shell.window_navigation import WindowPagesMixin
@@ -344,7 +345,10 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         from secretariat.ui.shell.help_window import HelpWindow
 
         self.help_window = self.help_window or HelpWindow(self, self.context)
-        self.help_window.present(page, screen=self.page_key if self.context.app is not None else "welcome")
+        current = self.stack.currentWidget()
+        default = current.get_help_page() if self.context.app is not None and isinstance(current, Page) else ""
+        screen = self.page_key if self.context.app is not None else "welcome"
+        self.help_window.present(page, screen=screen, default=default)
 
     def show_sharing(self) -> None:
         from secretariat.ui.shell.sharing import show_sharing

@@ -355,7 +355,7 @@ def test_a_reminder_carries_the_call_and_on_demand_the_bank_details(app: Applica
 def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, members: dict[str, int]) -> None:
     letters = app.member_letters.build_letters(list(members.values()))
     assert [(enclosure.label, enclosure.is_selected) for enclosure in letters.enclosures][1:] == [
-        ("Carte de membre 2027", False),
+        ("Carte d’adhérent 2027", False),
         ("Votre année avec nous", False),
     ]
     for recipient in letters.addressees:

@@ -137,7 +137,7 @@ def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(
         "Convocation et pouvoir",
         "Comptes 2026",
         "Rendez-vous à ajouter à l’agenda",
-        "Carte de membre 2027",
+        "Carte d’adhérent 2027",
     ]
     keys = [enclosure.key for enclosure in letters.enclosures[:-1]]
     for name, other in (("Abeille", "Tramontane"), ("Tramontane", "Abeille")):

@@ -140,8 +140,16 @@ def test_a_file_without_headers_is_told_by_its_content(app: Application, tmp_pat
     assert (detail.email, detail.phone) == ("ana@jardins.fr", "+33474000003")
 
 
-def test_four_digit_postcodes_get_their_zero_back_and_say_so(app: Application, tmp_path: Path) -> None:
+def test_four_digit_postcodes_get_their_zero_back_silently_if_the_town_agrees(app: Application, tmp_path: Path) -> None:
     rows = (("Société", "CP", "Ville"), ("Les Jardins d'Ana", "1000", "Bourg-en-Bresse"))
+    report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
+    assert _only(app, "Les Jardins d'Ana").postcode == "01000"
+    assert report.warnings == 0
+
+
+@pytest.mark.parametrize("city", ["Niort", ""])
+def test_a_completed_postcode_is_to_check_if_no_town_confirms_it(app: Application, tmp_path: Path, city: str) -> None:
+    rows = (("Société", "CP", "Ville"), ("Les Jardins d'Ana", "1000", city))
     report = create_association(app).imports.import_file(csv_file(tmp_path / "liste.csv", rows))
     assert _only(app, "Les Jardins d'Ana").postcode == "01000"
     assert report.warnings == 1

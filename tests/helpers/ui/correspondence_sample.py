@@ -105,7 +105,7 @@ def load_sample_correspondence(app: Application, _route: object, _added: object)
             number=row.number,
             person=row.representative,
             email=row.email,
-            address_lines=(row.name, "1 rue des Tilleuls", "79000 NIORT"),
+            address_lines=(row.name, "1 RUE DES TILLEULS", "79000 NIORT"),
             channel=Channel.PAPER if index % 6 == 1 else Channel.EMAIL,
             exclusion_reason=aside[row.id][0] if row.id in aside else None,
             may_be_included=row.id not in aside or aside[row.id][1],
@@ -122,6 +122,6 @@ def load_sample_correspondence(app: Application, _route: object, _added: object)
         enclosures=(
             Enclosure(key="own", label="Convocation et pouvoir"),
             Enclosure(key="accounts", label="Comptes 2026", is_personal=False),
-            Enclosure(key="card", label="Carte de membre 2027", is_selected=False),
+            Enclosure(key="card", label="Carte d’adhérent 2027", is_selected=False),
         ),
     )

@@ -75,7 +75,9 @@ class EventLettersService(LetterServiceBase):
             event = session.get_one(Event, event_id)
             frame = self._load_letter_fields(unit, chosen, recipients.values(), attach_letter=False)
             if chosen != THANKS:
-                frame["enclosures"] = (Enclosure(key=CALENDAR, label=_("Date for the calendar"), is_personal=False),)
+                frame["enclosures"] = (
+                    Enclosure(key=CALENDAR, label=_("Date for the calendar"), is_personal=False, is_email_only=True),
+                )
             addressees = [
                 build_addressee(
                     recipient, exclusion_reason=exclusions.get(id_) or find_already_sent_reason(already_sent, recipient)

@@ -313,7 +313,7 @@ def build_convocation_letters(
         enclosures=(
             *(() if meeting.is_informal else (Enclosure(key=_CONVOCATION_KEY, label=letter_label),)),
             *(Enclosure(key=f"document-{id_}", label=titles[id_], is_personal=False) for id_ in documents),
-            Enclosure(key=_CALENDAR_KEY, label=_("Date for the calendar"), is_personal=False),
+            Enclosure(key=_CALENDAR_KEY, label=_("Date for the calendar"), is_personal=False, is_email_only=True),
         ),
         obstacle=_(
             "The convocation is missing {what}. Add this information, then try again.",

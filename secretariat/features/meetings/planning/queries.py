@@ -51,6 +51,7 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
             today=today,
             convened_on=None if load_unsent_convocations(session, meeting.id) else meeting.convened_on,
             has_election=bool(elections or meeting.candidacy_text) or any(is_election(item) for item in agenda),
+            may_have_auditor=association_queries.load_member_kind(session).has_organisations,
             agenda=tuple(item.subject for item in agenda),
             attached=tuple(document.title for document in documents if document.state is DocumentState.ATTACHED),
             expected=tuple(document.title for document in documents if document.state is DocumentState.EXPECTED),

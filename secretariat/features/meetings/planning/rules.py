@@ -63,6 +63,7 @@ class PlanningContext:
     candidacies_due_on: date | None = None
     proxies_due_on: date | None = None
     has_election: bool = False
+    may_have_auditor: bool = True
     agenda: tuple[AgendaSubject, ...] = ()
     attached: tuple[str, ...] = ()
     expected: tuple[str, ...] = ()
@@ -110,7 +111,7 @@ def compute_deadlines(meeting: PlanningContext) -> tuple[MeetingDeadline, ...]:
     """Compute the deadlines of a meeting in date order, ending with the meeting itself."""
     statutes = meeting.statutes
     deadlines = [_build_sending_deadline(meeting)] if meeting.kind in ASSEMBLIES or statutes.sets_notice else []
-    if meeting.has_accounts:
+    if meeting.has_accounts and meeting.may_have_auditor:
         deadlines.append(
             _build_deadline(
                 meeting,

@@ -332,9 +332,7 @@ class MeetingList(QFrame):
             )
             self.empty.set_actions([clear])
         else:
-            self.empty.set_texts(
-                _("No meeting"), _("Create your first meeting, such as a general meeting or a board meeting.")
-            )
+            self.empty.set_texts(_("No meeting"), _("Create your first meeting."))
             self.empty.set_actions(
                 [button(_("New meeting"), on=self.create_requested.emit, needs=Permission.SECRETARIAT)]
             )

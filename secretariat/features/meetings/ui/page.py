@@ -136,6 +136,22 @@ class MeetingsPage(Page, ScanHandler):
     def search_field(self) -> SearchField | None:
         return None if self.list.isHidden() else self.list.search
 
+    def get_help_page(self) -> str:
+        """Return the page of the guide about the step shown of a general assembly."""
+        detail, current, built = self.view.detail, self.right.currentWidget(), vars(self)
+        if detail is None or detail.kind not in ASSEMBLIES or not self.is_on_meeting():
+            return ""
+        if current is built.get("short_minutes"):
+            return ""
+        pages = {
+            "register": "ag-convoquer",
+            "proxies": "ag-pouvoirs",
+            "attendance": "ag-seance",
+            "minutes": "ag-proces-verbal",
+        }
+        overview = "ag-preparer" if detail.state is MeetingState.DRAFT else "ag-calendrier"
+        return next((page for name, page in pages.items() if current is built.get(name)), overview)
+
     def handle_scan(self, code: str) -> bool:
         """Pass a scanned code to the current sub-view. Return whether it was handled."""
         current = self.right.currentWidget()

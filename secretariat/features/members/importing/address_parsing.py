@@ -94,7 +94,9 @@ def normalize_draft_address(
         values.pop(f"{prefix}postcode", None)
         draft.report_invalid_cell(f"{prefix}postcode", postcode, error)
         return
-    if checked != postcode and len(checked) != len("".join(postcode.split())):
+    is_completed = len(checked) != len("".join(postcode.split()))
+    # The zero that a spreadsheet dropped is certain if the town has that postcode.
+    if is_completed and not (city and matches_any_town(city, find_communes(checked))):
         draft.add_warning(_("Postcode {typed} was completed: {postcode}.", typed=postcode, postcode=checked))
     values[f"{prefix}postcode"] = checked
 

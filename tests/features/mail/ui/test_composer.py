@@ -580,3 +580,30 @@ def test_attachments_too_heavy_for_microsoft_block_sending(
     assert not composer.foot.send.isEnabled()
     composer.options.sender_chosen.emit("drafts")
     assert composer.foot.send.isEnabled()
+
+
+def test_letters_without_a_street_are_named_in_the_checks(composer: MailComposerPage, hands: SimulatedUser) -> None:
+    check, text = composer.options.streets_check, composer.correspondence
+    assert check.isHidden()
+    addresses = {
+        "Anne": ("Anne ROUX", "79000 NIORT"),
+        "Atelier": ("Atelier", "M. Luc MARTIN", "79000 NIORT"),
+        "Paul": ("Paul PETIT", "LE BOURG", "79000 NIORT"),
+    }
+    addressees = tuple(
+        replace(addressee, name=name, sort_key=name, address_lines=lines, channel=Channel.PAPER)
+        for addressee, (name, lines) in zip(text.addressees, addresses.items(), strict=False)
+    )
+    composer.start_composing(ComposerRoute(), lambda *_args: replace(text, addressees=addressees))
+    hands.wait(200)
+    assert not check.isHidden()
+    assert (check.text.text(), check.toolTip()) == ("2 adresses postales sans rue", "Anne\nAtelier")
+    assert composer.foot.send.isEnabled()
+
+
+def test_checks_of_letters_do_not_mention_email_addresses(composer: MailComposerPage) -> None:
+    options, group = composer.options, composer.correspondence.addressees[:1]
+    for emails, envelopes in (([group], []), ([], [group])):
+        options.show_deliveries(emails, envelopes)
+        texts = [label.text() for label in options.duplicates_check.findChildren(QLabel)]
+        assert ("Personne ne voit les adresses des autres." in texts) == bool(emails)

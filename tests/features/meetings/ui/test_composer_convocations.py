@@ -8,7 +8,7 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -280,3 +280,24 @@ def test_who_was_not_chosen_is_not_said_to_have_been_taken_out(
     composer.recipients.set_selected(composer.recipients.all.values(), True)
     assert first.addressee.name in names(composer)
     assert "Société Perdue" in reasons(composer), "who cannot be reached is not included with the others"
+
+
+def test_nothing_about_emails_is_shown_when_all_is_on_paper(
+    composer: MailComposerPage, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(MailComposerPage, "can_send_test", True)
+    composer.show_senders()
+    about_emails = {"Aucun test envoyé", "M’envoyer un test", "Rendez-vous à ajouter à l’agenda"}
+
+    def list_shown() -> set[str]:
+        widgets = (*composer.findChildren(QLabel), *composer.findChildren(QAbstractButton))
+        return about_emails & {widget.text() for widget in widgets if widget.isVisible()}
+
+    assert list_shown() == about_emails
+    composer.options.all_on_paper.click()
+    composer.update_layout()
+    hands.wait(200)
+    assert not list_shown()
+    composer.options.all_on_paper.click()
+    hands.wait(200)
+    assert list_shown() == about_emails

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Collection, Sequence
 from itertools import islice
@@ -119,6 +120,9 @@ class ComposerOptionsPanel(QFrame):
         self.files = SectionTitle(_("Attachments"), link=_("Attach"), on_link=self.attach_requested.emit, icon="plus")
         self._boxes: dict[str, QCheckBox] = {}
         self._enclosures = column(spacing=6)
+        self._email_only_rows: list[QWidget] = []
+        self._is_paper_only = False
+        self.streets_check = SendChecklistItem()
         self.duplicates_check, self.fields_check, self.test_check, self.bounces_check, self.pages_check = (
             SendChecklistItem() for _index in range(5)
         )
@@ -141,6 +145,7 @@ class ComposerOptionsPanel(QFrame):
         body.add(
             divider_line(),
             proof,
+            self.streets_check,
             self.bounces_check,
             self.pages_check,
             self.duplicates_check,
@@ -182,6 +187,7 @@ class ComposerOptionsPanel(QFrame):
             return
         clear_layout(self._enclosures)
         self._boxes.clear()
+        self._email_only_rows.clear()
         for enclosure in enclosures:
             box = self._boxes[enclosure.key] = QCheckBox(labels[enclosure.key])
             box.setChecked(enclosure.key in keys)
@@ -189,11 +195,15 @@ class ComposerOptionsPanel(QFrame):
             detail = enclosure.detail or (
                 _("Personalised for each recipient") if enclosure.is_personal else _("The same file for all")
             )
-            is_email_only = enclosure.make and not enclosure.page
+            is_email_only = enclosure.is_email_only or (enclosure.make and not enclosure.page)
             note = label(_("{whose}, by e-mail", whose=detail) if is_email_only else detail, "small", wrap=True)
             if not enclosure.is_printed:
                 note = label(_("Attached to e-mails only (only PDFs are printed)"), "small", tone="warn", wrap=True)
-            self._enclosures.addWidget(wrap_layout(column(box, row(24, note), spacing=0)))
+            holder = wrap_layout(column(box, row(24, note), spacing=0))
+            self._enclosures.addWidget(holder)
+            if is_email_only:
+                self._email_only_rows.append(holder)
+                holder.setVisible(not self._is_paper_only)
 
     def enclosure_states(self) -> dict[str, bool]:
         """Return whether each enclosure is ticked, by key."""
@@ -206,7 +216,11 @@ class ComposerOptionsPanel(QFrame):
     def show_deliveries(
         self, emails: Sequence[Sequence[Addressee]], envelopes: Sequence[Sequence[Addressee]], contents: str = ""
     ) -> None:
-        """Tell in the checklist who shares an e-mail or an envelope, and with what ``contents``."""
+        """Tell who shares an e-mail or an envelope, with what ``contents``, and whose envelope has no street."""
+        self._is_paper_only = bool(envelopes) and not emails
+        for holder in self._email_only_rows:
+            holder.setVisible(not self._is_paper_only)
+        self._show_missing_streets([group[0].name for group in envelopes if _lacks_street(group[0].address_lines)])
         shared_emails, shared_envelopes = (
             [group for group in groups if len(group) > 1] for groups in (emails, envelopes)
         )
@@ -225,10 +239,16 @@ class ComposerOptionsPanel(QFrame):
         names = (", ".join(addressee.name for addressee in group) for group in (*shared_emails, *shared_envelopes))
         self.duplicates_check.setToolTip("\n".join(islice(names, _MAX_TOOLTIP_LINES)))
         if not sentences:
-            sentences = [_("One message for each person"), _("Nobody sees the other addresses.")]
+            sentences = [_("One message for each person"), _("Nobody sees the other addresses.") if emails else ""]
         elif contents and (shared_emails or shared_envelopes):
             sentences[0] = f"{sentences[0].removesuffix('.')}, {contents}"
         self.duplicates_check.set_status("ok", sentences[0].removesuffix("."), " ".join(sentences[1:]))
+
+    def _show_missing_streets(self, names: Sequence[str]) -> None:
+        text = ngettext("{count} address has no street", "{count} addresses have no street", len(names))
+        self.streets_check.set_status("warn", text, _format_names(names))
+        self.streets_check.setToolTip("\n".join(names[:_MAX_TOOLTIP_LINES]))
+        set_shown(self.streets_check, bool(names))
 
     def show_validation(self, checked: MailValidationResult | None, count: int, test_sent_at: str) -> None:
         """Show the validation result for ``count`` recipients (None while running) and the test e-mail status."""
@@ -267,6 +287,12 @@ class ComposerOptionsPanel(QFrame):
                 set_shown(link, not is_read_only)
         for box in (self.kinds, self.senders, self.signers, self.channels, self.all_on_paper, *self._boxes.values()):
             box.setEnabled(not is_read_only)
+
+
+def _lacks_street(lines: Sequence[str]) -> bool:
+    """Return whether no street or locality, which are in capitals on an envelope, precedes the postcode."""
+    city = max((index for index, line in enumerate(lines) if re.match(r"\d{5} ", line)), default=0)
+    return city == 1 or (city > 1 and lines[city - 1] != lines[city - 1].upper())
 
 
 def _format_names(names: Sequence[str]) -> str:

@@ -336,7 +336,14 @@ class MailComposerPage(BaseComposerPage):
     def show_senders(self) -> None:
         super().show_senders()
         self.options.show_senders(self.senders.options(), self.senders.current_key())
-        self.options.test_check.setVisible(self.can_send_test)
+        self._update_test_controls()
+
+    def _update_test_controls(self) -> None:
+        """Offer a test e-mail if one can be sent, unless all recipients get paper only."""
+        chosen = self.recipients.selected()
+        is_offered = self.can_send_test and (not chosen or any(map(self.recipients.gets_email, chosen)))
+        self.options.test_check.setVisible(is_offered)
+        self.foot.test_button.setVisible(is_offered)
 
     def refresh_summary(self) -> None:
         """Update the counts, channels, status and checklist for the selected recipients."""
@@ -357,6 +364,7 @@ class MailComposerPage(BaseComposerPage):
             self.header.show_status(*text.format_status([recipient.addressee for recipient in chosen]))
         self.options.show_deliveries(*self.group_deliveries(), text.format_shared_contents(self.enclosure_keys()))
         self.options.show_validation(self.validation, len(chosen), self._test_sent_at)
+        self._update_test_controls()
         super().refresh_summary()
 
     def _update_footer(self) -> None:
@@ -618,7 +626,6 @@ class MailComposerPage(BaseComposerPage):
         self.list.set_narrow(is_narrow, is_picked=can_add_recipients(self.route))
         self.foot.key.setVisible(not is_narrow and not is_read_only)
         self.options.set_read_only(is_read_only)
-        self.foot.test_button.setVisible(not self.senders.prefers_drafts)
         self.header.back.setText(_("Mailing") if is_writing and not self.is_template_mode else self._previous_page)
         if self.correspondence is not None and is_writing:
             subtitle = self.correspondence.remark or _("The same for the e-mail and the letter")
