@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
-from PySide6.QtCore import QEvent, Qt
-from PySide6.QtGui import QFocusEvent
+from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtGui import QFocusEvent, QMouseEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
@@ -376,3 +376,22 @@ def test_a_damaged_file_of_drafts_counts_as_none(tmp_path: Path) -> None:
     drafts = FormDrafts()
     drafts.use_file(file)
     assert drafts.names() == ()
+
+
+def test_hovering_over_the_last_visible_option_keeps_it_under_the_pointer(qtbot: QtBot, app_theme: Theme) -> None:
+    field = ComboField([(number, f"Catégorie {number}") for number in range(40)])
+    qtbot.addWidget(field)
+    field.show()
+    field.showPopup()
+    view = field.view()
+    view.window().resize(view.window().width(), view.window().height() - 10)  # as when the screen is too low
+    QApplication.processEvents()
+    pointer = QPoint(20, view.viewport().height() - 2)
+    hovered = view.indexAt(pointer).row()
+    buttons = Qt.MouseButton.NoButton, Qt.MouseButton.NoButton, Qt.KeyboardModifier.NoModifier
+    move = QMouseEvent(QEvent.Type.MouseMove, pointer, view.viewport().mapToGlobal(pointer), *buttons)
+    QApplication.sendEvent(view.viewport(), move)
+    assert view.currentIndex().row() == view.indexAt(pointer).row() == hovered
+    qtbot.keyClick(view, Qt.Key.Key_End)
+    assert view.viewport().rect().contains(view.visualRect(view.currentIndex()).center())
+    field.hidePopup()

@@ -476,6 +476,18 @@ def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
     assert opened.settings.ui["copies"][opened.settings.last_file]
 
 
+def test_the_backup_just_made_is_selected(opened: MainWindow, settings: SettingsDialog, qtbot: QtBot) -> None:
+    section: BackupsSection = _section(settings, opened, "backups")
+    section.now_button.click()
+    settle(opened)
+    older = {line.backup.path for line in section.view.shown_rows()}
+    qtbot.wait(1100)  # a backup is named after its second
+    section.now_button.click()
+    settle(opened)
+    (new,) = (line.backup for line in section.view.shown_rows() if line.backup.path not in older)
+    assert section.selected_backup() == new
+
+
 def test_a_backup_is_looked_at_in_a_window_that_changes_nothing(
     opened: MainWindow, settings: SettingsDialog, qtbot: QtBot
 ) -> None:

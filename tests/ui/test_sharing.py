@@ -158,3 +158,16 @@ def test_closing_without_the_folder_says_that_the_work_is_not_shared(
     window.close_association()
     settle(window)
     assert titles == ["Vos modifications ne sont pas encore partagées"]
+
+
+def test_a_name_is_required_unless_this_computer_has_one(opened: MainWindow) -> None:
+    for person, typed, is_accepted in (("", " ", False), ("", "Inès", True), ("Paul", "", True)):
+        opened.context.opened.store.person = person
+        dialog = SharingDialog(opened, "Partager", "Un dossier commun.", verb="Continuer")
+        dialog.show()
+        dialog.name.setText(typed)
+        dialog.main_button.click()
+        assert dialog.isHidden() == is_accepted
+        assert ("Indiquez votre nom" in dialog.name.accessibleDescription()) != is_accepted
+        assert_no_cut_text(dialog)
+        dialog.reject()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from html import escape
 from itertools import groupby
 from typing import NamedTuple
@@ -43,7 +43,7 @@ class HelpWindow(QWidget):
     It has no parent, since a dialog blocks all the windows that belong to the main one.
     """
 
-    def __init__(self, main_window: QWidget, context: UiContext) -> None:
+    def __init__(self, main_window: QWidget, context: UiContext, report_problem: Callable[[], None]) -> None:
         super().__init__()
         self._context = context
         self._visit, self._history = _Visit(), list[tuple[_Visit, int]]()
@@ -58,7 +58,8 @@ class HelpWindow(QWidget):
         self.reader = HelpReader()
         self.reader.setAccessibleName(_("Help"))
         toolbar = row(self.back, self.contents, (self.search, 1), margins=(12, 8))
-        footer = row(self.stays_on_top, None, margins=(_MARGIN, 4))
+        self.report = button(_("Report a problem"), "quiet", on=report_problem)
+        footer = row(self.stays_on_top, None, self.report, margins=(_MARGIN, 4))
         self.setLayout(column(toolbar, divider_line(), (self.reader, 1), divider_line(), footer, spacing=0))
         self.search.textChanged.connect(self._on_search_changed)
         self.search.entered.connect(self._open_first_result)

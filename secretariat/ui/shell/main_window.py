@@ -344,7 +344,7 @@ class MainWindow(QMainWindow, WindowPagesMixin, ScanHandler):
         """Open the guide at a page or, without one, at that of the current screen."""
         from secretariat.ui.shell.help_window import HelpWindow
 
-        self.help_window = self.help_window or HelpWindow(self, self.context)
+        self.help_window = self.help_window or HelpWindow(self, self.context, self.report_problem)
         current = self.stack.currentWidget()
         default = current.get_help_page() if self.context.app is not None and isinstance(current, Page) else ""
         screen = self.page_key if self.context.app is not None else "welcome"

@@ -45,17 +45,28 @@ class SharingDialog(ModalDialog):
         fill_layout(self.body, *(label(text, wrap=True) for text in paragraphs))
         self.name = QLineEdit()
         self.name.setMaxLength(80)
-        name_row = FieldRow(_("Your name, for the others to see"), self.name)
+        name_row = self._name_row = FieldRow(_("Your name, for the others to see"), self.name, required=True)
         self.body.addWidget(name_row)
         name_row.setVisible(not window.context.opened.store.person)
         self.body.addStretch(1)
         self.other_button = self.add_button(other_verb, on=self._choose_other) if other_verb else None
         self.main_button = self.add_button(verb, "primary", on=self.accept, is_default=True)
+        self._fit_height()
+        (self.main_button if name_row.isHidden() else self.name).setFocus()
+
+    def _fit_height(self) -> None:
         layout, width = self.layout(), theme.current().px(_DIALOG_WIDTH)
         assert layout is not None
         layout.activate()
         self.set_preferred_size(QSize(width, layout.totalHeightForWidth(width)))
-        (self.main_button if name_row.isHidden() else self.name).setFocus()
+
+    def accept(self) -> None:
+        if self._name_row.isHidden() or self.name.text().strip():
+            super().accept()
+        else:
+            self._name_row.set_state("error", _("Enter your name, so that the history shows who did what."))
+            self._fit_height()
+            self.name.setFocus()
 
     def _choose_other(self) -> None:
         self.is_other_chosen = True

@@ -114,6 +114,7 @@ class BackupsSection(SettingsSection):
         )
         self.main_window = window
         self._state: _BackupsState | None = None
+        self._new_backup: Backup | None = None  # to select once it is listed
         self.now_button = button(_("Make a backup now"), icon="refresh", on=self._backup_now)
         self.copy_button = button(_("Copy elsewhere…"), "primary", icon="upload", on=self.copy_elsewhere)
         fill_layout(self.head, self.now_button, self.copy_button)
@@ -160,7 +161,10 @@ class BackupsSection(SettingsSection):
         content.setStretch(content.count() - 1, 0 if state.backups else 1)  # without a table, the rest stays at the top
         self.empty.setVisible(not state.backups)
         self._show_copy_status(state)
-        if state.backups and self.view.current_row() is None:
+        if self._new_backup is not None and any(backup.path == self._new_backup.path for backup in state.backups):
+            self.view.select_id(str(self._new_backup.path))
+            self._new_backup = None
+        elif state.backups and self.view.current_row() is None:
             self.view.select_id(str(state.backups[0].path))
         self._update_buttons()
 
@@ -227,7 +231,10 @@ class BackupsSection(SettingsSection):
             action_button.setEnabled(self.selected_backup() is not None)
 
     def _backup_now(self) -> None:
-        self.run_change(lambda app: app.backup_now(), title=_("Backing up"))
+        def done(backup: Backup) -> None:
+            self._new_backup = backup
+
+        self.run_change(lambda app: app.backup_now(), then=done, title=_("Backing up"))
 
     def copy_elsewhere(self) -> None:
         """Ask for a file name and copy the database to it. Records the date if it is on another disk."""
