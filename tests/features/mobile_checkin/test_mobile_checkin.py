@@ -189,11 +189,11 @@ def test_each_code_gets_its_verdict(
     }
     for code, why in refused.items():
         response = send_action(door, gesture("scan", text=code))
-        assert (response["verdict"], why in response["text"]) == ("Code refusé", True), response
+        assert (response["verdict"], why in response["text"]) == ("Code QR refusé", True), response
     card = build_card_code(key, number, date(2027, 12, 31))
     response = send_action(door, gesture("scan", text=card))
     assert (response["verdict"], response["may_add"], app.events.detail(event_id).row.counts.present) == (
-        "Code valide",
+        "Code QR valide",
         True,
         0,
     )
