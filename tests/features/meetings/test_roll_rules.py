@@ -101,7 +101,7 @@ def test_184_members_of_whom_6_may_not_vote_need_45() -> None:
     figures = compute_quorum_figures(build_electoral_roll(voters, reference_on=DAY, requires_up_to_date=True), statutes)
     assert (figures.base, figures.threshold) == (178, 45)
     sentence = format_quorum_summary(figures)
-    assert sentence.startswith("178 voix pour 184 adhérents, dont 6 sans droit de vote.")
+    assert sentence.startswith("178 voix au total pour 184 adhérents, dont 6 sans droit de vote.")
     assert "soit 45" in sentence
     assert "art. 12" in sentence
     assert any("178 × 1 / 4" in step for step in explain_quorum(figures))
@@ -165,7 +165,7 @@ def test_the_last_sending_day_is_explained_in_words() -> None:
     deadline = limit(date(2027, 6, 1))
     assert format_sending_title(deadline) == "À envoyer aujourd’hui au plus tard"
     assert format_sending_deadline(deadline, DAY) == (
-        "Le délai est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
+        "Le délai de convocation est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
     )
 
 

@@ -103,7 +103,7 @@ def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Applic
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
     assert (
-        "Le délai est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
+        "Le délai de convocation est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
         in rules_text
     )
     assert "À envoyer aujourd’hui au plus tard" in rules_text

@@ -60,7 +60,7 @@ def test_the_page_shows_each_day_with_its_count(page: MeetingsPage, app: Applica
     shown = planning_text(page)
     assert "Date limite de convocation" in shown
     assert "15 jours francs avant la réunion du 17 juin 2027" in shown
-    assert "Retour des pouvoirs" in shown
+    assert "Date limite de retour des pouvoirs" in shown
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
 
