@@ -157,7 +157,7 @@ def test_closing_without_the_folder_says_that_the_work_is_not_shared(
     window.context.ask = lambda _parent, title, *_args, **_options: titles.append(title) or True
     window.close_association()
     settle(window)
-    assert titles == ["Vos modifications ne sont pas encore partagées"]
+    assert titles == ["Vos modifications ne sont pas encore dans le dossier partagé"]
 
 
 def test_a_name_is_required_unless_this_computer_has_one(opened: MainWindow) -> None:

@@ -106,7 +106,7 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
         "Cette page est réservée au bureau.",
         "Votants inscrits : 184. Voix en séance, pouvoirs compris : 96.",
         "Groupe A : 5 adhérents (2,7 % des votants), 7 pouvoirs, 12 voix sur 96 (12,5 %).",
-        "Même domaine d’e-mail : a.example (d’après les fiches et les contacts)",
+        "Même domaine d’e-mail : a.example (d’après les fiches des adhérents et leurs contacts)",
         "14 votants sur 184 (7,6 %) ont été admis",
         "Les statuts (art. 9) limitent à 2 le nombre de pouvoirs par personne",
     ):

@@ -225,13 +225,13 @@ def test_who_was_no_member_on_the_day_is_a_guest(app: Application) -> None:
 def test_sentences_say_what_rose_what_fell_and_who_never_came(app: Application, firms: list[int]) -> None:
     report = app.reports.report(2026)
     assert sentence(report, ReportCard.KINDS) == (
-        "Les webinaires gagnent 2 participations ; les clubs perdent 3 participations pour une rencontre de moins."
+        "Les webinaires gagnent 2 participations ; les clubs perdent 3 participations avec une rencontre de moins."
     )
     assert (
         sentence(report, ReportCard.AREAS)
         == "Plus forte hausse : Deux-Sèvres, avec 1 participation de plus qu’en 2025."
     )
-    assert sentence(report, ReportCard.COMERS) == "1 adhérent n’est jamais venu ; il y en avait 1 en 2025."
+    assert sentence(report, ReportCard.COMERS) == "1 adhérent n’est venu à aucun événement ; il y en avait 1 en 2025."
     assert {
         figure.name: reports_text.format_figure_change(figure) for figure in report.get_card_figures(ReportCard.FIRMS)
     }["Mona Roy"] == "nouveau"
@@ -444,7 +444,7 @@ def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
 ) -> None:
     app.reports.write_workbook(app.reports.report(2026), tmp_path / "bilan.xlsx")
     book = CalamineWorkbook.from_path(tmp_path / "bilan.xlsx")
-    kinds = [tuple(row[:4]) for row in book.get_sheet_by_name("Participations par type").to_python()]
+    kinds = [tuple(row[:4]) for row in book.get_sheet_by_name("Participations par type d’événement").to_python()]
     assert kinds[1:] == [("Webinaires", 4, 2, 100), ("Clubs", 1, 4, -75)]
     rows = book.get_sheet_by_name("Données").to_python()[1:]
     assert [(row[0], row[3], *row[5:]) for row in rows[2:4]] == [

@@ -23,5 +23,5 @@ def test_words_are_found_by_group_and_nothing_is_no_failure(run: Run, demo: Path
 
 def test_the_ignored_word_is_named(run: Run, demo: Path) -> None:
     lines = run("--db", demo, "search", "zzzyx", "cotisations").out.splitlines()
-    assert " ".join(lines[0].split()) == "Le mot « zzzyx » a été ignoré."
+    assert " ".join(lines[0].split()) == "La recherche a été faite sans le mot « zzzyx »."
     assert json.loads(run("--db", demo, "search", "zzzyx", "cotisations", "--json").out)["ignored"] == ["zzzyx"]

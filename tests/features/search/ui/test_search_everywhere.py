@@ -182,7 +182,7 @@ def test_who_calls_is_shown_with_what_to_know_and_the_call_is_noted(opened: Main
     assert gone == [LogCallRoute(debtor.id), MemberRoute(debtor.id)]
     hands.wait(61_000)  # a clock of a minute is only right to the second
     hands.press("Ctrl+K")
-    assert [part.heading for part in palette.results_view.sections] == ["Récemment", "Souvent utilisés"]
+    assert [part.heading for part in palette.results_view.sections] == ["Utilisés récemment", "Souvent utilisés"]
     assert titles(palette)[0] == debtor.name
 
 
@@ -433,7 +433,7 @@ def test_a_question_without_an_answer_offers_the_help_and_no_new_member(opened: 
 def test_a_name_that_is_half_known_says_so_and_can_still_be_created(opened: MainWindow) -> None:
     name = get_app(opened).overview.rows()[0].name
     palette = ask(opened, f"{name} Zzzyx")
-    assert " ".join(palette.message.text().split()) == "Le mot « Zzzyx » a été ignoré."
+    assert " ".join(palette.message.text().split()) == "La recherche a été faite sans le mot « Zzzyx »."
     assert titles(palette)[0] == name
     assert "Créer un adhérent" in titles(palette)
 
