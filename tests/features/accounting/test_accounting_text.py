@@ -39,11 +39,12 @@ def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> No
     (gap,) = (gap for gap in accounts.gaps if gap.lack is ClosingIssueKind.LINES)
     assert (
         flat(format_closing_issue(gap, "EUR")[1])
-        == "250,00 € reçus et 900,00 € dépensés à enregistrer dans les comptes"
+        == "250,00 € encaissés et 900,00 € dépensés à enregistrer dans les comptes"
     )
     assert gap.amount == Decimal(-650)
     assert (
-        flat(build_accounting_tables(accounts)[AccountingDocumentKind.LINES].detail) == "2 lignes, dont 2 à rapprocher"
+        flat(build_accounting_tables(accounts)[AccountingDocumentKind.LINES].detail)
+        == "2 lignes de relevé, dont 2 à rapprocher"
     )
 
 

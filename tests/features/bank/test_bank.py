@@ -176,7 +176,7 @@ def test_days_that_no_file_told_are_named_with_the_money(bank: Application) -> N
     take(bank, MUTUEL)
     text = HEADERS + "20/03/2026;VIR ORME;;100,00;2853,78\n21/03/2026;VIR ORME;;1,00;2854,78\n"
     (missing,) = take(bank, text, account_id=1).findings
-    message = "Il manque 3 jours : du 17/03/2026 au 19/03/2026, et le solde diffère de 100,00 €."
+    message = "Il manque 3 jours dans les relevés : du 17/03/2026 au 19/03/2026, et le solde diffère de 100,00 €."
     assert plain(format_statement_issue(missing)) == message
     late = HEADERS + "17/03/2026;VIR AUBE;;60,00;2713,78\n18/03/2026;VIR AUBE;;40,00;2753,78\n"
     assert not take(bank, late).findings, "the file that was missing closes the gap"

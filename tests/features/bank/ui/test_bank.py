@@ -221,7 +221,7 @@ def test_a_transfer_for_places_asks_which(opened: MainWindow, hands: SimulatedUs
     press(hands, "N", "E", "Ctrl+Return")
     card = shown(opened).line.split_card
     assert card is not None
-    assert card.problem.text.text() == "Choisissez la somme due ou l’opération qui correspond à cette part."
+    assert card.problem.text.text() == "Choisissez la somme due ou l’opération qui correspond à ce montant."
     assert_accessible(card)
     places = card.parts[0].record
     places.setCurrentIndex(places.findText("Nadia Nasri", Qt.MatchFlag.MatchContains))

@@ -56,7 +56,7 @@ def test_a_year_typed_in_a_new_club_gives_the_figures_counted_by_hand(
             book.fill(amount=amount, account_id=account)
             book.save(**({"category_id": "Dons"} if name == "Guy" else {}))
     assert book.balances() == "1200 · 3000 · 110 · 257"
-    book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Remettre les chèques"))
+    book.click(next(link for link in page.balances.findChildren(QPushButton) if link.text() == "Déposer les chèques"))
     hands.press("Ctrl+P")
     close_dialogs(window)
     window.activateWindow()
