@@ -275,7 +275,7 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
     cost_id = assert_undoable(app, lambda: spend(app, id_, "Salles", 30_500, shares=shares))
     for grant_id in (id_, fair):
         assert cautions(app, grant_id).startswith(
-            "3 050 € de dépenses sont demandés deux fois aux financeurs "
+            "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 € "
             "Salles : 3 050 € demandés en trop (Animation 60 %"
         )
     spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
@@ -326,7 +326,7 @@ def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
     id_, _other = granted(app, 8000), granted(app, 6000, funder="État", year_to=2027)
     spend(app, id_, "Salles", 10_000)
     assert cautions(app, id_) == (
-        "1 000 € de dépenses sont demandés deux fois aux financeurs "
+        "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 1 000 € "
         "Financements : Région 8 000 € + État 3 000 €, alors que l’action coûte 10 000 €"
     )
 
@@ -336,7 +336,7 @@ def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 166_600)
     message = plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
-    assert (message, cautions(app, id_)) == ("Région : 72 % du coût (plafond : 75 %)", "")
+    assert (message, cautions(app, id_)) == ("Région finance 72 % du coût (plafond : 75 %)", "")
     spend(app, id_, "Salaires", 150_000)
     assert cautions(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
     pay(app, id_, 115_000)
@@ -352,7 +352,7 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
     detail = replace(detail, row=replace(detail.row, today=PAID_ON), lines=(line,))
     assert (
         plain(grants_text.format_funder_share(detail))
-        == "Région : 71 % du coût (plafond : 75 %) (d’après le budget prévu)"
+        == "Région finance 71 % du coût (plafond : 75 %) (d’après le budget prévu)"
     )
 
 
@@ -619,10 +619,12 @@ def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app
     spend(app, id_, "Salle", 1000, 1100, nature="61", year=2027, shares=(("Animation", 50), ("Salon", 60)))
     assert "rembourser" not in cautions(app, id_)
     twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
-    assert twice.startswith("À vérifier : 100 € de dépenses sont demandés deux fois aux financeurs (Salle")
+    assert twice.startswith(
+        "Les mêmes dépenses sont présentées deux fois aux financeurs, pour À vérifier : 100 € (Salle"
+    )
     assert over.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
     assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
-    assert "Explication de l’écart pour « Loyers et salles »" in form
+    assert "Explication de l’écart avec le budget pour « Loyers et salles »" in form
     app.service(GrantsService).save_answers(
         SaveGrantAnswers(subsidy_id=id_, answers={f"{GAP_KEY_PREFIX}{hall}": "Prêtée"})
     )
@@ -750,7 +752,7 @@ def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(
     assert cautions(app, id_) == cautions(app, other) == ""
     assert (
         plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
-        == "Région : 80 % du coût (plafond : 80 %)"
+        == "Région finance 80 % du coût (plafond : 80 %)"
     )
     assert "74 · Région 8 000 €" in plain(
         extract_pdf_text(
@@ -833,7 +835,7 @@ def test_the_page_tells_what_the_account_would_say_of_the_ceiling(app: Applicati
         grants_text.iter_funding_warnings(app.service(GrantsService).detail(id_)),
         list_dossier_warnings(app.service(GrantsService).dossier(id_)),
     )
-    assert plain(page.text) == "D’après les dépenses payées à ce jour, le plafond est dépassé de 300 €"
+    assert plain(page.text) == "D’après les dépenses payées à ce jour, la subvention dépasse son plafond de 300 €"
     assert (page.tone, page.detail) == ("info", dossier.detail)
 
 
@@ -865,8 +867,8 @@ def test_a_running_action_tells_what_is_left_to_justify_then_what_the_accounts_e
     pay(app, id_, 1500)
     spend(app, id_, "Étude", 900, year=2027)
     detail = app.service(GrantsService).detail(id_)
-    assert cautions(app, id_).startswith("Il reste 3 100 € de dépenses à justifier")
+    assert cautions(app, id_).startswith("Il reste 3 100 € de dépenses à justifier auprès du financeur")
     assert (detail.expected_balance, grants_text.format_funder_share(detail)) == (2500, "")
     render(app, id_)
     assert cautions(app, id_).startswith("Vous risquez de devoir rembourser 600 €")
-    assert "Vos comptes prévoient toujours la subvention entière (4 000 €)" in cautions(app, id_)
+    assert "Vos comptes prévoient toujours de recevoir toute la subvention (4 000 €)" in cautions(app, id_)

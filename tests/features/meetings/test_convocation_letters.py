@@ -182,7 +182,7 @@ def test_the_desk_says_whether_the_statutes_are_kept(app: Application, clock: Fi
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == ("Dans les délais", "ok")
     clock.instant = clock.instant.replace(day=3)
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
-        "Délai dépassé de 2 jours",
+        "Délai d’envoi dépassé de 2 jours",
         "warn",
     )
 

@@ -159,7 +159,7 @@ def test_a_notice_that_nobody_recorded_is_advice(app: Application, no_rules: Mee
     assert "délai raisonnable" in format_sending_deadline(soon.sending, soon.held_on)
     assert not any(deadline.breaks_rule for deadline in app.planning.plan(soon.id).deadlines)
     text = app.meetings.convocation_letters(soon.id)
-    assert (text.format_status(()), "conseillé" in text.subtitle) == (("Délai conseillé dépassé", "warn"), True)
+    assert (text.format_status(()), "conseillé" in text.subtitle) == (("Délai d’envoi conseillé dépassé", "warn"), True)
 
 
 def test_minutes_call_the_statutes_silent_only_once_somebody_said_so(

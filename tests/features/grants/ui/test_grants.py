@@ -88,7 +88,7 @@ def test_a_grant_is_followed_from_its_request_to_its_final_account(
     picker.scrollTo(index := picker.rows_model().index(line, 0))
     hands.click(picker.viewport(), picker.visualRect(index).center())
     fill(opened, hands, percent="60", action0="Forum", percent0="30", action1="Prix", percent1="15")
-    assert cautions(view) == ["3 050 € de dépenses sont demandés deux fois aux financeurs"]
+    assert cautions(view) == ["Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 €"]
     assert "Paies" in view.strips[0].detail.text()
     table = view.costs.table
     hands.click(table.viewport(), table.visualRect(view.costs.model.index(0, 3)).center())

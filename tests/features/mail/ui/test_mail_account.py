@@ -411,7 +411,10 @@ def test_a_colleagues_account_only_needs_its_password_and_a_stored_one_is_not_of
     save_mail_account(app.mail_accounts, account(server), PASSWORD)
     opened.settings.mail.clear()  # as on another computer
     dialog = open_account_dialog(opened, hands)
-    assert dialog.form.fields["password"].message == "Le mot de passe sera transmis uniquement à localhost."
+    assert (
+        dialog.form.fields["password"].message
+        == "Le mot de passe sera transmis uniquement à cette messagerie : localhost."
+    )
     hands.click(dialog.test)
     assert server.connection_count == 0
     hands.type(PASSWORD)

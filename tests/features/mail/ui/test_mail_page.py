@@ -184,7 +184,7 @@ def test_letters_are_posted_by_one_click_or_only_some_of_them(driver: MailPageDr
     letters = write_to(driver.app, PAPER, PAPER, PAPER)
     page = driver.open(LettersToPostRoute())
     driver.hands.click(page.panel.posted_all.more)
-    driver.choose("Choisir la date ou les messages envoyés…")
+    driver.choose("Indiquer quels messages sont envoyés, et quand…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
     assert dialog.record.text() == "Marquer 3 messages comme envoyés"
@@ -204,7 +204,7 @@ def test_letters_have_left_neither_on_a_day_to_come_nor_before_they_were_made(
     letters = write_to(driver.app, PAPER)
     page = driver.open(LettersToPostRoute())
     driver.hands.click(page.panel.posted_all.more)
-    driver.choose("Choisir la date ou les messages envoyés…")
+    driver.choose("Indiquer quels messages sont envoyés, et quand…")
     dialog = driver.dialog(MarkSentDialog)
     assert isinstance(dialog, MarkSentDialog)
     driver.hands.click(dialog.day)

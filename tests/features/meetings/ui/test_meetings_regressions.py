@@ -54,7 +54,7 @@ def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
     clock.instant = clock.instant.replace(day=15)
     add_company(app, "Tardive", ("Madame", "Ève", "Tard"))
     assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
-        "Délai dépassé de 14 jours",
+        "Délai d’envoi dépassé de 14 jours",
         "warn",
     )
 
