@@ -101,7 +101,7 @@ ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
     "an event is described": (lambda scenario: scenario.edit(description="Menu"), ()),
     "an event has fewer places than people": (
         lambda scenario: scenario.edit(capacity=2),
-        ("3 personnes sont inscrites, alors qu’il y a 2 places.",),
+        ("3 personnes sont inscrites, alors que l’événement est limité à 2 places.",),
     ),
     "an event is closed": (lambda scenario: scenario.app.events.close_registrations(scenario.dinner), ()),
     "an event falls on a holiday": (

@@ -95,7 +95,7 @@ def test_a_file_of_helloasso_tells_what_each_ticket_will_do(app: Application) ->
         ("Olivier Perrot", "Invité", "Inscrire"),
         ("Nadia Nasri", "E-mail", "Inscrire"),
         ("Céline Weber", "Nom", "Inscrire"),
-        ("Karim Khelifi", "Nom, entreprise", "Inscrire"),
+        ("Karim Khelifi", "Nom et entreprise", "Inscrire"),
         ("Zoé Lenoir", "Invité", "Inscrire"),
         ("Olivier Perrot", "Billet", "En double"),
         ("Yves Lebrun", "Invité", "Commande annulée"),
@@ -197,7 +197,7 @@ def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application)
         ("Nadia Nasri", "Nom", "Nadia Nasri"),
         ("Julien Marchand", "Ses collègues", "Julien Marchand"),
         ("Céline Weber", "Nom", "Céline Weber"),
-        ("Karim Khelifi", "Nom, entreprise", "Karim Khelifi, Caillou et Fils"),
+        ("Karim Khelifi", "Nom et entreprise", "Karim Khelifi, Caillou et Fils"),
         ("Paul Martin", "Invité", "Paul Martin, Atelier du Marais"),
         ("Sophie Évrard", "E-mail", "SOPHIE@caillou.example"),
     ]

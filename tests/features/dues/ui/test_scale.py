@@ -98,7 +98,7 @@ def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView
     hands.click(view.cards[0].rows[1].from_edit)
     hands.type("5")
     hands.wait(300)
-    assert (total(view), set(beside(view))) == ("— Corrigez d’abord les tranches.", {""})
+    assert (total(view), set(beside(view))) == ("— Corrigez d’abord les tranches de tarif.", {""})
 
 
 def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, hands: SimulatedUser) -> None:

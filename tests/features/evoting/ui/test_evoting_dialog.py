@@ -280,7 +280,7 @@ def test_the_voters_and_the_questions_leave_by_a_copy_or_a_file(held: Held, tmp_
     held.settle()
     is_sound(dialog)
     assert dialog.export_view.proxies.text().startswith("Aucun pouvoir")
-    assert dialog.export_view.copy_voters.text() == "Copier les 8 lignes"
+    assert dialog.export_view.copy_voters.text() == "Copier les 8 électeurs"
     dialog.export_view.copy_voters.click()
     assert QGuiApplication.clipboard().text().startswith("lucie.vannier@exemple.example,0001,1\n")
     dialog.export_view.copy_questions.click()
@@ -371,7 +371,9 @@ def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(h
 
 def test_a_line_is_not_said_to_change_a_result_that_is_not_known_yet(held: Held) -> None:
     dialog = drop(held.page, held.settle, FILES / "zoom-sondage.csv")
-    assert "Le vote n’est pas terminé. Chaque ligne peut changer le résultat." in texts(dialog.import_view.bar)
+    assert "Le vote n’est pas terminé. Chaque ligne à vérifier peut changer le résultat." in texts(
+        dialog.import_view.bar
+    )
 
 
 @pytest.mark.parametrize("is_on", [True, False])
