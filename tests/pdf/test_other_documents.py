@@ -57,7 +57,7 @@ def test_a_cell_longer_than_a_page_is_printed_whole() -> None:
 
 
 def test_an_empty_list_still_has_its_title() -> None:
-    assert "Adhérents à jour de cotisation" in texts(_listing(rows=[]))[0]
+    assert "Adhérents à jour" in texts(_listing(rows=[]))[0]
 
 
 def test_an_attendance_sheet_repeats_its_header_and_cuts_no_row() -> None:

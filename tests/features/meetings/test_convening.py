@@ -149,13 +149,13 @@ def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application
     first = next(
         row for row in app.meetings.convocation_log(sample.meeting_id) if row.party_id == sample.members["Abeille"]
     )
-    app.outbox.record_return(first.id, "Boîte du destinataire pleine")
+    app.outbox.record_return(first.id, "Boîte pleine")
     convoke(app, sample.meeting_id, file := tmp_path / "b.pdf", party_ids=[first.party_id], is_erratum=True)
     assert "Convocation rectificative, qui annule et remplace la précédente" in text_of(file)
     mine = [row for row in app.meetings.convocation_log(sample.meeting_id) if row.party_id == first.party_id]
     assert {(row.is_erratum, row.channel, row.return_reason) for row in mine} == {
         (True, Channel.PAPER, ""),
-        (False, Channel.EMAIL, "Boîte du destinataire pleine"),
+        (False, Channel.EMAIL, "Boîte pleine"),
     }
 
 

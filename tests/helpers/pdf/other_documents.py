@@ -20,7 +20,7 @@ SIGNATORIES = (
 def _listing(**changes) -> bytes:  # type: ignore[no-untyped-def]
     values = {
         "letterhead": HEAD,
-        "title": "Adhérents à jour de cotisation",
+        "title": "Adhérents à jour",
         "columns": (
             PdfColumn(title="N°", width=1),
             PdfColumn(title="Organisation", width=4),
