@@ -444,7 +444,7 @@ def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
 ) -> None:
     app.reports.write_workbook(app.reports.report(2026), tmp_path / "bilan.xlsx")
     book = CalamineWorkbook.from_path(tmp_path / "bilan.xlsx")
-    kinds = [tuple(row[:4]) for row in book.get_sheet_by_name("Participations par type d’événement").to_python()]
+    kinds = [tuple(row[:4]) for row in book.get_sheet_by_name("Participations par type").to_python()]
     assert kinds[1:] == [("Webinaires", 4, 2, 100), ("Clubs", 1, 4, -75)]
     rows = book.get_sheet_by_name("Données").to_python()[1:]
     assert [(row[0], row[3], *row[5:]) for row in rows[2:4]] == [
