@@ -218,7 +218,7 @@ def test_late_dues_are_urgent_and_on_the_treasurers_desk() -> None:
 def test_late_dues_that_were_all_reminded_are_not_urgent() -> None:
     reminded = _debt(2027, 600, 30, held=ReminderHold(ReminderHoldReason.REMINDED, TODAY), next_on=date(2027, 7, 1))
     (line,) = _list_debt_todos(*[reminded] * 8)
-    assert (line.urgency, line.title) == (Urgency.WEEK, "8 adhérents en retard, pas de relance aujourd’hui")
+    assert (line.urgency, line.title) == (Urgency.WEEK, "8 adhérents en retard de paiement, pas de relance aujourd’hui")
     assert "Prochaine relance à partir du 1er" in line.detail
     (line,) = _list_debt_todos(*[reminded] * 7, _debt(2027, 600, 30))
     assert (line.urgency, line.title[:20]) == (Urgency.URGENT, "1 adhérent en retard")

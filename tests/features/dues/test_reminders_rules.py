@@ -39,7 +39,7 @@ def test_who_settles_the_invoices_is_written_to_about_every_kind_of_letter_of_th
 
 
 def test_a_due_is_reminded_from_fifteen_days_after_its_day() -> None:
-    assert describe_reminder(date(2027, 3, 14)) == "en retard depuis le 28 février 2027 seulement"
+    assert describe_reminder(date(2027, 3, 14)) == "retard trop récent (depuis le 28 février 2027)"
     assert describe_reminder(date(2027, 3, 15)) == ""
 
 

@@ -73,8 +73,8 @@ def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
 
 
 def silent(count: int, year: int) -> str:
-    title = f"{count} adhérents n’ont pas confirmé leur effectif"
-    return f"{title} · Les cotisations {year} sont calculées avec l’ancien effectif"
+    title = f"{count} adhérents n’ont pas confirmé leur nombre de salariés"
+    return f"{title} · Les cotisations {year} sont calculées avec l’ancien nombre de salariés"
 
 
 def call(she: Treasurer) -> str:
@@ -193,7 +193,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
         bank=[WHOLE, "Solde au 4 janvier · 2000 · 4 lignes · +2488 · Solde au 27 février · 4488"],
         home=[
             "Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
-            "4 adhérents en retard, pas de relance aujourd’hui · 1550 en retard"
+            "4 adhérents en retard de paiement, pas de relance aujourd’hui · 1550 en retard"
             " · Prochaine relance à partir du 15 mars",
             silent(7, 2026),
         ],
@@ -466,7 +466,7 @@ def estive_comes_back(she: Treasurer) -> None:
     she.home()
     she.click("Demander")  # for 2027, although she last looked at 2026
     assert call(she).startswith("640 · 1 cotisation à demander")
-    assert she.notice() == "Cotisation 2027 demandée à un adhérent de plus"
+    assert she.notice() == "Cotisation 2027 demandée à un adhérent supplémentaire"
     she.assert_screens(
         home=[
             "Cotisations 2027 · 14 % · 620 sur 4320 · 3060 en retard",

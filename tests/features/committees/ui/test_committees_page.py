@@ -134,7 +134,7 @@ def test_the_board_page_says_what_to_look_at_and_a_co_option_is_ratified_there(
     assert_accessible(page)
     assert_no_cut_text(page, allow_elided=True)
     for action, proposed, day in (
-        ("Marquer comme ratifié", None, date(2027, 5, 20)),
+        ("Confirmer la nomination", None, date(2027, 5, 20)),
         ("Marquer comme déclaré", app.today, date(2027, 5, 28)),
     ):
         press(page.board, action)

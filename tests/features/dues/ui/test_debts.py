@@ -130,7 +130,7 @@ def test_an_exchange_stays_in_the_history_and_its_promise_holds_the_reminder_bac
 ) -> None:
     row, day = view.list.table.current_row(), get_app(opened).today + timedelta(days=9)
     hands.click(
-        next(button for button in view.inspector.findChildren(QPushButton) if button.text() == "Noter un échange")
+        next(button for button in view.inspector.findChildren(QPushButton) if button.text() == "Noter une conversation")
     )
     hands.type("Le comptable revient lundi")
     hands.press("Tab")

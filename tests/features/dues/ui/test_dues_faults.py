@@ -164,7 +164,11 @@ def test_what_is_done_every_day_has_a_button_in_sight(opened: MainWindow, hands:
     assert {"Encaisser", "Autres actions"} <= buttons()
     menu = view.build_row_menu(next(row for row in view.list.model.rows if len(row.dues) == 1))
     offered = {action.text() for action in menu.actions()}
-    assert {"Promesse, prélèvement ou litige…", "Modifier le montant dû…", "Annuler la cotisation…"} <= offered
+    assert {
+        "Promesse de paiement, prélèvement ou litige…",
+        "Modifier le montant dû…",
+        "Annuler la cotisation…",
+    } <= offered
     view.on_escape()
     assert "Saisir des paiements" in buttons()
     page_of(opened, hands, PaymentsRoute())

@@ -66,7 +66,7 @@ def declared(view: HeadcountsView) -> dict[str, int | None]:
 
 
 def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: HeadcountsView, hands: SimulatedUser) -> None:
-    assert flat(view.detail.whole_text()) == "Saisissez les effectifs au fur et à mesure des réponses"
+    assert flat(view.detail.whole_text()) == "Saisissez le nombre de salariés de chaque adhérent qui répond"
     assert (view.panel.correct.text(), view.panel.correct.isEnabled()) == ("Aucune cotisation à corriger", False)
     answer(hands, "caill", "19")
     messages = [field.message for field in view.entry.form.fields.values()]
@@ -87,7 +87,10 @@ def test_answers_are_typed_in_a_row_and_what_is_understood_is_said(view: Headcou
 def test_a_surprising_headcount_is_taken_at_the_second_entree(view: HeadcountsView, hands: SimulatedUser) -> None:
     answer(hands, "brume", "118")
     hands.press("Return")
-    assert flat(view.entry.form.fields["count"].message) == "L’effectif passerait de 12 à 118. Vérifiez ce nombre."
+    assert (
+        flat(view.entry.form.fields["count"].message)
+        == "Le nombre de salariés passerait de 12 à 118. Vérifiez ce nombre."
+    )
     assert declared(view)["Atelier Brume"] is None
     hands.press("Return")
     assert declared(view)["Atelier Brume"] == 118
@@ -149,9 +152,9 @@ def test_the_first_page_leads_to_the_silent_ones_then_to_the_calls_to_correct(
         todos = away(lambda: load_todos(app))
         return [flat(line.title) for line in todos if line.route == HeadcountsRoute()]
 
-    assert lines() == ["3 adhérents n’ont pas confirmé leur effectif"]
+    assert lines() == ["3 adhérents n’ont pas confirmé leur nombre de salariés"]
     app.dues.record_headcounts(RecordHeadcounts(counts={members["Brume"]: 30}))
-    assert lines() == ["1 cotisation à corriger : l’effectif a changé"]
+    assert lines() == ["1 cotisation à corriger : le nombre de salariés a changé"]
 
 
 def test_the_form_of_a_member_shows_the_price_of_the_year_that_was_called(

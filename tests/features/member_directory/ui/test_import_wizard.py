@@ -565,7 +565,9 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     question = wizard.review_step.question
     year = app.association.period().label
-    assert question.source.text() == f"Total de 30,00\u00a0€ pour {year}, d’après «\u00a0Payé\u00a0»."
+    assert (
+        question.source.text() == f"Total de 30,00\u00a0€ pour {year}, d’après ce qui est noté dans «\u00a0Payé\u00a0»."
+    )
     wizard.review_step.view.setFocus()
     wizard.run_import()
     context.runner.wait_idle()
