@@ -77,7 +77,7 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
     tender(app)
     letters = app.service(NewsletterService).letters()
     assert [(addressee.name, letters.format_variant_name(addressee)) for addressee in letters.addressees] == [
-        (WOMAN, "1 offre"),
+        (WOMAN, "1 appel d’offres"),
         (MAN, "Sans appel d’offres"),
         (PAPER, "Sans appel d’offres"),
     ]
@@ -121,7 +121,7 @@ def test_who_no_longer_wants_the_letter_gets_none(app: Application, reader_ids: 
     letters = app.service(NewsletterService).letters()
     assert [letters.format_variant_name(addressee) for addressee in letters.addressees] == [
         "Sans appel d’offres",
-        "1 offre",
+        "1 appel d’offres",
         "Sans appel d’offres",
     ]
     app.service(NewsletterService).process_unsubscribe_reply(
@@ -156,7 +156,7 @@ def test_somebody_who_asks_for_it_reads_the_letter_beside_his_company(
     app.members.add_consent(AddConsent(party_id=hugo.person_id, purpose=Purpose.NEWSLETTER, given_on=WEEK))
     letters = app.service(NewsletterService).letters()
     assert [addressee.name for addressee in letters.addressees] == [WOMAN, MAN, "Hugo Odin", PAPER]
-    assert letters.format_variant_name(letters.addressees[2]) == "1 offre"
+    assert letters.format_variant_name(letters.addressees[2]) == "1 appel d’offres"
     assert app.service(NewsletterService).issue().reader_count == 4
 
 

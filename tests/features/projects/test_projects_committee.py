@@ -413,5 +413,5 @@ def test_a_label_rejected_in_the_minutes_is_sent_to_another_sitting(
             counts=(GroupTally(tally=VoteTally(against_count=7)),),
         )
     )
-    assert ["une autre réunion" in notice for notice in notices if "plus d’avis" in notice] == [True]
+    assert ["une autre réunion" in notice for notice in notices if "sur ce projet est annulé" in notice] == [True]
     assert app.service(ProjectsService).project(project).stage is ProjectStage.READY
