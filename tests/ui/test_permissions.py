@@ -50,10 +50,10 @@ GROUPS = {
 GROUPS["others"] = tuple(name for name in SCREENS if not any(name in names for names in GROUPS.values()))
 OWN_GROUPS = {Role.MONEY: ("dues", "accounts", "funding"), Role.SECRETARIAT: ("events", "meetings", "minutes")}
 HARMLESS = (
-    "Extrait certifié",
+    "Extrait certifié du procès-verbal",
     "Cartes d’adhérent",
     "Imprimer l’étiquette",
-    "ou saisissez son code de contrôle",
+    "ou saisissez le code imprimé dessus",
     "Comparer à un document",
     "Avec quelle adresse envoyer",
 )

@@ -72,7 +72,7 @@ def test_shortcuts_and_buttons_format_the_text(editor: RichTextEdit) -> None:
     type_keys(editor, "a")
     QTest.keyClick(editor, Qt.Key.Key_I, Qt.KeyboardModifier.ControlModifier)
     type_keys(editor, " b")
-    buttons["Numérotation"].click()
+    buttons["Liste numérotée"].click()
     assert editor.markdown() == "1. **a** ***b***"
     buttons["Titre"].click()
     assert editor.markdown() == "## a *b*"

@@ -169,7 +169,7 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     assert not office.live_meeting.election.main.isEnabled()
     assert not any(box.text() for box in office.live_meeting.election.candidates.boxes)
     count_boxes(hands, 2, 0, 0, 2, 1, 1, 1)  # by family name: Aubert, Haddad, Lenoir, Morin
-    assert read_result_strip(office.live_meeting)[0] == "Les totaux sont cohérents"
+    assert read_result_strip(office.live_meeting)[0] == "Le décompte des voix est cohérent"
     hands.press("Return", "Return")
     assert read_result_strip(office.live_meeting)[2] == "Proclamer les élus"
     hands.wait(1000)

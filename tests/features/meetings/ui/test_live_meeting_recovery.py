@@ -155,7 +155,7 @@ def test_enter_proclaims_from_any_box_once_all_mentions_are_counted(held: Held, 
 def test_on_a_small_window_the_versions_are_read_above_their_boxes(held: Held, hands: SimulatedUser) -> None:
     sit(held, hands, VERSIONS, SMALL)
     card = held.page.vote.card
-    assert card.expand_button.text() == "Voir les textes"
+    assert card.expand_button.text() == "Voir les versions du texte"
     hands.click(card.expand_button)
     assert "C : Un seul collège." in plain(card.text.text())
     assert is_visible(card.text)

@@ -85,7 +85,7 @@ def test_only_who_is_outside_the_base_is_said_not_to_count(assembly: Held) -> No
     check_in_members(assembly, "Abeille", "Brume", "Amie")
     assert (
         assembly.page.opening.strip.detail.text()
-        == "On compte 2 pour un quorum de 3. 1 personne présente sans droit de vote n’est pas comptée."
+        == "On compte 2 pour un quorum de 3. 1 personne présente sans droit de vote ne compte pas dans le quorum."
     )
 
 

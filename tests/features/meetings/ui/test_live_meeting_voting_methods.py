@@ -102,7 +102,7 @@ def test_many_versions_are_lines_and_a_secret_count_shows_no_partial_result(held
     screen, vote = show_room_screen(held, hands), held.page.vote
     count_keys(hands, "e10 d2")
     assert len({box.y() for box in vote.boxes.values()}) == 7
-    assert plain(vote.counts.counted.text()) == plain(screen.progress.text()) == "12 bulletins déposés sur 17"
+    assert plain(vote.counts.counted.text()) == plain(screen.progress.text()) == "12 bulletins déposés sur 17 attendus"
     assert (vote.boxes["E"].detail.text(), {line[2] for line in screen.lines}) == ("", {""})
     app_theme(held)
     count_keys(hands, "sr")
@@ -121,7 +121,10 @@ def test_mentions_are_typed_line_by_line_and_explained(held: Held, hands: Simula
     page = held.page
     hands.type("a")
     count_boxes(hands, 5, 6, 3, 2, "r", 4, 5, 4, 2, "r", 1, 2, 3, 5, 4)
-    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == ("Proposition C : il manque 2 voix.", False)
+    assert (read_result_strip(page)[0], page.vote.proclaim.isEnabled()) == (
+        "Il reste 2 voix à saisir pour la proposition C.",
+        False,
+    )
     hands.type("r")
     assert read_result_strip(page)[:2] == (
         "Proposition A retenue",

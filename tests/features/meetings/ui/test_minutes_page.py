@@ -210,7 +210,7 @@ def test_three_letters_name_who_spoke_those_present_first(
     click_below(view, hands, HUGO)
     hands.type("del")
     assert [(suggestion.text, suggestion.detail) for suggestion in suggestions.suggestions] == [
-        ("Hugo Delmas", "n’était pas là à cette heure")
+        ("Hugo Delmas", "n’était pas en séance à cette heure")
     ]
     hands.press("Esc")
     assert view.isVisible()

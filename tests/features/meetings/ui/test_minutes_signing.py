@@ -182,7 +182,10 @@ def test_a_changed_article_leads_to_its_rule_and_the_new_statutes_join_the_pack(
     context.ask_open = lambda *_args: statutes
     for widget in meetings_page(context, settle):
         _header, panel = shown(widget, settle, assembly)
-        assert "L’article 12 a changé faut-il mettre à jour la règle enregistrée ?" in visible_text(panel)
+        assert (
+            "L’article 12 des statuts a changé faut-il aussi modifier vos règles dans le programme ?"
+            in visible_text(panel)
+        )
         panel.buttons["article 12"].click()
         panel.buttons["pack"].click()
         settle()
