@@ -55,7 +55,7 @@ HARMLESS = (
     "Imprimer l’étiquette",
     "ou saisissez le code imprimé dessus",
     "Comparer à un document",
-    "Avec quelle adresse envoyer",
+    "Depuis quelle adresse envoyer vos e-mails",
 )
 """Parts of the names of the forms, fields and buttons that change nothing in the association."""
 FORBIDDEN_SCREENS = ("meeting notes", "desk")  # opening them starts a change

@@ -304,7 +304,9 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
     assert assert_undoable(app, lambda: app.service(GrantsService).import_expenses(id_, file)) == 2
     lines = [(line.ledger_number, line.kept, line.planned) for line in app.service(GrantsService).detail(id_).lines]
     assert lines == [("613000", 300, 0), ("641000", Decimal("600.30"), 7)]
-    assert "Salaires (payé : 1,00 € → 1 000,50 €)" in plain(" ".join(entry.label for entry in app.history(limit=3)))
+    assert "Salaires (montant payé : 1 000,50 € au lieu de 1,00 €)" in plain(
+        " ".join(entry.label for entry in app.history(limit=3))
+    )
     before = dump_tables(app.store)
     for text, message in (
         ("Nom;Ville\na;b", "colonne"),
@@ -336,7 +338,7 @@ def test_above_the_ceiling_the_grant_falls(app: Application) -> None:
     app.service(GrantsService).record_agreement(RecordGrantAgreement(subsidy_id=id_, done_on=PAID_ON, cap_percent=75))
     spend(app, id_, "Salaires", 166_600)
     message = plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
-    assert (message, cautions(app, id_)) == ("Région finance 72 % du coût (plafond : 75 %)", "")
+    assert (message, cautions(app, id_)) == ("Région : subvention égale à 72 % du coût (plafond : 75 %)", "")
     spend(app, id_, "Salaires", 150_000)
     assert cautions(app, id_).startswith("Le montant restant à recevoir est réduit à 112 500 €")
     pay(app, id_, 115_000)
@@ -352,7 +354,7 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
     detail = replace(detail, row=replace(detail.row, today=PAID_ON), lines=(line,))
     assert (
         plain(grants_text.format_funder_share(detail))
-        == "Région finance 71 % du coût (plafond : 75 %) (d’après le budget prévu)"
+        == "Région : subvention égale à 71 % du coût (plafond : 75 %) (d’après le budget prévu)"
     )
 
 
@@ -620,7 +622,7 @@ def test_what_is_wrong_in_the_figures_as_they_are_printed_heads_what_is_left(app
     assert "rembourser" not in cautions(app, id_)
     twice, over, form, *_others = map(plain, app.service(GrantsService).save_dossier(id_, target))
     assert twice.startswith(
-        "Les mêmes dépenses sont présentées deux fois aux financeurs, pour À vérifier : 100 € (Salle"
+        "À vérifier : Les mêmes dépenses sont présentées deux fois aux financeurs, pour 100 € (Salle"
     )
     assert over.startswith("À vérifier : Le montant restant à recevoir est réduit à 11 700 €")
     assert over in plain(ZipFile(target).read("00-a-fournir.txt").decode())
@@ -752,7 +754,7 @@ def test_a_last_payment_that_was_cut_to_the_ceiling_leaves_nothing_to_give_back(
     assert cautions(app, id_) == cautions(app, other) == ""
     assert (
         plain(grants_text.format_funder_share(app.service(GrantsService).detail(id_)))
-        == "Région finance 80 % du coût (plafond : 80 %)"
+        == "Région : subvention égale à 80 % du coût (plafond : 80 %)"
     )
     assert "74 · Région 8 000 €" in plain(
         extract_pdf_text(

@@ -76,7 +76,7 @@ def test_there_is_no_way_round_a_server_that_proves_nothing(
     server: MailServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", "")
-    with pytest.raises(MailAccountError, match="identité de ce serveur n’a pas pu être vérifiée"):
+    with pytest.raises(MailAccountError, match="identité du serveur de messagerie n’a pas pu être vérifiée"):
         run_account_check(account(server))
     assert server.texts == 0
 

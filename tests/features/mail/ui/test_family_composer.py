@@ -55,7 +55,7 @@ def test_checks_and_counts_describe_the_convocation_of_families(opened: MainWind
     )
     composer = compose(opened, hands, SendConvocationRoute(app.meetings.save_meeting(meeting)))
     check = composer.options.duplicates_check
-    assert check.text.text() == "1 famille recevra un seul e-mail, avec la convocation de chacun"
+    assert check.text.text() == "1 famille recevra un seul e-mail pour tous ses membres, avec la convocation de chacun"
     assert (composer.count_messages(), len(composer.recipients.selected())) == ((1, 1), 5)
     text = composer.message.mail.text.toPlainText()
     assert text.startswith("Madame, Monsieur, chers adhérents,\nCe message concerne aussi Tom Barbier.")

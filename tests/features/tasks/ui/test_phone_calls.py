@@ -184,7 +184,10 @@ def test_checks_tell_that_a_shared_address_gets_one_email(opened: MainWindow) ->
         )
         for name in ("Zinc", "Plomb")
     )
-    for chosen, expected in ((ids, "1 adresse commune recevra un seul e-mail"), (ids[:1], "Un message par personne")):
+    for chosen, expected in (
+        (ids, "1 adresse partagée par plusieurs adhérents recevra un seul e-mail"),
+        (ids[:1], "Un message par personne"),
+    ):
         opened.go_to(WriteToMembersRoute(chosen))
         settle(opened)
         assert opened.current_page().options.duplicates_check.text.text() == expected
