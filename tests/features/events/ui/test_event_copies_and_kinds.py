@@ -229,9 +229,9 @@ def test_repeating_an_event_again_counts_only_the_new_dates(
     form.focus("frequency")
     hands.press("Down", "Tab")
     hands.type("14/10/2027")
-    assert form.series.count.text() == "Aucun nouvel événement. 2 événements existent déjà."
+    assert form.series.count.text() == "Aucun événement à créer. 2 événements existent déjà."
     hands.press("Ctrl+A")
     hands.type("21/10/2027")
-    assert form.series.count.text() == "Seront créés\u00a0: 1 événement, le 21/10/2027. 2 événements existent déjà."
+    assert form.series.count.text() == "À créer\u00a0: 1 événement, le 21/10/2027. 2 événements existent déjà."
     hands.press("Ctrl+Return")
     assert [row.starts_on.day for row in coming(app)] == [7, 14, 21]

@@ -119,7 +119,7 @@ def test_a_file_enters_by_a_drop_and_one_choice(
 def test_the_result_stands_there_at_once_unless_a_line_may_change_it(held: Held, tmp_path: Path) -> None:
     voted_online(held)
     dialog = drop(held.page, held.settle, FILES / "framadate.csv")
-    assert "Cette ligne ne change aucun résultat" in texts(dialog.import_view.bar)
+    assert "Cette ligne à vérifier ne change le résultat d’aucun vote" in texts(dialog.import_view.bar)
     assert "4 pour, 1 contre, 0 abstention 3 voix requises" in texts(dialog.import_view.result)
     drop(dialog, held.settle, written(tmp_path, "Nom;Rapport moral", "Lucie Vannier;Pour", "Yann K.;Contre"))
     assert "peut changer le résultat de : Résolution 1" in texts(dialog.import_view.bar)
@@ -137,7 +137,7 @@ def test_a_list_of_who_voted_asks_for_the_totals(held: Held, tmp_path: Path, siz
     is_sound(dialog)
     press(dialog, held.settle, "2", ENTER, "r", ENTER, ENTER, "1")
     assert "3 sur 3" in texts(dialog.import_view.totals)
-    assert "2 voix à répartir" in texts(dialog.import_view.totals)
+    assert "Encore 2 voix à saisir" in texts(dialog.import_view.totals)
     assert not record(dialog, held.settle)
     press(dialog, held.settle, "r")
     assert record(dialog, held.settle)
