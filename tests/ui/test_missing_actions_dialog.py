@@ -59,7 +59,7 @@ def test_the_list_is_shown_at_opening_and_its_banner_stays_until_acknowledged(
     dialog.view_button.click()
     (banner,) = find_shown(window, MissingActionsBanner)
     (viewer,) = window.looks
-    assert viewer.windowTitle().startswith("Autre version du ")
+    assert viewer.windowTitle().startswith("Autre version du fichier (")
     assert viewer.context.opened.store.is_read_only
     settle(viewer)
     viewer.close()

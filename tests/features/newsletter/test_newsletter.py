@@ -87,7 +87,7 @@ def test_each_reader_gets_his_own_letter(app: Application, reader_ids: dict[str,
     assert "Un appel d’offres pour vous Audit du CHU Réponse avant le 15 juin · pour votre domaine" in woman
     assert "vacances" not in woman
     assert "Audit" not in man
-    assert "s’inscrire (objet « Inscription : Les mots de passe »)" in man
+    assert "s’inscrire (par e-mail, avec l’objet « Inscription : Les mots de passe »)" in man
     assert newsletter_text(letters, PAPER).startswith("Bonjour, ")
 
 

@@ -106,7 +106,7 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
         "Cette page est réservée au bureau.",
         "Votants inscrits : 184. Voix en séance, pouvoirs compris : 96.",
         "Groupe A : 5 adhérents (2,7 % des votants), 7 pouvoirs, 12 voix sur 96 (12,5 %).",
-        "Même domaine d’e-mail : a.example (d’après les fiches des adhérents et leurs contacts)",
+        "Adresses e-mail identiques après le @ : a.example (d’après les fiches des adhérents et leurs contacts)",
         "14 votants sur 184 (7,6 %) ont été admis",
         "Les statuts (art. 9) limitent à 2 le nombre de pouvoirs par personne",
     ):
@@ -202,7 +202,7 @@ def test_looking_records_nothing_and_what_makes_no_sense_is_refused(app: Applica
         SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD.date(), starts=time(9), body_id=body)
     )
     before = app.history()
-    assert "Aucun votant n’a le même" in report_text(app, meeting)
+    assert "Aucun lien trouvé entre les votants" in report_text(app, meeting)
     assert app.history() == before
     with pytest.raises(AssemblyRequiredError):
         app.service(RelatedMembersService).findings(board)

@@ -224,7 +224,7 @@ def test_who_never_came_gets_three_dates_and_a_number_and_no_zeros(app: Applicat
     text = page(app, ids["Nuage"])
     assert "Nous ne vous avons pas encore vus." in text
     assert (
-        "En 2027, pour vous suggéré d’après vos domaines d’activité : Santé jeudi 10 juin, 14 h Couru "
+        "Nos rendez-vous de 2027 pour vous suggéré d’après vos domaines d’activité : Santé jeudi 10 juin, 14 h Couru "
         "jeudi 1er juillet, 14 h Données de santé vendredi 3 septembre, 14 h Entre nous "
         "Pour en parler, appelez Camille Morel au 05 36 49 00 00."
     ) in text

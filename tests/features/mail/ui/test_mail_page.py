@@ -283,7 +283,7 @@ def test_a_members_card_shows_what_he_was_written(driver: MailPageDriver) -> Non
     driver.hands.wait(200)
     inspector = driver.window.current_page().inspector  # type: ignore[attr-defined]
     line = next(widget for widget in inspector._messages.lines() if widget.isVisible())
-    assert line.accessibleName().startswith("Appel de cotisations 2027, Boîte pleine")
+    assert line.accessibleName().startswith("Appel de cotisations 2027, Boîte du destinataire pleine")
     inspector.all_messages_requested.emit()
     driver.hands.wait()
     dialog = driver.dialog(MessageListDialog)
