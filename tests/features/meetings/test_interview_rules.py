@@ -341,7 +341,7 @@ def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
     limit = compute_convocation_deadline(DAY, statutes, Territory.METROPOLE, SINCE)
     sentence = " ".join(format_sending_deadline(limit, DAY).split())
     assert sentence == (
-        "Le délai est de quinze jours (plus un jour par prudence) avant le 17 juin."
+        "Le délai de convocation est de quinze jours (plus un jour par prudence) avant le 17 juin."
         " La date limite d’envoi est le mardi 1er juin."
     )
     assert explain_sending_deadline(limit, DAY)[1].startswith("Par prudence")

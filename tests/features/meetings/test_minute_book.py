@@ -222,7 +222,7 @@ def test_an_erratum_needs_signed_minutes_and_words(app: Application, clock: Fixe
             "UPDATE seal SET fingerprint = 'x' || substr(fingerprint, 2) WHERE number = 1",
             "ne correspond plus à son code",
         ),
-        ("UPDATE seal SET previous = 'a' WHERE number = 2", "plus lié au document précédent"),
+        ("UPDATE seal SET previous = 'a' WHERE number = 2", "ne fait plus suite au document qui le précède"),
         ("UPDATE seal SET title = 'Autre' WHERE number = 1", "son titre"),
         ("UPDATE minutes SET body = replace(body, '17 voix', '18 voix')", "le texte du procès-verbal a été modifié"),
         ("UPDATE minutes SET secretary = 'Quelqu''un'", "le texte du procès-verbal a été modifié"),

@@ -109,7 +109,9 @@ def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Appli
 
     def uncounted_vote_checks() -> tuple[list[bool], bool]:
         missed = [
-            check.is_required for check in app.minutes.checks(sample.meeting) if "voix non comptées" in check.text
+            check.is_required
+            for check in app.minutes.checks(sample.meeting)
+            if "voix qui manquent au décompte" in check.text
         ]
         return missed, "4 voix peuvent s’exprimer" in generate_minutes(app, sample.meeting)
 

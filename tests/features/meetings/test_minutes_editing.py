@@ -167,7 +167,7 @@ def test_what_never_happened_is_taken_away_with_what_followed_from_it(app: Appli
     meeting, writing = held(app, clock), app.minutes
     detail = app.live_meeting.detail(meeting)
     back, left = [movement.id for movement in reversed(detail.movements) if movement.name.startswith("Karim")][:2]
-    with pytest.raises(UserError, match="déjà dans la séance"):
+    with pytest.raises(UserError, match="déjà notée présente"):
         writing.remove_movement(left)
     hugo = moved(app, meeting, "Hugo", at(15, 20)).movement_id
     assert hugo is not None
@@ -195,10 +195,8 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
     opening = CorrectOpening(meeting_id=meeting, chaired_by="Alix Renard", secretary="")
     before, first = dump_tables(app.store), app.voting.resolutions(meeting)[0].id
     refused: dict[str, Callable[[], object]] = {
-        "17 voix, mais le maximum à cette heure est de 16": lambda: writing.correct_movement(
-            moved(app, meeting, "Hugo", at(15, 5))
-        ),
-        "sans être dans la séance": lambda: writing.correct_movement(
+        "17 voix, pour 16 au maximum": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(15, 5))),
+        "notée absente à cette heure-là": lambda: writing.correct_movement(
             moved(app, meeting, "Hugo", at(16, 40), is_new=True)
         ),
         "a duré de 15 h à 17 h": lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(17, 5))),
@@ -209,9 +207,7 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
             CorrectPause(meeting_id=meeting, from_at=at(15, 25), to_at=at(15, 35))
         ),
         "reprise doit être après": lambda: CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 0)),
-        "18 voix, mais le maximum à cette heure est de 16": lambda: writing.correct_vote(
-            voted(meeting, at(15, 40), 18)
-        ),
+        "18 voix, pour 16 au maximum": lambda: writing.correct_vote(voted(meeting, at(15, 40), 18)),
         "Saisissez le nombre de voix": lambda: writing.correct_vote(voted(meeting, at(15, 40), 0)),
         "entre les deux": lambda: writing.correct_vote(voted(meeting, at(14, 0), 3)),
         "un titre": lambda: replace(voted(meeting, at(15, 40), 3), title=" "),
@@ -220,7 +216,7 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
         ),
         "identiques": lambda: WriteResolution(resolution_id=first, text="Oui.", presented_text="Oui. "),
         "Saisissez le texte": lambda: WriteResolution(resolution_id=first, text=" "),
-        "16 h 30 serait en dehors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),
+        "16 h 30 tomberait en dehors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),
         "après l’heure d’ouverture": lambda: writing.correct_opening(replace(opening, closed_at=at(14, 0))),
         "déjà l’annexe 1": lambda: writing.add_annex(annex),
     }

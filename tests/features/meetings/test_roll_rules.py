@@ -165,7 +165,8 @@ def test_the_last_sending_day_is_explained_in_words() -> None:
     deadline = limit(date(2027, 6, 1))
     assert format_sending_title(deadline) == "À envoyer aujourd’hui au plus tard"
     assert format_sending_deadline(deadline, DAY) == (
-        "Le délai de convocation est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
+        "Le délai de convocation est de quinze jours francs avant le 17 juin."
+        " La date limite d’envoi est le mardi 1er juin."
     )
 
 

@@ -193,8 +193,8 @@ def test_absences_without_excuse_are_said_before_the_next_board(app: Application
     warnings = [_(message, **values) for message, values in app.meetings.list_warnings(later)]
     assert len(warnings) == 1
     assert warnings[0] == (
-        "Absences sans excuse de Hugo Delmas\u00a0: 1 sur 1 (17/06/2027)."
-        " Selon les statuts, le siège est perdu à partir de 1 (art. 9)."
+        "Réunions manquées sans excuse par Hugo Delmas\u00a0: 1 sur 1 (17/06/2027)."
+        " Nombre d’absences qui fait perdre le siège selon les statuts\u00a0: 1 (art. 9)."
     )
     assert app.meetings.absences(date(2027, 6, 16)) == ()
     (row,) = app.meetings.absences(date(2027, 6, 17))

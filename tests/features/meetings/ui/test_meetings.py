@@ -103,11 +103,11 @@ def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Applic
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
     assert (
-        "Le délai de convocation est de quinze jours francs avant le 17 juin. La date limite d’envoi est le mardi 1er juin."
-        in rules_text
+        "Le délai de convocation est de quinze jours francs avant le 17 juin."
+        " La date limite d’envoi est le mardi 1er juin." in rules_text
     )
     assert "À envoyer aujourd’hui au plus tard" in rules_text
-    assert "4 voix pour 6 adhérents, dont 2 sans droit de vote" in page.view.quorum.sentence.text()
+    assert "4 voix au total pour 6 adhérents, dont 2 sans droit de vote" in page.view.quorum.sentence.text()
     page.view.rules.toggle_computation()
     assert not page.view.rules.steps.isHidden()
 

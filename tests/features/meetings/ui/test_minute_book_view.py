@@ -113,7 +113,7 @@ def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_reques
     forge_minute_book(app, meeting)
     settle()
     assert "ne correspond à aucun document du registre" in answer(view.compare.click)
-    assert "depuis sa dernière lecture" in answer(view.check.click)
+    assert "depuis que cet ordinateur l’a vu dans le registre" in answer(view.check.click)
     assert_no_cut_text(view, allow_elided=True)
     assert "Aucune anomalie" in answer(view.forget.click)
     assert not view.forget.isVisible()
