@@ -276,7 +276,7 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
     for grant_id in (id_, fair):
         assert cautions(app, grant_id).startswith(
             "Les mêmes dépenses sont présentées deux fois aux financeurs, pour 3 050 € "
-            "Salles : 3 050 € demandés en trop (Animation 60 %"
+            "Salles : les subventions demandées dépassent cette dépense de 3 050 € (Animation 60 %"
         )
     spend(app, id_, "Salles", 30_500, shares=(*shares[:2], ("Siège", 10)))
     assert (
