@@ -306,7 +306,7 @@ def test_only_what_was_allowed_is_published(app: Application, tmp_path: Path) ->
     assert "<script>" not in outputs["html"]
     assert json.loads(outputs["json"])["count"] == 4
     assert all(
-        phrase in outputs["wall"] for phrase in ("Version 1 du 10 janvier 2026", "4 signataires", "n’est pas nommé")
+        phrase in outputs["wall"] for phrase in ("Version 1 du 10 janvier 2026", "4 signataires", "ne figure pas")
     )
     certificate_text = printed(app.service(CharterDocumentsService).write_certificates, text, [ids[WOMAN]])
     assert f"{WOMAN} a signé le 15 janvier 2027" in certificate_text

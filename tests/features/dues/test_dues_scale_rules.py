@@ -52,7 +52,7 @@ def test_bounds_are_inclusive() -> None:
         (
             (line(1, None),),
             0,
-            "{name}\u00a0: la première tranche doit commencer à 0, et non à 1.",
+            "{name}\u00a0: la première tranche doit commencer à 0 salarié, et non à 1.",
         ),
         (
             (line(0, 9), line(10, 50)),

@@ -217,7 +217,8 @@ def test_a_sheet_gives_who_is_certain_and_lists_the_others(
     assert answers.format_report().replace("\u00a0", " ") == (
         "2 effectifs enregistrés. 6 lignes ne sont pas importées. Plusieurs adhérents correspondent à : Jumelle. "
         "Introuvable parmi les adhérents : Inconnue. Le numéro d’adhérent ne correspond pas au nom : Nacelle. "
-        "Le nombre de salariés n’est pas un nombre entier pour : Nacelle · beaucoup. Nombre de salariés non indiqué : Nacelle. "
+        "Le nombre de salariés n’est pas un nombre entier pour : Nacelle · beaucoup. "
+        "Nombre de salariés non indiqué : Nacelle. "
         "Deux nombres de salariés différents sont indiqués pour : Doyenne."
     )
     assert [(row.name, row.declared) for row in answers.unknown] == [

@@ -316,7 +316,7 @@ def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_p
 def test_a_list_in_which_no_payment_is_understood_says_so(app: Application, tmp_path: Path) -> None:
     prepare_with_dues(app)
     report = imported(app, listed(tmp_path, "Cotisation 2027;Payé", "600;relancé", "300;à voir", "1200;non"))
-    assert any(note.startswith("Aucun paiement n’a été trouvé") for note in report.notes)
+    assert any(note.startswith("Aucun paiement n’a été reconnu") for note in report.notes)
 
 
 def test_a_cheque_that_came_back_gets_one_remark(app: Application, tmp_path: Path) -> None:

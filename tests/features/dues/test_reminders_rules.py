@@ -44,7 +44,7 @@ def test_a_due_is_reminded_from_fifteen_days_after_its_day() -> None:
 
 
 def test_nobody_is_written_to_twice_within_fifteen_days() -> None:
-    assert describe_reminder(IN_TIME + timedelta(days=14), sent(IN_TIME)) == "relance du 15 mars 2027"
+    assert describe_reminder(IN_TIME + timedelta(days=14), sent(IN_TIME)) == "dernière relance le 15 mars 2027"
 
 
 def test_the_next_letter_comes_thirty_days_after_the_one_before() -> None:

@@ -259,7 +259,7 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_deposit_slip_and_is_
     assert [deposit_slip.total for deposit_slip in get_app(window).dues.deposit_slips()] == [1200]
     assert get_app(window).dues.payments()[0].kept_until == date(2027, 6, 30)
     assert batch.total.held_section.isVisible()
-    assert any("à remettre à partir du 30" in action.text() for action in batch.build_more_menu().actions())
+    assert any("à déposer en banque à partir du 30" in action.text() for action in batch.build_more_menu().actions())
 
 
 def test_a_kept_cheque_is_told_to_the_accountant_and_on_the_first_page_as_its_day_comes(

@@ -81,7 +81,7 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
     hands.wait(300)
     assert beside(view) == ["1 adhérent inchangé", "1 adhérent +20,00 €", "0 adhérent", "1 adhérent −50,00 €"]
     assert total(view) == "2 070,00 € −30,00 € par rapport à 2027, soit −1,4 %"
-    assert view.frame.panel.legend.accessibleName() == "1 paie plus, 1 autant, 1 moins"
+    assert view.frame.panel.legend.accessibleName() == "1 en hausse, 1 sans changement, 1 en baisse"
     assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
     assert_accessible(view)
     assert_no_cut_text(view)

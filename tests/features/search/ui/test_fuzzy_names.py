@@ -87,7 +87,7 @@ def test_a_payment_never_goes_to_a_name_that_is_only_near(
     hands.press("Ctrl+A")
     hands.type(typed)
     completions = panel.payer.completer().popup().model()
-    assert completions.index(0, 0).data().endswith("(nom proche)")
+    assert completions.index(0, 0).data().endswith("(nom ressemblant)")
     assert panel.payer.value() is None
     hands.press("Down", "Return")
     assert panel.payer.value() is not None
