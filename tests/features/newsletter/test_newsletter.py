@@ -334,7 +334,7 @@ def test_newcomers_are_named_if_they_agreed(app: Application, reader_ids: dict[s
 
 def test_a_poll_is_answered_by_a_message_that_is_ready(app: Application, reader_ids: dict[str, int]) -> None:
     app.service(NewsletterService).add_block(AddBlock(week=WEEK, kind=BlockKind.POLL, text="Quel jour ?\nmardi\njeudi"))
-    assert "Quel jour ? mardi (objet « Quel jour ? mardi ») · jeudi (" in newsletter_text(
+    assert "Quel jour ? mardi (par e-mail, avec l’objet « Quel jour ? mardi ») · jeudi (" in newsletter_text(
         app.service(NewsletterService).letters(), MAN
     )
 
