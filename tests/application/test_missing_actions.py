@@ -119,7 +119,7 @@ def test_a_loss_is_told_even_if_the_backups_are_gone(file: Path) -> None:
     shutil.rmtree(backups_root())
     file.write_bytes(yesterday)
     (report,) = open_and_report(file)
-    assert "non disponible sur cet ordinateur" in report.actions[0].sentence
+    assert "détail n’est pas disponible sur cet ordinateur" in report.actions[0].sentence
 
 
 @posix_only

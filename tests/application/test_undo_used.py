@@ -89,6 +89,7 @@ def test_a_payment_taken_back_is_named_as_what_keeps_its_member(app: Application
     app.dues.record_payment(RecordPayment(party_id=member, paid_on=DAY, amount=Decimal(50), keep_credit=True))
     app.undo()
     with pytest.raises(
-        UndoDependencyError, match="d’autres saisies en dépendent" if app.store.is_server else "restent dans le fichier"
+        UndoDependencyError,
+        match="d’autres saisies en dépendent" if app.store.is_server else "laissé des données dans le fichier",
     ):
         app.undo(added)

@@ -261,7 +261,7 @@ def test_the_usage_is_said_in_french(run: Run) -> None:
     assert "show this help" not in ran.out
     wrong = run("members", "list", "--nothing")
     assert wrong.code == 2
-    assert "arguments inconnus\u00a0: --nothing" in wrong.err
+    assert "options ou valeurs non reconnues\u00a0: --nothing" in wrong.err
 
 
 def test_the_help_of_the_version_is_said_in_french(run: Run) -> None:

@@ -53,7 +53,7 @@ def test_the_list_is_shown_at_opening_and_its_banner_stays_until_acknowledged(
     window: MainWindow, dialog: MissingActionsDialog
 ) -> None:
     assert dialog.title.text() == "2 actions faites sur cet ordinateur ne sont pas dans ce fichier"
-    assert "utilisés deux fois" in dialog.reader.toPlainText()
+    assert "Même numéro donné à deux documents" in dialog.reader.toPlainText()
     dialog.copy_button.click()
     assert "Marie · Paiement de 112,00" in QGuiApplication.clipboard().text()
     dialog.view_button.click()
@@ -72,7 +72,7 @@ def test_the_list_names_who_else_worked_and_marks_what_was_entered_again(
     window: MainWindow, dialog: MissingActionsDialog, file: Path
 ) -> None:
     assert any(label.text().startswith("Paul a travaillé en même temps") for label in dialog.findChildren(QLabel))
-    assert "ressaisi" not in dialog.reader.toPlainText()
+    assert "déjà été saisi" not in dialog.reader.toPlainText()
     dialog.reject()
     window.close_association()
     settle(window)
@@ -81,7 +81,7 @@ def test_the_list_names_who_else_worked_and_marks_what_was_entered_again(
     (dialog,) = find_shown(window, MissingActionsDialog)
     lines = dialog.reader.toPlainText().splitlines()
     dialog.reject()
-    assert ["112,00" in line for line in lines if "déjà ressaisi" in line] == [True]
+    assert ["112,00" in line for line in lines if "déjà été saisi de nouveau" in line] == [True]
 
 
 def test_going_back_keeps_the_replaced_version_in_the_settings_until_it_is_deleted(

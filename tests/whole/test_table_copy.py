@@ -273,7 +273,7 @@ def test_an_older_server_is_upgraded_only_after_a_backup(server: str, url: str) 
         connection.exec_driver_sql("INSERT INTO counter VALUES ('PAI-2027', 12)")
     backups_root().parent.mkdir(parents=True, exist_ok=True)
     backups_root().write_text("not a folder")
-    with pytest.raises(InfrastructureError, match="pas été mise à jour"):
+    with pytest.raises(InfrastructureError, match="pas pu passer à la nouvelle version"):
         Store.open(url)
     assert migrate.read_current_revision(engine) == "0030"
 

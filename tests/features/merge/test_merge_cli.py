@@ -43,7 +43,7 @@ def test_what_contradicts_itself_or_lacks_is_said_in_a_french_sentence(run: Run,
     for typed, message in (
         ("merge 0001 0002 --keep name --take name", "choisissez"),
         ("events import 1", "est attendu"),
-        ("events import 1 a.csv --text a", "incompatible avec"),
+        ("events import 1 a.csv --text a", "ne peut pas être utilisée avec"),
         ("badges 1 a.pdf --blank 100", "de 0 à 99"),
     ):
         ran = run("--db", demo, *typed.split())

@@ -328,7 +328,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
         accounts={
             2026: [
                 "0 + 7730 (15) − 2500 (5) + 0 = 5230 (8)",
-                "Relevé du 28/02/2026 au 10/12/2026",
+                "Relevé manquant du 28/02/2026 au 10/12/2026",
                 "1 cotisation due par un ancien adhérent: 600",
             ]
         },
@@ -571,7 +571,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
         payments="13 paiements · reçu 6290",
         accounts={
             2026: [SUM_OF_2026],
-            2027: ["4460 (7) + 4960 (9) − 3020 (5) + 0 = 6400 (8)", "Relevé du 01/05/2027 au 31/12/2027"],
+            2027: ["4460 (7) + 4960 (9) − 3020 (5) + 0 = 6400 (8)", "Relevé manquant du 01/05/2027 au 31/12/2027"],
         },
     )
     # Brought forward: 2 000 at the start, and the 4 050 − 24 of 2026; the bank has 5 246 + 3 020.
