@@ -50,7 +50,7 @@ GROUPS = {
 GROUPS["others"] = tuple(name for name in SCREENS if not any(name in names for names in GROUPS.values()))
 OWN_GROUPS = {Role.MONEY: ("dues", "accounts", "funding"), Role.SECRETARIAT: ("events", "meetings", "minutes")}
 HARMLESS = (
-    "Extrait certifié du procès-verbal",
+    "Extrait certifié",
     "Cartes d’adhérent",
     "Imprimer l’étiquette",
     "ou saisissez le code imprimé dessus",

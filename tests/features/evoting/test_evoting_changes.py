@@ -201,7 +201,7 @@ def test_who_loses_the_vote_after_casting_it_online_is_taken_out_by_the_file(hel
     held.open_meeting(3)
     voting.open_vote(held.first)
     vote_all_for(held.app, held.first)
-    with pytest.raises(TooManyVotesError, match="pour le remplacer"):
+    with pytest.raises(TooManyVotesError, match="pour refaire le décompte"):
         voting.proclaim(held.first)
     held.import_votes(file, replaces=True)
     assert voting.proclaim(held.first).tally == VoteTally(for_count=2)

@@ -137,7 +137,7 @@ def test_who_voted_is_ticked_and_the_box_is_compared_with_the_list(held: Held) -
     assert "1 voix" in view.voters.count.text()
     assert_accessible(held.page)
     count(held, (2, 0, 0, 1, 1))
-    assert "2 bulletins pour 1 voix" in view.strip.text.text()
+    assert "2 bulletins, mais la liste d’émargement ne compte que 1 voix" in view.strip.text.text()
     assert_no_cut_text(held.page, allow_elided=True)
     view.ballots.setFocus()
     held.type("1")

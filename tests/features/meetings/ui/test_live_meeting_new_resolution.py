@@ -69,7 +69,7 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     assert "Incident de seance" in vote.card.late_reason.text()
     assert_no_cut_text(assembly.page, allow_elided=True)
     names = [button.accessibleName() for button in assembly.page.agenda.findChildren(QAbstractButton)]
-    assert any("Revocation" in name and "absent de la convocation" in name for name in names)
+    assert any("Revocation" in name and "hors convocation" in name for name in names)
     assembly.page.setFocus()
     for key in (Qt.Key.Key_Return, Qt.Key.Key_R, Qt.Key.Key_Return):
         assembly.key(key)

@@ -92,4 +92,6 @@ def test_only_who_is_outside_the_base_is_said_not_to_count(assembly: Held) -> No
 def test_the_door_says_that_its_reason_is_as_old_as_the_frozen_roll(assembly: Held) -> None:  # noqa: F811
     check_in_members(assembly, "Abeille")
     assembly.type("brum")
-    assert assembly.page.presence.check_in.correction.explanation.text().endswith("quand la liste a été validée")
+    assert assembly.page.presence.check_in.correction.explanation.text().endswith(
+        "au moment de la validation de la liste électorale"
+    )

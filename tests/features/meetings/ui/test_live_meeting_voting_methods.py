@@ -79,7 +79,7 @@ def test_versions_go_to_a_second_round_and_to_a_final_vote(
     assert read_result_strip(page) == (
         "Aucune version du texte n’obtient 8 voix",
         "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.",
-        "Second tour entre B et A",
+        "Second tour : textes B et A",
     )
     app_theme(held)
     hands.press_twice("Return")
@@ -187,7 +187,7 @@ def test_each_candidate_is_approved_sorted_and_proclaimed(held: Held, hands: Sim
     count_boxes(hands, 0)
     assert card.order == ballot[::-1]
     states = [plain(card.lines[candidate_id].state.text) for candidate_id in card.order]
-    assert states == ["Élue", "Élu", "3e pour 2 sièges", "Plus de non que de oui"]
+    assert states == ["Élue", "Élu", "Classé 3e pour 2 sièges", "Plus de non que de oui"]
     assert [bool(card.lines[candidate_id].rule.property("strong")) for candidate_id in card.order] == [
         False,
         False,

@@ -206,7 +206,7 @@ def test_one_rule_is_changed_from_the_assembly_that_voted_it(opened: MainWindow)
     assert dialog.change is not None
     assert dialog.change.day.value() == held_on
     assert "Assemblée du" in dialog.change.hint_label.text()
-    assert re.search(r"\d+ adhérents → \d+ adhérents.*conserve les règles", texts(dialog.effects))
+    assert re.search(r"\d+ adhérents → \d+ adhérents.*garde les règles", texts(dialog.effects))
     dialog.change.day.setText("01/01/1999")
     dialog.change.save.click()
     assert "Choisissez une date plus tardive" in texts(dialog.list)

@@ -357,7 +357,7 @@ def test_what_is_done_to_one_record_is_found_from_anywhere(opened: MainWindow) -
     for text, expected in (
         ("change d’entreprise", "Un contact change"),
         ("prospect", "Nouveau prospect"),
-        ("séparer", "Séparer les fiches"),
+        ("séparer", "Séparer"),
         ("importer des inscrits", "Coller ou importer"),
         ("helloasso", "Coller ou importer"),
         ("traiteur", "Exporter les participants"),
