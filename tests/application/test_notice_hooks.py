@@ -147,7 +147,7 @@ ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
     ),
     "a candidate is deleted": (
         lambda scenario: scenario.app.members.delete_members([scenario.sample.members["Bocage"]]),
-        ("1 contact de cette fiche est aussi supprimé.",),
+        ("1 personne rattachée à cette fiche (contact ou responsable légal) est aussi supprimée.",),
     ),
 }
 
