@@ -414,7 +414,7 @@ def test_a_backup_replaces_an_earlier_copy_of_the_same_association_and_nothing_e
     assert run("--db", demo, "backup", copy).code == 0
     assert run("--db", demo, "dues", "call").code == 0
     assert run("--db", demo, "backup", copy).code == 0  # an earlier copy
-    assert "appelées" in run("--db", copy, "history", "--limit", "1").out
+    assert "demandées" in run("--db", copy, "history", "--limit", "1").out
 
 
 def test_a_backup_does_not_replace_a_copy_in_which_somebody_worked_on(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -424,13 +424,13 @@ def test_a_backup_does_not_replace_a_copy_in_which_somebody_worked_on(run: Run, 
     ran = run("--db", demo, "backup", copy)
     assert ran.code == 1
     assert "copie.secretariat" in ran.err
-    assert "appelées" in run("--db", copy, "history", "--limit", "1").out
+    assert "demandées" in run("--db", copy, "history", "--limit", "1").out
 
 
 def test_dues_are_called_once_a_year(run: Run, demo: Path) -> None:
     called = run("--db", demo, "dues", "call")
     assert called.code == 0, called.err
-    again = run("--db", demo, "dues", "call", "--year", called.out.split()[-1].rstrip("."))
+    again = run("--db", demo, "dues", "call", "--year", called.out.split()[-2])
     assert again.code == 1
     assert again.err.strip()
     undone = run("--db", demo, "undo")

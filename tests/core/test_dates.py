@@ -137,7 +137,7 @@ def test_the_year_left_out_follows_from_what_the_day_speaks_of(tense: DateTense,
 @pytest.mark.parametrize("typed", ["05/06/2041", "22/11/2026", "demain", "25/11", "01/12/26"])
 def test_what_has_happened_is_not_still_to_come(typed: str) -> None:
     """MEMBERS-02"""
-    with pytest.raises(InvalidDateError, match="à venir"):
+    with pytest.raises(InvalidDateError, match="dans le futur"):
         parse_date(typed, DateTense.PAST, TODAY)
 
 

@@ -144,7 +144,7 @@ def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str,
         ((pays(brume, 600), pays(caillou, 400)), "Caillou & Fils ne doit que 300,00"),
         ((pays(brume, 1100), pays(caillou, -100)), "ne peut pas payer une cotisation"),
         ((BankLineShare(MatchKind.CLASSED, Decimal(1000)),), "chaque montant"),
-        ((other,), "est différent"),
+        ((other,), "a un montant différent"),
     ):
         with pytest.raises(ValidationError, match=sentence):
             match_line(app, row, *shares)

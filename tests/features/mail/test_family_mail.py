@@ -181,4 +181,4 @@ def test_reminder_to_a_couple_states_the_amount_of_each(app: Application, famili
     queue_mailing(app, app.dues_letters.prepare_reminders(), channels, enclosures=(), sender=SENDER, held_s=0)
     (email,) = send_emails(app)
     assert email.subject == "Relance de cotisation – Jean-Pierre Barbier et Monique Barbier"
-    assert " ".join(email.text.split()).count("il reste 40,00 €") == 2
+    assert " ".join(email.text.split()).count("Il reste 40,00 €") == 2

@@ -369,7 +369,7 @@ def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application,
     ("since", "until", "advice"),
     [
         (HELD_ON, None, "corrigez ses dates"),
-        (date(2027, 1, 1), None, "Terminez aussi ce mandat"),
+        (date(2027, 1, 1), None, "terminez-le d’abord"),
         (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
     ],
 )

@@ -136,9 +136,9 @@ def test_the_list_elected_takes_the_seats_in_the_order_of_its_names() -> None:
 @pytest.mark.parametrize(
     ("wrong", "why"),
     [
-        (count({1: -1}), "zero"),
-        (count({}, ballots=121), "in the box for"),
-        (count({}, ballots=5), "blank and null"),
+        (count({1: -1}), "negative"),
+        (count({}, ballots=121), "but those present have"),
+        (count({}, ballots=5), "blank and spoilt"),
         (count({1: 95}), "A candidate has more"),
         (count({1: 90, 2: 90, 3: 9}), "votes in all"),
     ],

@@ -41,8 +41,8 @@ def test_minutes_go_to_the_register_by_commands_and_their_paper_is_compared(
         assert register(step, draft, *more).code == 0
     (minutes,) = tmp_path.glob("*/01 *.pdf")
     result = register("verify", minutes, "--fingerprint", fingerprint)
-    assert (result.code, result.out.count("concorde")) == (0, 2)
+    assert (result.code, result.out.count("correspond au registre")) == (0, 2)
     result = register("verify", "--fingerprint", "0" * 16)
-    assert (result.code, "introuvable" in result.err) == (1, True)
+    assert (result.code, "ne correspond à aucun document" in result.err) == (1, True)
     assert register("forget").code == 0
     assert "entièrement falsifié" in register("verify").out

@@ -506,7 +506,7 @@ def test_what_was_remarked_last_month_is_not_remarked_again(office: Office) -> N
     (line,) = office.take(headers, "Alpha;Anne Roy;45;avant 2009;à rappeler").lines
     assert (line.warnings, sorted(difference.after for difference in line.differences)) == ((), ["45", "à rappeler"])
     (line,) = office.take(headers, "Alpha;Max Moulin;45;avant 2009;").lines
-    assert "Anne Roy reste titulaire" in line.warnings[0]
+    assert "Anne Roy reste représentant titulaire" in line.warnings[0]
 
 
 def test_a_title_changes_the_state_of_nobody_who_is_a_member(office: Office) -> None:

@@ -98,7 +98,8 @@ def test_the_page_and_the_paper_say_what_the_text_says(app: Application, reader_
     woman = reader(letters, WOMAN)
     page = render_letter_html(letters.build_letter(woman, by_email=True))
     assert '<a href="https://marches.example/audit">Audit du CHU</a>' in page
-    assert '<a href="mailto:bonjour@arvenne.example?subject=Ne%20plus%20recevoir%20la%20lettre">la lettre</a>' in page
+    unsubscribe = "mailto:bonjour@arvenne.example?subject=Ne%20plus%20recevoir%20la%20lettre"
+    assert f'<a href="{unsubscribe}">la lettre d’information</a>' in page
     file = io.BytesIO()
     letters.write_pages(file, letters.addressees, ())
     assert len(pypdf.PdfReader(file).pages) == 3

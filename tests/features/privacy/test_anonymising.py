@@ -124,8 +124,8 @@ def test_what_the_law_keeps_is_told_before_and_goes_after_ten_years(
     due = next(row for row in app.dues.campaign_detail().rows if row.party_id == sample.member)
     app.service(InvoicesService).issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
     retention_text = " ".join(app.privacy.plan_erasure([sample.member]).by_law)
-    assert "Factures (1)\u00a0: dix ans, jusqu’au 01/06/2037" in retention_text
-    assert "(1)\u00a0: dix ans, jusqu’au 04/02/2037" in retention_text
+    assert "Factures (1)\u00a0: à conserver dix ans, jusqu’au 01/06/2037" in retention_text
+    assert "(1)\u00a0: à conserver dix ans, jusqu’au 04/02/2037" in retention_text
     app.anonymise([sample.member], with_documents=True)
     assert {table for table, _value in find_values_in_tables(app)} == {"invoice", "attachment"}
     set_clock_date(clock, date(2037, 6, 2))

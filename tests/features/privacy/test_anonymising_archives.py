@@ -72,7 +72,10 @@ def test_the_files_of_the_accountant_and_of_a_grant_are_told_and_go_after_ten_ye
         granted(app), GrantStepKind.REPORT, GrantDocumentKind.OTHER, [attendance_file]
     )
     retained = [" ".join(reason.partition("(")[2].split()) for reason in app.privacy.plan_erasure(her).by_law]
-    assert retained == ["1) : dix ans, jusqu’au 30/06/2037.", "1) : dix ans, jusqu’au 01/07/2037."]
+    assert retained == [
+        "1) : à conserver dix ans, jusqu’au 30/06/2037.",
+        "1) : à conserver dix ans, jusqu’au 01/07/2037.",
+    ]
     set_clock_date(clock, date(2037, 7, 2))
     app.anonymise(her, with_documents=True)
     assert kept(app) == {"mars.zip"}

@@ -33,7 +33,7 @@ def her(app: Application) -> int:
 def test_a_receipt_is_kept_for_ten_years(app: Application, her: int, is_own: bool) -> None:
     transaction_id = add_gift(app, 20, party_id=her if is_own else None, receipt=RECEIPT)
     plan = app.privacy.plan_erasure([her])
-    assert any(line.startswith("Justificatifs des opérations (1)") for line in plan.by_law)
+    assert any(line.startswith("Justificatifs des opérations comptables (1)") for line in plan.by_law)
     assert not plan.documents
     app.privacy.anonymise([her], with_documents=True)
     assert app.finance.receipt(transaction_id) == RECEIPT

@@ -40,7 +40,7 @@ _MEMBER_PREFIX = re.compile(r"(?:membre|adh[ée]rente?)\s+", re.IGNORECASE)
 _FILE_PREFIX = re.compile(r"(?:dossier|inscription|adh[ée]sion|demande)\s+", re.IGNORECASE)
 _WITHDRAWN = re.compile(r"\b(?:annul|refus|rejet|abandon|resili|desist|cancel|declined|rejected|liste d.attente)")
 _DUES_STATUSES = frozenset(
-    ("a regler", "en retard", "exempte", "non appele", "partiel", "cotisation non demandee", "pas paye")
+    ("a payer", "a regler", "en retard", "exempte", "non appele", "partiel", "cotisation non demandee", "pas paye")
 )
 _KINDS_OF_MEMBERS = frozenset(
     (

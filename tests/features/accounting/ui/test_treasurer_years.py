@@ -123,8 +123,8 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     she.assert_screens(
         home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à recevoir"],
         members=[
-            "Cotisation 2026: 300 à venir | 600 à venir | 300 à venir | 900 à venir | 600 à venir"
-            " | 300 à venir | 900 à venir | 150 à venir | rien à payer",
+            "Cotisation 2026: 300 à recevoir | 600 à recevoir | 300 à recevoir | 900 à recevoir | 600 à recevoir"
+            " | 300 à recevoir | 900 à recevoir | 150 à recevoir | rien à payer",
             "9 adhérents · 98 emplois représentés · 4050 demandés · 4050 dus",
         ],
         debts=[
@@ -150,8 +150,8 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
     she.assert_screens(
         home=["Cotisations 2026 · 24 % · 1000 sur 4050 · 3050 à recevoir"],
         members=[
-            "Cotisation 2026: 300 | 600 à venir | 300 | reste 500 | 600 à venir | 300 à venir | 900 à venir"
-            " | 150 à venir | rien à payer",
+            "Cotisation 2026: 300 | 600 à recevoir | 300 | reste 500 | 600 à recevoir | 300 à recevoir | 900 à recevoir"
+            " | 150 à recevoir | rien à payer",
             "9 adhérents · 98 emplois représentés · 4050 demandés · 3050 dus",
         ],
         debts=[
@@ -384,8 +384,8 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
             "2 adhérents en retard à relancer · 800 en retard · 2026",
         ],
         members=[
-            "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 320 à venir | reste 340"
-            " | 160 à venir | rien à payer",
+            "Cotisation 2027: 320 | 640 à recevoir | 940 au total | 1460 au total | 320 à recevoir | reste 340"
+            " | 160 à recevoir | rien à payer",
             "8 adhérents · 81 emplois représentés · 3680 demandés · 3860 dus au total",
         ],
         debts=[
@@ -431,8 +431,8 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
             "3 adhérents en retard à relancer · 1100 en retard · 2026",
         ],
         members=[
-            "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 620 en tout | reste 340"
-            " | 160 à venir | rien à payer",
+            "Cotisation 2027: 320 | 640 à recevoir | 940 au total | 1460 au total | 620 au total | reste 340"
+            " | 160 à recevoir | rien à payer",
             "8 adhérents · 81 emplois représentés · 3680 demandés · 4160 dus au total",
         ],
         debts=[
@@ -474,7 +474,7 @@ def estive_comes_back(she: Treasurer) -> None:
             silent(7, 2027),
         ],
         members=[
-            "Cotisation 2027: 320 | reste 640 | 940 en tout | 1460 en tout | 1240 en tout | 620 en tout"
+            "Cotisation 2027: 320 | reste 640 | 940 au total | 1460 au total | 1240 au total | 620 au total"
             " | reste 340 | reste 160 | rien à payer",
             "9 adhérents · 96 emplois représentés · 4320 demandés · 5400 dus au total",
         ],
@@ -516,7 +516,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
             silent(7, 2027),
         ],
         members=[
-            "Cotisation 2027: 320 | 640 | 640 | 1460 en tout | 640 | 620 en tout | 640 | 160 | rien à payer",
+            "Cotisation 2027: 320 | 640 | 640 | 1460 au total | 640 | 620 au total | 640 | 160 | rien à payer",
             "9 adhérents · 96 emplois représentés · 4320 demandés · 2080 dus au total",
         ],
         debts=[
@@ -551,7 +551,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
             silent(7, 2028),
         ],
         members=[
-            "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 en tout | reste 640 | 940 en tout"
+            "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 au total | reste 640 | 940 au total"
             " | reste 640 | reste 160 | rien à payer",
             "9 adhérents · 96 emplois représentés · 4320 demandés · 6400 dus au total",
         ],
