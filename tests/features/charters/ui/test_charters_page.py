@@ -172,7 +172,7 @@ def test_the_main_button_leads_to_requests_that_are_written_then_asks_again(open
     assert page.card.ask.text() == f"Faire signer ({len(chosen)})"
     mailing = queue_mailing(app, letters, chosen, enclosures=(), held_s=600)
     settle(opened)
-    assert page.card.ask.text() == "Voir l’envoi en cours"
+    assert page.card.ask.text() == "Voir l’envoi"
     app.outbox.mark_sent(mailing)
     settle(opened)
     assert page.card.ask.text() == f"Relancer ({len(to_ask(page))})"
