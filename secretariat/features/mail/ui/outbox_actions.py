@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.application import Application
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.i18n import _, ngettext
+from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.roles import Permission
 from secretariat.features.mail.letter_reprinting import print_letters, print_resent_letters
 from secretariat.features.mail.rows import MailingRow, MessageRow
@@ -227,7 +227,7 @@ class MarkSentDialog(ModalDialog):
         )
         self.table = RowTableView(self.model, row_height=44, lead=0, name=_("Letters and drafts"), keeps_ticks=True)
         self.search.connect_table(self.table)
-        self._date_row = FieldRow(_("Left on"), self.day)
+        self._date_row = FieldRow(pgettext("date field", "Sent on"), self.day)
         self.body.addLayout(row((self._date_row, 1), (FieldRow(_("Find"), self.search), 1), spacing=16))
         self.body.addWidget(wrap_in_card(self.table), 1)
         self.add_button(_("Cancel"), on=self.reject)
