@@ -17,7 +17,7 @@ def test_a_missing_folder_is_said(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("number", "message"), [(errno.ENOSPC, "disque est plein"), (errno.EACCES, "ouvert ailleurs"), (errno.EIO, "écrit")]
+    ("number", "message"), [(errno.ENOSPC, "disque est plein"), (errno.EACCES, "ouvert dans un autre programme"), (errno.EIO, "pas pu être enregistré")]
 )
 def test_a_refusing_disk_leaves_what_stood_there(tmp_path: Path, number: int, message: str) -> None:
     target = tmp_path / "a.pdf"
@@ -41,7 +41,7 @@ def test_a_file_open_elsewhere_is_said(tmp_path: Path, monkeypatch: pytest.Monke
     target = tmp_path / "a.pdf"
     target.write_bytes(b"before")
     monkeypatch.setattr(os, "replace", failing_replace)
-    with pytest.raises(PdfWriteError, match=r"a\.pdf.» ne peut pas être remplacé"), open_pdf_output(target) as file:
+    with pytest.raises(PdfWriteError, match=r"a\.pdf.» est ouvert dans un autre"), open_pdf_output(target) as file:
         file.write(b"x")
     assert [file.read_bytes() for file in tmp_path.iterdir()] == [b"before"]
 

@@ -157,7 +157,7 @@ def test_a_call_is_corrected_by_what_was_shown_or_not_at_all(app: Application, m
 def test_a_correction_is_undone_until_one_of_its_calls_is_paid(app: Application, members: dict[str, int]) -> None:
     app.dues.correct_calls(correction(app, note(app, members["Brume"], 30)))
     entry = app.history(limit=1)[0]
-    assert flat(entry.label) == "Cotisation d’Atelier Brume corrigée (différence : +300,00 €)"
+    assert flat(entry.label) == "Cotisation d’Atelier Brume corrigée (différence : +300,00 €)"
     pay(app, members["Brume"], 900)
     with pytest.raises(UserError):
         app.undo(entry.id)
