@@ -115,7 +115,7 @@ def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
         "Corriger les 2 cotisations",
     ]
     hands.double_click(panel.correct)
-    assert flat(app.history(limit=1)[0].label) == "2 cotisations corrigées (différence : +600,00 €)"
+    assert flat(app.history(limit=1)[0].label) == "2 cotisations corrigées (différence : +600,00 €)"
     hands.click(view.request_button)
     screen.page.on_escape()
     assert (screen.went, screen.notices) == ([SendDuesCorrectionsRoute(), RequestHeadcountsRoute(), DuesRoute()], [])
