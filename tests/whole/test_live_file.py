@@ -325,7 +325,7 @@ def test_nothing_is_recorded_in_a_file_whose_place_was_taken(live: tuple[Store, 
     store, file = live
     other = _copy(file)
     other.replace(file)
-    with pytest.raises(InfrastructureError, match=r"Another file|autre fichier"):
+    with pytest.raises(InfrastructureError, match=r"a été remplacé"):
         _add(store, "Perdue")
 
 
@@ -349,7 +349,7 @@ def test_an_older_copy_put_over_the_open_file_takes_nothing_however_often_one_tr
     for between in retried:
         with suppress(InfrastructureError):
             between()
-        with pytest.raises(InfrastructureError, match=r"Another file|autre fichier"):
+        with pytest.raises(InfrastructureError, match=r"a été remplacé"):
             _add(store, "Perdue")
     store.close()
     assert file.read_bytes() == before

@@ -50,7 +50,7 @@ class HelpWindow(QWidget):
         self._last_request: str | None = None
         self.setAttribute(Qt.WidgetAttribute.WA_QuitOnClose, False)
         self.setProperty("panel", "window")
-        self.setWindowTitle(f"{_('Help')} — Secrétariat")
+        self.setWindowTitle(_("Help") + " — Secrétariat")
         self.back = button(_("Back"), "quiet", icon="left", on=self.go_back)
         self.contents = button(_("Contents"), "quiet", icon="list", on=self.show_contents)
         self.search = SearchField(_("Search the guide"))
@@ -153,7 +153,7 @@ class HelpWindow(QWidget):
 
 
 def _format_contents(pages: Iterable[GuidePage]) -> str:
-    lines = [f"# {_('Contents')}"]
+    lines = ["# " + _("Contents")]
     for part, part_pages in groupby(pages, key=lambda page: page.part):
         lines += [f"## {part}", *(f"- [{page.title}]({page.name}.md)" for page in part_pages)]
     return "\n".join(lines)
