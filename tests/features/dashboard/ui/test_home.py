@@ -94,7 +94,7 @@ def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened
     assert count == before.counting + 1
     card = _home(opened).figures["assembly"]
     until(opened, lambda: f"{count} pouvoirs" in card.legend.accessibleName(), qtbot)
-    assert card.sentence.text().startswith(f"{count} voix annoncées")
+    assert card.sentence.text().startswith(f"Quorum : {count} voix annoncées")
     app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=free[1]))
     quorum = app.live_meeting.snapshot(meeting_id).quorum
     assert (quorum.room, quorum.represented) == (1, 1)

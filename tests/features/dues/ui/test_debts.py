@@ -209,7 +209,7 @@ def test_a_refused_reminder_that_is_no_longer_true_does_not_go_by_post(opened: M
         app.dues.record_payment(paid)
     else:
         _remind(app, row.id, Channel.PAPER)
-    with pytest.raises(UserError, match="depuis"):
+    with pytest.raises(UserError, match="depuis" if since == "paid" else "un courrier plus récent"):
         app.outbox.resend([refused.id], by_post=True)
 
 

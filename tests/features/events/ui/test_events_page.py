@@ -291,7 +291,7 @@ def test_a_unique_name_is_checked_in_by_enter(screen: Screen, qtbot: QtBot) -> N
     detail = screen.page.panel.detail
     assert detail is not None
     assert (detail.row.counts.present, detail.row.counts.expected) == (1, 2)
-    assert door.status_label.text().startswith("en cours depuis")
+    assert door.status_label.text().startswith("pointage en cours depuis")
     qtbot.keyClicks(door.field, "toumi")
     qtbot.keyClick(door.field, Qt.Key.Key_Return)
     screen.settle()

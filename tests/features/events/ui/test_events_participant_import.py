@@ -109,8 +109,8 @@ def test_a_dropped_file_is_registered_in_two_keys_and_brings_nothing_the_second_
     assert rows["Julien Marchand"].organisation_name == "Corail Interactive"
     assert gone_to == [WriteToParticipantsRoute(1, "registration", tuple(sorted(row.id for row in rows.values())))]
     again = drop(file, screen.page.panel.check_in.field, hands)
-    assert (again.empty.title.text().split()[:5], again.record.isEnabled()) == (
-        ["Rien", "de", "nouveau", "depuis", "le"],
+    assert (again.empty.title.text().split()[:8], again.record.isEnabled()) == (
+        ["Rien", "de", "nouveau", "dans", "cette", "liste", "depuis", "le"],
         False,
     )
     hands.press("Esc")
@@ -133,7 +133,7 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
     hands.press("Tab", "Space")
     assert dialog.record.text() == "Inscrire 1 personne"
     table = dialog.findChild(ParticipantPreviewTable)
-    assert sorted(map(table._format_action, table.shown_rows())) == ["Inscrire", "Ignoré (non coché)"]
+    assert sorted(map(table._format_action, table.shown_rows())) == ["Ignoré (non coché)", "Inscrire"]
     dialog.pasted.edit.clear()
     hands.wait(200)
     assert (dialog.empty.title.text(), dialog.record.isEnabled()) == ("Aucune personne dans ce texte", False)
@@ -236,7 +236,7 @@ def test_unknown_answer_is_explained_before_registering_and_kept_in_the_draft(
     chooser.choose("coming")
     hands.wait()
     assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")
-    assert dialog.choices.title.text().split() == ["De", "chez", "Cobalt", "Sécurité", "?"]
+    assert dialog.choices.title.text().split() == ["Travaille", "chez", "Cobalt", "Sécurité", "?"]
     hands.press("Esc")
     dialog = drop(file, screen.page.panel, hands)
     assert (dialog.record.isEnabled(), dialog.record.text()) == (True, "Inscrire 2 personnes")

@@ -232,7 +232,7 @@ def test_the_step_of_a_meeting_and_a_drop_on_it_open_the_desk(opened: MainWindow
     assert dialog.export_view.isVisible()
     dialog.reject()
     dialog = drop(page.view, lambda: settle(opened), FILES / "tally.csv")
-    assert dialog.import_view.about.whole_text() == "Tally reconnu · 4 lignes"
+    assert dialog.import_view.about.whole_text() == "Fichier Tally reconnu · 4 lignes"
     dialog.reject()
 
 
@@ -359,7 +359,7 @@ def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(h
     assert record(drop(held.page, held.settle, FILES / "google-forms.csv"), held.settle)
     dialog = drop(held.page, held.settle, FILES / "microsoft-forms-en.csv")
     dialog.import_view.note.action.click()
-    assert "remplace l’import précédent, sauf pour : Résolution 2." in texts(dialog.import_view.note)
+    assert "remplace l’import précédent, sauf pour les votes sur : Résolution 2." in texts(dialog.import_view.note)
     assert record(dialog, held.settle)
     with held.app.store.read() as unit:
         sentences = describe_vote_imports(unit.session, unit.get(Meeting, held.meeting), None)

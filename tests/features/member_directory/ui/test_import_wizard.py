@@ -180,7 +180,7 @@ def test_a_word_on_the_clipboard_is_no_list(qtbot: QtBot, window: QWidget, conte
     QGuiApplication.clipboard().setText("bonjour")
     wizard = _open(qtbot, window, context, None)
     wizard.paste()
-    assert "copiez" in wizard.problem.text.text()
+    assert "Copiez" in wizard.problem.text.text()
     wizard.reject()
 
 

@@ -113,7 +113,7 @@ def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qt
     hands.type("37")
     hands.press("Esc")
     ((text, line),) = drafts_offered(page).items()
-    assert "effectif" in text
+    assert "nombre de salariés" in text
     line.click()
     hands.wait()
     dialog = QApplication.activeModalWidget()

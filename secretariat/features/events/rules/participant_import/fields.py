@@ -222,7 +222,7 @@ SITE_FIELD = ImportField(
     headers=(
         *("price tier", "ticket tier", "group", "currency", "devise", "tax paid", "affiliate", "id", "heure debut"),
         *("civilite", "prefix", "suffix", "prix a payer", "reste", "reste a payer", "inscrit par", "attestation"),
-        *("recu", "numero recu", "billet"),
+        *("recu", "numero recu", "billet", "mode inscription"),
     ),
     keywords=_split("homes billing shipping works purchaser seating events eventbrite"),  # « homes » is a whole word
     is_strict=True,
