@@ -17,7 +17,12 @@ def test_a_missing_folder_is_said(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("number", "message"), [(errno.ENOSPC, "disque est plein"), (errno.EACCES, "ouvert dans un autre programme"), (errno.EIO, "pas pu être enregistré")]
+    ("number", "message"),
+    [
+        (errno.ENOSPC, "disque est plein"),
+        (errno.EACCES, "ouvert dans un autre programme"),
+        (errno.EIO, "pas pu être enregistré"),
+    ],
 )
 def test_a_refusing_disk_leaves_what_stood_there(tmp_path: Path, number: int, message: str) -> None:
     target = tmp_path / "a.pdf"

@@ -39,7 +39,7 @@ def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_v
     section.load()
     settle(opened)
     assert section.copy_status.property("strip") == "warn"
-    assert "branchez" in section.copy_status.detail.text()
+    assert "Branchez" in section.copy_status.detail.text()
     (home / "drawer").rename(stick)
     dialog.close()
     (page,) = opened.findChildren(HomePage)
@@ -54,7 +54,7 @@ def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
     assert format_last_backup(BackupStatus(), today) == "pas encore de sauvegarde"
     status = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), mirror=Path("/media/CLE"))
     assert format_last_backup(status, today).replace("\xa0", " ") == "sauvegarde vérifiée le 3 juin"
-    assert "branchez" in format_backup_status(status)
+    assert "Branchez" in format_backup_status(status)
     damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
     assert format_last_backup(damaged, today) == "dernière sauvegarde endommagée"
     assert "endommagée" in format_backup_status(damaged)

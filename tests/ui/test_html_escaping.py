@@ -27,6 +27,7 @@ from sqlalchemy import String, Text
 
 import secretariat.features.mail.ui.composer.preview
 import secretariat.ui
+import secretariat.ui.shell.help_window
 import secretariat.ui.shell.main_window_menus
 import secretariat.ui.shell.missing_actions_dialog
 from secretariat import bootstrap
@@ -210,5 +211,6 @@ def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
     assert find_modules(markup, UI) == {
         secretariat.features.mail.ui.composer.preview,  # reads its own marks of bold
+        secretariat.ui.shell.help_window,  # gives the guide to a browser of HTML
         secretariat.ui.shell.missing_actions_dialog,  # gives escaped text to a browser of HTML
     }

@@ -38,7 +38,7 @@ from tests.helpers.ui.simulated_user import SimulatedUser
 
 EXPIRED = "Cette carte a expiré le 31 décembre 2025"
 FORGED = "Ce QR code n’est pas reconnu"
-ABSENT = "C’est le pouvoir de Tramontane"
+ABSENT = "Ce document est le pouvoir de Tramontane"
 ELSEWHERE = "Ce pouvoir a été établi pour une autre réunion (2026-AGO-01)"
 
 

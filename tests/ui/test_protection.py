@@ -195,7 +195,7 @@ def test_a_wrong_password_or_key_changes_nothing_and_the_sheet_replaces_a_forgot
 
     def fail(dialog: UnlockDialog) -> None:
         fill(dialog, qtbot, password=OTHER_PASSWORD)
-        assert "n’est pas le bon" in dialog.problem.text()
+        assert "Mot de passe incorrect" in dialog.problem.text()
         dialog.forgotten_button.click()
         fill(dialog, qtbot, key="mon mot de passe")
         assert "n’est pas le mot de passe" in dialog.problem.text()

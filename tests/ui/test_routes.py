@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QApplication, QDialog
 from secretariat.core.routes import (
     DeleteDemonstrationRoute,
     EventRoute,
+    HelpRoute,
     MemberRoute,
     NewPaymentRoute,
     PreviousPageRoute,
@@ -94,7 +95,10 @@ def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: Simulated
     dialogs = [
         widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
     ]
-    if isinstance(route, WindowRoute):
+    if isinstance(route, HelpRoute):
+        assert opened.help_window.isVisible()
+        opened.help_window.close()
+    elif isinstance(route, WindowRoute):
         assert dialogs
     else:
         # A message to the members of the list goes on to the desk where it is written.

@@ -94,7 +94,7 @@ def _load_bank_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     return iter_bank_todos(app.service(BankService).unmatched_dates(), now.date())
 
 
-@PALETTE_COMMANDS.implement(FEATURE, order=35)
+@PALETTE_COMMANDS.implement(FEATURE, order=29)  # before the balances, which « banque » finds too
 def _list_palette_commands() -> list[PaletteCommand]:
     return [
         PaletteCommand(

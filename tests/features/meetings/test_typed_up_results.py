@@ -142,7 +142,11 @@ def test_no_vote_for_is_printed_only_if_zero_was_typed(
         ({"for_count": 3}, {}, "ne suffisent pas"),
         ({"for_count": 11}, {}, "11 voix"),
         ({"for_count": 8, "against_count": 1}, {"unanimous": True}, "pas unanimes"),
-        ({"for_count": 2, "against_count": 7}, {"outcome": ResolutionState.ADOPTED}, "ne correspondent pas au résultat"),
+        (
+            {"for_count": 2, "against_count": 7},
+            {"outcome": ResolutionState.ADOPTED},
+            "ne correspondent pas au résultat",
+        ),
         ({"for_count": 8}, {"outcome": ResolutionState.WITHDRAWN}, "pas eu lieu"),
     ],
 )

@@ -58,6 +58,6 @@ def test_a_meeting_without_election_says_so_instead_of_ballots(
     page.record_actions.print_actions.print_election_ballots(detail)
     settle()
     assert [text.replace("\u00a0", " ") for text in notice_texts] == [
-        "Aucune élection n’est préparée. Dans l’ordre du jour, cliquez sur « … » à droite du point, "
-        "puis sur « Élection et candidats »."
+        "Aucune élection n’est préparée. Dans l’ordre du jour, cliquez sur « … » à droite du point, "
+        "puis sur « Élection et candidats »."
     ]

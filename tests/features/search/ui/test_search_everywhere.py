@@ -411,7 +411,7 @@ def test_everyday_questions_are_answered_among_the_first_three(opened: MainWindo
         ("prochaine AG", "^Assemblée générale"),
         ("changer d’ordinateur", "^Changer d’ordinateur"),
         ("qui vient à la formation", "^Formation"),
-        ("subvention région", "Financement · Région"),
+        ("subvention région", "Subvention · Région"),
         (f"facture {debtor}", f"€ / {debtor}.*(Facture|Cotisation)"),
         ("qui n’a pas signé la charte", "^Charte"),
         ("supprimer les données d’une personne", "^Données personnelles"),
