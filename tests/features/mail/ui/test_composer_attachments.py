@@ -16,7 +16,7 @@ from secretariat.features.mail.mail_merge import read_mail_attachment
     ("content", "message"),
     [
         (b"", "est vide"),
-        (b"%PDF-1.7 the rest is missing", "ne s’ouvre pas"),
+        (b"%PDF-1.7 the rest is missing", "est endommagé ou n’est pas un PDF"),
         (bytes(MAX_ATTACHMENT_SIZE + 1), "dépasse 25"),
     ],
 )

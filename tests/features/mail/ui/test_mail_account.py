@@ -282,7 +282,7 @@ def test_e_mails_held_by_a_limit_are_explained_and_can_be_tried_at_once(
     page = driver.open()
     assert "limite le nombre" in page.card.strip.text.text()
     advice, quote = page.card.strip.detail.text().splitlines()
-    assert advice.startswith(f"{count}\xa0e-mail")
+    assert advice.startswith(f"{count} e-mail")
     assert reply in quote
     assert not page.panel.failed_deliveries.isVisible()
     assert [

@@ -141,7 +141,7 @@ def test_a_refused_address_is_corrected_in_its_place_and_only_that_reader_is_wri
     assert (line.resend_button.isVisible(), line.reply.isVisible()) == (True, False)
     assert page.panel.failed_deliveries.resend_button.text() == "Renvoyer à 1\xa0personne"
     driver.hands.click(page.panel.failed_deliveries.resend_button)
-    assert driver.window.overlay.notice.text.text().startswith("1\xa0e-mail sera envoyé dans ")
+    assert driver.window.overlay.notice.text.text().startswith("1 e-mail sera envoyé dans ")
     app.outbox.pause(calls)  # something else is done meanwhile
     driver.hands.wait()
     driver.hands.click(driver.window.overlay.notice.action)
@@ -482,7 +482,7 @@ def test_a_letter_that_waits_for_an_address_that_has_changed_is_told(driver: Mai
     app.members.edit_member(EditMember(party_id=member.id, version=member.version, street="1 rue Neuve"))
     driver.hands.wait(300)
     assert page.panel.moved.isVisible()
-    assert page.panel.moved.text() == f"Corrigez l’enveloppe de {member.name} : l’adresse a changé depuis l’impression."
+    assert page.panel.moved.text() == f"Corrigez l’enveloppe d’{member.name} : l’adresse a changé depuis l’impression."
 
 
 def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(
