@@ -60,7 +60,7 @@ def test_what_is_late_comes_first_and_each_chip_counts_its_own(
     assert shown(page) == ["Relancer la mairie", "Envoyer le barème"]
     assert view.header.subtitle.text() == "1 décision à appliquer est en retard"
     assert [view.chips.chip(key).text() for key in ("open", "late", "all")] == [
-        "Ouvertes 2",
+        "À suivre 2",
         "En retard 1",
         "Toutes 3",
     ]

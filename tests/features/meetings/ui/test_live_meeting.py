@@ -81,7 +81,7 @@ def test_the_sitting_opens_with_a_quorum_only(held: Held) -> None:
     check_in_people(held, 8)
     assert not held.page.opening.open.isEnabled()
     assert not held.page.opening.failed.isHidden()
-    assert "8 sur 9" in held.page.opening.strip.detail.text()
+    assert "8 pour un quorum de 9" in held.page.opening.strip.detail.text()
     check_in_people(held, 0)
     held.app.live_meeting.check_in(MeetingCheckIn(meeting_id=held.meeting, party_id=held.people["Quentin"]))
     held.settle()
