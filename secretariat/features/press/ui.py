@@ -288,10 +288,9 @@ class PressContactList(ListPage[PressContactRow]):
             _("Embargoes"),
             row.accepts_embargo if row else False,
             text=_("Accepts embargoes"),
-            span=6,
         )
         refuses = form.add_checkbox(
-            "refuses", _("Press releases"), bool(row and row.refused_on), text=_("No longer wanted"), span=6
+            "refuses", _("Press releases"), bool(row and row.refused_on), text=_("No longer wanted")
         )
         day = row.heard_on if row else self.context.today()
         heard_on = form.add_date("heard_on", _("Last exchange"), day, required=True, tense=DateTense.PAST, span=8)

@@ -69,7 +69,7 @@ def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  #
 
 @pytest.mark.parametrize(
     ("rule", "back", "come"),
-    [("suspend", "1 pouvoir", "n’a plus que 1 voix"), ("lapse", "ne sont plus valables", "1 voix")],
+    [("suspend", "1 pouvoir", "n’a plus que 1 voix"), ("lapse", "a perdu les pouvoirs qu’elle détenait", "1 voix")],
 )
 def test_the_door_says_what_an_arrival_does_to_pouvoirs(held: Held, rule: str, back: str, come: str) -> None:  # noqa: F811
     set_rule(held.app, "holder_leaves", rule)
