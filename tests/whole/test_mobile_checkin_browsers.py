@@ -183,12 +183,12 @@ def test_a_morning_on_one_telephone(app: Application, tmp_path: Path) -> None:
         phone.wait_until(ALL_SENT)
         assert present(app, event_id) == ["Zoé Aubert"]
 
-        for event, name, verdict in ((other, "Hugo Delmas", "refusé"), (event_id, "Chloé Le Goff", "authentique")):
+        for event, name, verdict in ((other, "Hugo Delmas", "refusé"), (event_id, "Chloé Le Goff", "valide")):
             phone.choose_file("#picture", photograph(app, event, name, tmp_path / f"{event}.jpg"))
             phone.wait_until(
                 f"part('verdict').textContent.match('{verdict}') || part('said').innerText == words.unread"
             )
-            assert phone.text("#verdict").lower() == f"code {verdict}"
+            assert phone.text("#verdict").lower() == f"code qr {verdict}"
         assert present(app, event_id) == ["Chloé Le Goff", "Zoé Aubert"]
 
         # Touched by mistake and taken back, both without a network; meanwhile he comes in at the laptop.

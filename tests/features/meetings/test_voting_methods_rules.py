@@ -70,7 +70,7 @@ def test_a_version_needs_the_majority_of_the_resolution() -> None:
     assert (ranking.retained, ranking.order, ranking.staying) == ("B", "BAC", "")
     result, ranking = judge(stage, versions(13, 34, 5), TWO_THIRDS)
     assert (ranking.retained, ranking.staying) == ("", "AB")
-    assert plain(format_outcome_title(stage, result)) == "Aucune version du texte n’obtient 35 voix"
+    assert plain(format_outcome_title(stage, result)) == "Aucun texte n’obtient 35 voix"
 
 
 def test_whoever_is_level_with_the_second_goes_on_and_rounds_come_to_an_end() -> None:

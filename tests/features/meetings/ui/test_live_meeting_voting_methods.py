@@ -77,7 +77,7 @@ def test_versions_go_to_a_second_round_and_to_a_final_vote(
     hands.wait()
     count_keys(hands, "a5 b7 c3 sr")
     assert read_result_strip(page) == (
-        "Aucune version du texte n’obtient 8 voix",
+        "Aucun texte n’obtient 8 voix",
         "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.",
         "Second tour : textes B et A",
     )

@@ -118,7 +118,7 @@ def test_first_statutes_hold_since_always_and_a_change_asks_its_date(club: MainW
 
 
 def test_a_club_without_a_board_is_asked_about_its_bureau(club: MainWindow) -> None:
-    answer_interview(club.context.opened, "board | 8 | Il n’y a pas de conseil")
+    answer_interview(club.context.opened, "board | 8 | Il n’y a pas de conseil d’administration")
     dialog = open_statutes(club)
     dialog.select_question("board_meeting")
     assert list(dialog.card.sentences) == ["bureau_quorum"]
