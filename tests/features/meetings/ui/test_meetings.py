@@ -7,7 +7,7 @@ from datetime import date, datetime, time, timedelta
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QEvent, QPoint, QRect, Qt
+from PySide6.QtCore import QCoreApplication, QEvent, QPoint, QRect, Qt
 from PySide6.QtGui import QPainter, QPixmap
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit
@@ -96,8 +96,10 @@ def test_a_step_that_was_jumped_over_is_not_done(page: MeetingsPage, app: Applic
     assert steps["proxies"].state == "later"
     assert steps["attend"].state == "current"
     page.view.rules.show_detail(detail)
+    QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)  # the rows that were shown before
     rules_text = " ".join(label.text() for label in page.view.rules.findChildren(type(page.view.header.title)))
     assert "convocation" not in rules_text.lower(), "a past meeting raises no alarm"
+    assert "À envoyer" not in rules_text
 
 
 def test_the_sending_limit_and_the_quorum_are_explained(page: MeetingsPage) -> None:
