@@ -100,7 +100,7 @@ def test_mentions_are_told_with_their_table_and_a_perfect_tie_is_drawn(app: Appl
     assert (page.count("Très bien"), page.count("Une proposition sans mention compte comme « À rejeter ».")) == (12, 4)
     good, poor = (5, 6, 3, 2, 1), (1, 2, 3, 5, 6)
     count(board, mentions(good, (5, 4, 3, 2, 1), poor))
-    with pytest.raises(VoteCountMismatchError, match="il manque 2 voix"):
+    with pytest.raises(VoteCountMismatchError, match="Il reste 2 voix à saisir"):
         app.voting.proclaim(board.resolution, explanation="Deux bulletins perdus")
     with pytest.raises(TieSettlementError):
         app.voting.settle_tie(board.resolution)
