@@ -70,7 +70,7 @@ def test_invalid_vat_numbers_are_refused(vat: str) -> None:
 def test_an_ape_code_is_kept_without_its_point() -> None:
     assert check_ape("62.01Z") == check_ape("6201z") == "6201Z"
     for wrong in ("62.01", "6201ZZ", "", "ABCDE"):
-        with pytest.raises(InvalidIdentifierError, match="code APE"):
+        with pytest.raises(InvalidIdentifierError, match="code d’activité"):
             check_ape(wrong)
 
 

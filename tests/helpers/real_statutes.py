@@ -125,7 +125,7 @@ advance | 13 | est autorisé ; est autorisé
 extraordinary_quorum | 14 | les deux tiers au moins ; membres ; présents ou représentés
 change | 14 | la majorité des deux tiers ; suffrages exprimés ; en assemblée extraordinaire
 change.dissolution | 16 | la majorité des deux tiers ; suffrages exprimés ; en assemblée extraordinaire
-board | 8 | Il n’y a pas de conseil
+board | 8 | Il n’y a pas de conseil d’administration
 """,
     "S-05": """
 convener | 11 | le conseil d’administration
@@ -170,7 +170,7 @@ remote | 6.2 | comptent comme présents
 majority | 6.2 | la majorité ; membres inscrits
 secret.secret_elections | 6.3 | à main levée
 change | 6.2 | la majorité ; membres inscrits ; en assemblée générale
-board | 5 | Il n’y a pas de conseil
+board | 5 | Il n’y a pas de conseil d’administration
 board.election | 6.3 | au plus grand nombre de voix
 """,
     "S-08": """

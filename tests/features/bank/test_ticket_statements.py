@@ -194,7 +194,7 @@ def test_an_order_does_not_come_once_by_its_tickets_and_again_by_its_payment(app
     headers = "Référence commande;Référence paiement;Montant total;Date du paiement;Nom payeur;Email payeur"
     first, second = ((HELLOASSO, *ORDER), (headers, f"6;77;90,00;27/05/2027 14:25;Nasri;{NADIA}"))[::step]
     banked(app, *first[1:], headers=first[0])
-    with pytest.raises(UserError, match="commande 6 "):
+    with pytest.raises(UserError, match="commande en ligne 6 "):
         banked(app, *second[1:], headers=second[0])
     assert sum(match_row.line.amount for match_row in app.service(BankService).unmatched_lines()) == 90
 

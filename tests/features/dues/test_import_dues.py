@@ -374,7 +374,7 @@ def test_what_cannot_be_a_payment_stays_on_the_record_with_the_reason(app: Appli
     assert paid(app) == {}
     row = next(row for row in app.overview.rows() if row.name == "Une nouvelle")
     assert app.members.member(row.id).extra == {"Payé": "oui", "Montant": "300"}
-    assert any("Une nouvelle" in note and "effectif" in note for note in report.notes)
+    assert any("Une nouvelle" in note and "nombre de salariés" in note for note in report.notes)
 
 
 def test_no_payment_is_promised_of_a_newcomer_whom_the_scale_cannot_call(app: Application, tmp_path: Path) -> None:

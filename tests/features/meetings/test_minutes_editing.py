@@ -214,7 +214,9 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
         "déjà enregistré": lambda: writing.correct_vote(
             replace(voted(meeting, at(15, 40), 3), resolution_id=first, stated=StatedResult())
         ),
-        "identiques": lambda: WriteResolution(resolution_id=first, text="Oui.", presented_text="Oui. "),
+        "identique au texte présenté": lambda: WriteResolution(
+            resolution_id=first, text="Oui.", presented_text="Oui. "
+        ),
         "Saisissez le texte": lambda: WriteResolution(resolution_id=first, text=" "),
         "16 h 30 tomberait en dehors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),
         "après l’heure d’ouverture": lambda: writing.correct_opening(replace(opening, closed_at=at(14, 0))),

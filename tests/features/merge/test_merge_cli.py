@@ -42,7 +42,7 @@ def test_criteria_are_saved_as_a_list_and_asked_again_by_its_name(run: Run, demo
 def test_what_contradicts_itself_or_lacks_is_said_in_a_french_sentence(run: Run, demo: Path) -> None:
     for typed, message in (
         ("merge 0001 0002 --keep name --take name", "Retirez l’une des deux options"),
-        ("events import 1", "est attendu"),
+        ("events import 1", "indiquez l’une de ces options"),
         ("events import 1 a.csv --text a", "ne peut pas être utilisée avec"),
         ("badges 1 a.pdf --blank 100", "de 0 à 99"),
     ):

@@ -239,7 +239,7 @@ def test_a_person_is_spoken_to_alone_and_a_newcomer_of_a_first_year(app: Applica
     assert "Vos participants" not in page(app, ids["Awa"])
     assert "Écume, votre première année avec nous" in page(app, ids["Écume"], None)
     assert "Nous ne vous avons pas vue en 2027." in page(app, ids["Awa"], 2027)
-    with pytest.raises(YearSummaryUnavailableError, match="adhérents de 2026"):
+    with pytest.raises(YearSummaryUnavailableError, match="de 2026 n’existe que pour ceux qui étaient adhérents"):
         pdf(app, ids["Écume"])
 
 

@@ -121,7 +121,7 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     she.click("Préparer")
     assert call(she) == "4050 · 8 cotisations à demander · 1 adhérent dispensé ne doit rien"
     she.assert_screens(
-        home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à recevoir"],
+        home=["Cotisations 2026 · 0 % · 0 reçus sur 4050 · 4050 à recevoir"],
         members=[
             "Cotisation 2026: 300 à recevoir | 600 à recevoir | 300 à recevoir | 900 à recevoir | 600 à recevoir"
             " | 300 à recevoir | 900 à recevoir | 150 à recevoir | rien à payer",
@@ -148,7 +148,7 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
     she.advance_to(2026, 2, 10)
     deposit_slip(she, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
     she.assert_screens(
-        home=["Cotisations 2026 · 24 % · 1000 sur 4050 · 3050 à recevoir"],
+        home=["Cotisations 2026 · 24 % · 1000 reçus sur 4050 · 3050 à recevoir"],
         members=[
             "Cotisation 2026: 300 | 600 à recevoir | 300 | reste 500 | 600 à recevoir | 300 à recevoir | 900 à recevoir"
             " | 150 à recevoir | rien à payer",
@@ -192,7 +192,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
     she.assert_screens(
         bank=[WHOLE, "Solde au 4 janvier · 2000 · 4 lignes · +2488 · Solde au 27 février · 4488"],
         home=[
-            "Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
+            "Cotisations 2026 · 61 % · 2500 reçus sur 4050 · 1550 en retard",
             "4 adhérents en retard de paiement, pas de relance aujourd’hui · 1550 en retard"
             " · Prochaine relance à partir du 15 mars",
             silent(7, 2026),
@@ -231,7 +231,7 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
     she.click(panel.correct)
     she.assert_screens(
         home=[
-            "Cotisations 2026 · 54 % · 2200 sur 4050 · 1550 en retard",
+            "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1550 en retard",
             "4 adhérents en retard à relancer · 1550 en retard · 2026",
             silent(5, 2026),
         ],
@@ -266,7 +266,7 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
     she.press("Ctrl+Return")
     she.assert_screens(
         home=[
-            "Cotisations 2026 · 54 % · 2200 sur 4050 · 1850 en retard",
+            "Cotisations 2026 · 54 % · 2200 reçus sur 4050 · 1850 en retard",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
             silent(4, 2026),
         ],
@@ -304,7 +304,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     assert call(she) == "3680 · 7 cotisations à demander · 1 adhérent dispensé ne doit rien"
     she.assert_screens(
         home=[
-            "Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à recevoir",
+            "Cotisations 2027 · 8 % · 300 reçus sur 3680 · 3380 à recevoir",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
         ],
         members=[
@@ -341,7 +341,7 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
     deposit_slip(she, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
     she.assert_screens(
         home=[
-            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
+            "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 950 en retard · 2026",
         ],
         members=[
@@ -380,7 +380,7 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
     she.assert_screens(
         bank=[WHOLE, "Solde au 14 septembre · 4488 · 3 lignes · +758 · Solde au 31 décembre · 5246"],
         home=[
-            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
+            "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "2 adhérents en retard à relancer · 800 en retard · 2026",
         ],
         members=[
@@ -427,7 +427,7 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     she.assert_screens(
         bank=[WHOLE, "Solde au 13 janvier · 5246 · 1 ligne · −300 · Solde au 14 janvier · 4946"],
         home=[
-            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à recevoir",
+            "Cotisations 2027 · 16 % · 620 reçus sur 3680 · 3060 à recevoir",
             "3 adhérents en retard à relancer · 1100 en retard · 2026",
         ],
         members=[
@@ -469,7 +469,7 @@ def estive_comes_back(she: Treasurer) -> None:
     assert she.notice() == "Cotisation 2027 demandée à un adhérent supplémentaire"
     she.assert_screens(
         home=[
-            "Cotisations 2027 · 14 % · 620 sur 4320 · 3060 en retard",
+            "Cotisations 2027 · 14 % · 620 reçus sur 4320 · 3060 en retard",
             "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027",
             silent(7, 2027),
         ],
@@ -511,7 +511,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
     she.assert_screens(
         bank=[WHOLE, "Solde au 14 avril · 4946 · 5 lignes · +3320 · Solde au 30 avril · 8266"],
         home=[
-            "Cotisations 2027 · 70 % · 3040 sur 4320 · 1280 en retard",
+            "Cotisations 2027 · 70 % · 3040 reçus sur 4320 · 1280 en retard",
             "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",
             silent(7, 2027),
         ],
@@ -546,7 +546,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
     she.advance_to(2028, 3, 20)
     she.assert_screens(
         home=[
-            "Cotisations 2028 · 0 % · 0 sur 4320 · 4320 en retard",
+            "Cotisations 2028 · 0 % · 0 reçus sur 4320 · 4320 en retard",
             "8 adhérents en retard à relancer · 6400 en retard · 2026, 2027, 2028",
             silent(7, 2028),
         ],
