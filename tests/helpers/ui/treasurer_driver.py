@@ -228,7 +228,7 @@ class Treasurer:
         )
         gaps = labels(view.gaps).split(" · ")[2:]  # after its title and its note
         summary = simplify_amounts(" ".join(terms).strip())
-        amounts = ("".join(re.findall(r"^\d+,", why)).rstrip(",") for why in gaps[1::2])
+        amounts = ("".join(re.findall(r"^Le montant \((\d+)\)", why)) for why in gaps[1::2])
         return [summary, *(f"{what}: {amount}".rstrip(": ") for what, amount in zip(gaps[::2], amounts, strict=True))]
 
     def assert_screens(
