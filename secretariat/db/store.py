@@ -350,7 +350,7 @@ class Store:
                 is_undoable=unit.is_undoable,
                 operation=operation.number,
                 is_typing=unit.is_typing,
-                notices=notices,
+                notices=(*unit.notices, *notices),
             )
         )
 

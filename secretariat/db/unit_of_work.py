@@ -79,6 +79,7 @@ class WriteUnit(ReadUnit):
         self.merges_with_open_editors = True  # if False, this window's editors get a version conflict
         self.counter: tuple[str, Mapping[str, Any]] | None = None
         self.row_changes: list[RowChange] = []
+        self.notices: list[str] = []  # translated sentences on side effects, shown with the label
         self.journal_entry_id: int | None = None
         self.operation: str | None = None
         self.written_tables: set[str] = set()  # by statements, which the journal does not see by itself

@@ -76,6 +76,7 @@ FROZEN = {
     "0038_user_accounts.py": "640a01082fa636d7",
     "0039_mail_accounts.py": "b9708997b91653b5",
     "0040_listed_answers.py": "da948a8d1c17f2a6",
+    "0041_projects_without_call.py": "72c455d2e1dc5fa8",
 }
 
 

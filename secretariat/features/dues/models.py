@@ -12,15 +12,17 @@ from secretariat.db.column_types import Cents, EnumType
 from secretariat.db.model_base import Record
 from secretariat.db.personal_data import (
     PersonalDataSpec,
+    erased_column,
     kept_column,
     ownerless_tables,
 )
 from secretariat.features.dues.rules import DuesOrigin, Prorata
 from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.finance.models import Receivable
-from secretariat.features.finance.rules import ReceivableKind
+from secretariat.features.finance.rules import ZERO, ReceivableKind
 from secretariat.features.mail.models import Message
 from secretariat.features.members.models import DELETE_WITH_PARTY, MERGED_BY_OWN_RULE, Membership, MembershipState
+from secretariat.features.members.rules.discounts import Discount
 
 
 class Scale(Record):
@@ -36,6 +38,10 @@ class Scale(Record):
     effective_on: Mapped[date]
     prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
     resolution_id: Mapped[int | None] = mapped_column(default=None)
+
+    # With ``Prorata.FROM_DATE``: the percentage off, and its first date, which comes back every season.
+    late_percent: Mapped[int | None] = mapped_column(default=None)
+    late_from: Mapped[date | None] = mapped_column(default=None)
 
 
 class ScaleLine(Record):
@@ -60,6 +66,17 @@ class ScaleReduction(Record):
     parameter: Mapped[int]
     percent: Mapped[int]
     is_applied: Mapped[bool] = mapped_column(default=True)
+
+
+class ActivityPrice(Record):
+    """Store an activity's price from the season that starts in ``year`` until its next price; None ends it."""
+
+    __tablename__ = "activity_price"
+    __extra__ = (UniqueConstraint("activity_id", "year"),)
+
+    activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"))
+    year: Mapped[int]
+    amount: Mapped[Decimal | None] = mapped_column(Cents)
 
 
 class Campaign(Record):
@@ -116,6 +133,47 @@ class DueCover(Record):
     party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
 
 
+class Enrolment(Record):
+    """Store that a member takes part in the season that starts in ``year``, with that season's rate and discount.
+
+    Those who share a household rate have the same ``due_id``. It is None while the rate and the activities are free or
+    have no price. ``surcharge`` is what an imported list asked above the price. With ``is_from_payment``, the
+    enrolment ends if the payment that made it was a mistake.
+    """
+
+    __tablename__ = "enrolment"
+    __caused_by__ = (Membership, MembershipState)
+    __extra__ = (UniqueConstraint("party_id", "year"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=MERGED_BY_OWN_RULE)
+    year: Mapped[int]
+    category_id: Mapped[int] = mapped_column(ForeignKey("category.id"))
+    due_id: Mapped[int | None] = mapped_column(ForeignKey("due.id"), index=True)
+    discount_percent: Mapped[int | None] = mapped_column(default=None)
+    discount_amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    discount_reason: Mapped[str] = mapped_column(default="")
+    surcharge: Mapped[Decimal] = mapped_column(Cents, default=ZERO)
+    is_from_payment: Mapped[bool] = mapped_column(default=False)
+
+    @property
+    def discount(self) -> Discount | None:
+        if self.discount_percent is None and self.discount_amount is None:
+            return None
+        return Discount(percent=self.discount_percent, amount=self.discount_amount, reason=self.discount_reason)
+
+
+class EnrolmentActivity(Record):
+    """Store an activity of an enrolment, with the price charged for it before any discount."""
+
+    __tablename__ = "enrolment_activity"
+    __caused_by__ = (Membership, MembershipState)
+    __extra__ = (UniqueConstraint("enrolment_id", "activity_id"),)
+
+    enrolment_id: Mapped[int] = mapped_column(ForeignKey("enrolment.id"))
+    activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"), index=True)
+    amount: Mapped[Decimal] = mapped_column(Cents)
+
+
 class Instalment(Record):
     """Store one instalment of a due's balance, in force from ``agreed_on`` until ``ended_on``."""
 
@@ -146,5 +204,27 @@ PERSONAL_DATA_SPECS = (
         ),
         whose=(Instalment.due_id,),
     ),
-    *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, Campaign),
+    PersonalDataSpec(
+        Enrolment,
+        N_("Enrolments"),
+        (
+            kept_column(Enrolment.year, N_("Year")),
+            kept_column(Enrolment.category_id, N_("Category")),
+            kept_column(Enrolment.discount_percent, N_("Percentage")),
+            kept_column(Enrolment.discount_amount, N_("Discount")),
+            erased_column(Enrolment.discount_reason, N_("Reason")),
+        ),
+        whose=(Enrolment.party_id,),
+    ),
+    PersonalDataSpec(
+        EnrolmentActivity,
+        N_("Activities by season"),
+        (
+            kept_column(Enrolment.year, N_("Year")),
+            kept_column(EnrolmentActivity.activity_id, N_("Activity")),
+            kept_column(EnrolmentActivity.amount, N_("Sum")),
+        ),
+        whose=(EnrolmentActivity.enrolment_id,),
+    ),
+    *ownerless_tables(N_("Dues"), Scale, ScaleLine, ScaleReduction, ActivityPrice, Campaign),
 )

@@ -2,6 +2,7 @@
 
 import enum
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from sqlalchemy import ForeignKey, Index, Text, UniqueConstraint, text
@@ -9,7 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from secretariat.core.i18n import N_
 from secretariat.core.roles import Permission
-from secretariat.db.column_types import EnumType, Json, NameKeyType, NormalizedString
+from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, NormalizedString
 from secretariat.db.model_base import Record
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.extra_fields import ExtraKind
@@ -210,6 +211,39 @@ class MembershipState(Record):
     since: Mapped[date]
     decided_by: Mapped[str] = mapped_column(default="")
     reason: Mapped[str] = mapped_column(default="")
+
+
+class Activity(Record):
+    """Store something that members take besides their rate, such as a class. The dues feature prices it."""
+
+    __tablename__ = "activity"
+    __extra__ = (UniqueConstraint("name"),)
+
+    name: Mapped[str]
+    position: Mapped[int] = mapped_column(default=0)
+
+
+class MemberActivity(Record):
+    """Store an activity with which a member's next enrolment starts."""
+
+    __tablename__ = "member_activity"
+    __extra__ = (UniqueConstraint("party_id", "activity_id"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=DELETE_WITH_PARTY)
+    activity_id: Mapped[int] = mapped_column(ForeignKey("activity.id"), index=True)
+
+
+class MemberDiscount(Record):
+    """Store the discount with which a member's next enrolment starts; the columns are those of ``Discount``."""
+
+    __tablename__ = "member_discount"
+    __extra__ = (UniqueConstraint("party_id"),)
+
+    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), info=DELETE_WITH_PARTY)
+    percent: Mapped[int | None] = mapped_column(default=None)
+    amount: Mapped[Decimal | None] = mapped_column(Cents, default=None)
+    reason: Mapped[str] = mapped_column(default="")
+    year: Mapped[int | None] = mapped_column(default=None)
 
 
 class CompetenceDomain(Record):

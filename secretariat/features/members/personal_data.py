@@ -12,6 +12,7 @@ from secretariat.db.personal_data import (
     pseudonym_column,
 )
 from secretariat.features.members.models import (
+    Activity,
     Category,
     College,
     CompetenceDomain,
@@ -24,6 +25,8 @@ from secretariat.features.members.models import (
     Household,
     HouseholdMember,
     ImportMapping,
+    MemberActivity,
+    MemberDiscount,
     Membership,
     MembershipState,
     NonDuplicatePair,
@@ -170,6 +173,23 @@ PERSONAL_DATA_SPECS = (
         whose=(Guardianship.minor_id, Guardianship.guardian_id),
         delete_on_erasure=True,
     ),
+    PersonalDataSpec(
+        MemberActivity,
+        N_("Activities"),
+        (kept_column(MemberActivity.activity_id, N_("Activity")),),
+        whose=(MemberActivity.party_id,),
+    ),
+    PersonalDataSpec(
+        MemberDiscount,
+        N_("Discount"),
+        (
+            kept_column(MemberDiscount.percent, N_("Percentage")),
+            kept_column(MemberDiscount.amount, N_("Sum")),
+            erased_column(MemberDiscount.reason, N_("Reason")),
+        ),
+        whose=(MemberDiscount.party_id,),
+    ),
+    *ownerless_tables(N_("Activities"), Activity),
     *ownerless_tables(N_("Household"), Household),
     PersonalDataSpec(PartyMerge, "", beside=(PartyMerge.kept_id, PartyMerge.absorbed_id)),
     PersonalDataSpec(NonDuplicatePair, "", beside=(NonDuplicatePair.one_id, NonDuplicatePair.other_id)),

@@ -1,0 +1,47 @@
+"""Let a rule ask the user a question in the middle of an action, whichever screen or command started it.
+
+A transaction must not wait for a person. The window therefore lets the action fail with ``UnansweredQuestionError``,
+asks, and runs it again with the answer. Where nobody can be asked, the proposed answer is taken.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ActionQuestion:
+    """Hold a question and the labels of its two answers, all translated."""
+
+    title: str
+    text: str
+    proposed: str
+    alternative: str
+
+
+class UnansweredQuestionError(Exception):
+    """Raised to roll an action back until the user has answered ``question``."""
+
+    def __init__(self, question: ActionQuestion) -> None:
+        super().__init__()
+        self.question = question
+
+
+_responder: ContextVar[Callable[[ActionQuestion], bool] | None] = ContextVar("responder", default=None)
+
+
+@contextmanager
+def answering(responder: Callable[[ActionQuestion], bool]) -> Iterator[None]:
+    """Send the questions asked in the block to a function, which returns True to choose the alternative."""
+    token = _responder.set(responder)
+    try:
+        yield
+    finally:
+        _responder.reset(token)
+
+
+def chooses_alternative(question: ActionQuestion) -> bool:
+    """Ask a question, and return whether the user prefers the alternative to the proposed answer."""
+    responder = _responder.get()
+    return responder is not None and responder(question)

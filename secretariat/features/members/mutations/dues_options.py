@@ -1,0 +1,51 @@
+"""Set the activities and the discount on a member's record, within a unit of work."""
+
+from collections.abc import Collection
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.money import check_amount
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency
+from secretariat.features.members.models import Activity, MemberActivity, MemberDiscount
+from secretariat.features.members.rules.discounts import Discount
+
+
+def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]) -> None:
+    """Replace a member's activities. Raises ``NotFoundError`` if one of them was deleted."""
+    links = load_records_by(unit.session, MemberActivity.party_id, party_id)
+    for link in links:
+        if link.activity_id not in activity_ids:
+            unit.delete(link)
+    for activity_id in sorted(set(activity_ids) - {link.activity_id for link in links}):
+        unit.add(MemberActivity(party_id=party_id, activity_id=unit.get(Activity, activity_id).id))
+
+
+def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> None:
+    """Replace a member's discount, or remove it with None. Raises like :func:`check_discount`."""
+    row = unit.session.scalar(select(MemberDiscount).filter_by(party_id=party_id))
+    if discount is None:
+        if row is not None:
+            unit.delete(row)
+        return
+    check_discount(unit.session, discount)
+    row = row or MemberDiscount(party_id=party_id)
+    for name, value in MemberDiscount.column_values(discount).items():
+        setattr(row, name, value)
+    unit.add(row)
+
+
+def check_discount(session: Session, discount: Discount) -> None:
+    """Raise ``ValidationError`` on the field ``discount`` unless it is 1 to 100 % or a positive amount."""
+    try:
+        if discount.amount is None:
+            if not 0 < (discount.percent or 0) <= 100:
+                raise UserError(N_("Enter a whole percentage from 1 to 100, for example 50."))
+        elif check_amount(discount.amount, load_currency(session)) <= 0:
+            raise UserError(N_("Enter an amount above zero, without a minus sign."))
+    except UserError as error:
+        raise ValidationError({"discount": error}) from error
