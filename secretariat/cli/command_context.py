@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.core.encryption import KeyRequiredError
     from secretariat.core.progress import Progress
+    from secretariat.db.change_feed import Changes
 
 
 class CommandFailedError(Exception):
@@ -66,6 +67,7 @@ class CommandContext:
                 save_password(self.target, getpass.getpass(_("Password of the database server: ")))
                 self._opened.append(self.opener(self.target, self.settings))
             _warn_of_missing_actions(self._opened[0])
+            self._opened[0].store.changes.subscribe(_print_notices)
             if self.user:
                 self._opened[0].users.identify(self.user, remember=False)
             for sentence in self._opened[0].take_upgrade_notice():
@@ -117,6 +119,11 @@ def unlock_on_terminal(error: KeyRequiredError) -> bool:
     if not key_storage.unlock_with_keyring(error.identifier):
         key_storage.unlock_with_password(error.identifier, getpass.getpass(_("Your password") + " "))
     return True
+
+
+def _print_notices(changes: Changes) -> None:
+    for sentence in changes.notices:
+        echo_error(sentence)  # standard output may be JSON
 
 
 def _warn_of_missing_actions(app: Application) -> None:

@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 from secretariat.core.clock import Clock, SystemClock
 from secretariat.core.credentials import extract_passwords
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, SecretariatError
+from secretariat.core.questions import UnansweredQuestionError
 from secretariat.core.roles import Permission, Role
 from secretariat.db.change_feed import ChangeFeed, Changes
 from secretariat.db.change_journal import journal_entry
@@ -360,7 +361,7 @@ class Store:
         try:
             with translating_database_errors(self.target):
                 yield
-        except (SecretariatError, OperationCancelledError):
+        except (SecretariatError, OperationCancelledError, UnansweredQuestionError):
             raise
         except Exception as error:
             if not self.is_altered:

@@ -7,13 +7,14 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from PySide6.QtCore import QObject
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QApplication, QWidget
 from shiboken6 import isValid
 
 from secretariat.core.encryption import KeyRequiredError
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, ReopenRequiredError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.core.questions import ActionQuestion, UnansweredQuestionError, answering
 from secretariat.core.routes import ReopenFileRoute
 from secretariat.db.idempotency import RetryableOperation
 from secretariat.ui.double_click_guard import block_pressed_button
@@ -52,6 +53,7 @@ class _RetryableAction:
         self._context, self._work, self._lane, self._title = context, work, lane, title
         self._on_done, self._on_refused = on_done, on_refused
         self._owner, self._app = owner, context.app
+        self._answers: dict[ActionQuestion, bool] = {}
 
     def start(self) -> Job:
         job = self._context.runner.submit(
@@ -61,6 +63,7 @@ class _RetryableAction:
             on_done=self._on_job_done,
             on_failed=self._on_job_failed,
         )
+        job.obtain_answer = self._obtain_answer
         if self._lane == "database":
             block_pressed_button(job)
         if self._sending is not None and isValid(self._sending):
@@ -68,8 +71,23 @@ class _RetryableAction:
         return job
 
     def _run(self, progress: Progress) -> Any:
-        with self._operation.activate():
+        with self._operation.activate(), answering(self._get_answer):
             return self._work(progress)
+
+    def _get_answer(self, question: ActionQuestion) -> bool:
+        if question not in self._answers:
+            raise UnansweredQuestionError(question)
+        return self._answers[question]
+
+    def _obtain_answer(self, question: ActionQuestion) -> bool:
+        """Ask the user and keep the answer for the next run. Return False if she cancels the action."""
+        window = self._context.runner.parent()
+        parent = QApplication.activeModalWidget() or (window if isinstance(window, QWidget) else None)
+        answer = self._context.choose(parent, question)
+        if answer is None:
+            return False
+        self._answers[question] = answer
+        return True
 
     def _end_submission(self) -> None:
         if self._sending is not None and isValid(self._sending):
@@ -124,6 +142,8 @@ def act(
     """Run ``work(progress)`` in a worker thread, then ``on_done(result)`` in the GUI thread.
 
     An ``InfrastructureError`` is shown with a retry button; an unexpected error goes to ``sys.excepthook``.
+    After an ``ActionQuestion``, the work runs again with the answer. If the user cancels instead, neither callback is
+    called, and the job emits ``cancelled`` and ``ended``.
 
     Args:
         on_refused: Receives a ``UserError``, which is otherwise shown in the notice bar. Without it, a missing key

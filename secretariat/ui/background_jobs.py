@@ -11,6 +11,7 @@ from shiboken6 import isValid
 
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
+from secretariat.core.questions import ActionQuestion, UnansweredQuestionError
 
 Lane = Literal["database", "files"]
 Work = Callable[[Progress], Any]
@@ -53,6 +54,8 @@ class Job(QObject):
         super().__init__(parent)
         self.title = title
         self.lane = lane
+        # Gets the answer to a question that stopped the work, and returns False if the user gives up instead.
+        self.obtain_answer: Callable[[ActionQuestion], bool] | None = None
         self._work: Work | None = work
         self._listeners: tuple[object, ...] = ()
         self._send = _get_dispatcher().sent.emit
@@ -76,6 +79,7 @@ class Job(QObject):
 
     def start(self, pool: QThreadPool) -> None:
         """Queue the job in a thread pool. Called by the runner."""
+        self._pool = pool
         self._slow_timer.start()
         pool.start(self._run)
 
@@ -98,6 +102,12 @@ class Job(QObject):
 
     def _end(self, result: object, error: BaseException | None) -> None:
         self._slow_timer.stop()
+        if isinstance(error, UnansweredQuestionError) and self.obtain_answer is not None:
+            # The same job runs again, so that the forms and buttons that wait for it see only one end.
+            if not self._progress.is_cancelled and self.obtain_answer(error.question):
+                self.start(self._pool)
+                return
+            error = OperationCancelledError()
         self._work = None
         try:
             if error is None:

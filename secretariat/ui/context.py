@@ -91,6 +91,12 @@ def _ask(*arguments: Any, **options: Any) -> bool:
     return ask_question(*arguments, **options)
 
 
+def _choose(*arguments: Any) -> bool | None:
+    from secretariat.ui.dialogs.action_question import ask_action_question
+
+    return ask_action_question(*arguments)
+
+
 @dataclass(kw_only=True)
 class UiContext:
     """Hold the objects shared by all screens of a window. ``app`` is None on the welcome page."""
@@ -109,6 +115,7 @@ class UiContext:
     ask_open: Callable[..., Path | None] = _ask_open
     ask_save: Callable[..., Path | None] = _ask_save
     ask: Callable[..., bool] = _ask
+    choose: Callable[..., bool | None] = _choose  # takes a parent and an ``ActionQuestion``
     ask_key: Callable[[KeyRequiredError], bool] = lambda _error: False
     go_to: Callable[[Route], None] = lambda _route: None
     _shared: dict[object, Any] = field(default_factory=dict, init=False, repr=False)

@@ -65,6 +65,28 @@ def set_control_value(control: QWidget, value: Any) -> None:
         raise TypeError(f"a form cannot write a {type(control).__name__}")
 
 
+def _get_raw_input(control: QWidget) -> Any:
+    """Return a control's unparsed content. One made of several inputs has its own ``get_raw_input``."""
+    if hasattr(control, "get_raw_input"):
+        return control.get_raw_input()
+    return control.text() if isinstance(control, QLineEdit) else get_control_value(control)
+
+
+def _set_raw_input(control: QWidget, raw_input: Any) -> None:
+    if hasattr(control, "set_raw_input"):
+        control.set_raw_input(raw_input)
+    elif isinstance(control, QLineEdit):
+        control.setText(str(raw_input or ""))
+    else:
+        set_control_value(control, raw_input)
+
+
+def _describe_value(control: QWidget, raw_input: Any) -> str:
+    if hasattr(control, "describe_value"):
+        return str(control.describe_value())
+    return control.currentText() if isinstance(control, QComboBox) else str(raw_input or "")
+
+
 def build_draft_diff(initial: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[str, Any]:
     """Return the changed fields for a draft, with their initial values under ``ORIGINAL_VALUES_KEY``.
 
@@ -228,7 +250,7 @@ class FormWidget(QWidget):
             control = field.control
             if isinstance(control, QLineEdit) and control.echoMode() == QLineEdit.EchoMode.Password:
                 continue  # a draft is written to the disk
-            value = control.text() if isinstance(control, QLineEdit) else get_control_value(control)
+            value = _get_raw_input(control)
             if value is None or isinstance(value, (str, int, bool)):
                 raw[key] = value
             elif isinstance(value, tuple):
@@ -257,11 +279,8 @@ class FormWidget(QWidget):
             if field is None:
                 continue
             control = field.control
-            present = control.currentText() if isinstance(control, QComboBox) else str(recorded.get(key) or "")
-            if isinstance(control, QLineEdit):
-                control.setText(str(value or ""))
-            else:
-                set_control_value(control, value)
+            present = _describe_value(control, recorded.get(key))
+            _set_raw_input(control, value)
             if key in before and recorded.get(key) not in (before[key], value):
                 self._conflict_messages[key] = _("Somebody else saved: “{text}”", text=present or "—")
                 self._unconfirmed_conflicts[key] = before[key]

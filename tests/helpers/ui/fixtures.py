@@ -110,6 +110,14 @@ def sql_listener() -> Iterator[None]:
     event.remove(Engine, "before_cursor_execute", _record_gui_thread_sql)
 
 
+@pytest.fixture(autouse=True, scope="module")
+def proposed_answers() -> Iterator[None]:
+    """Take the proposed answer to an action's question, unless the test replaces ``context.choose``."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("secretariat.ui.dialogs.action_question.ask_action_question", lambda _parent, _question: False)
+        yield
+
+
 @pytest.fixture(autouse=True)
 def guards(app_theme: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture) -> Iterator[None]:
     """Fail on SQL in the GUI thread, leftover jobs or dialogs, or unexpected warnings; reset the theme."""
