@@ -30,6 +30,7 @@ from secretariat.features.members.rules import (
     State,
     parse_exact_share,
 )
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraKind
 from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, MemberFacts, PersonFacts
 from secretariat.features.members.rules.filter_criteria import Criterion
@@ -146,6 +147,8 @@ class NewMemberData(MemberFacts):
     addresses: tuple[NewAddress, ...] = ()
     consents: tuple[NewConsent, ...] = ()
     former_names: tuple[str, ...] = ()
+    activity_ids: tuple[int, ...] = ()
+    discount: Discount | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -203,6 +206,8 @@ class EditMember:
     addresses: tuple[NewAddress, ...] | Unchanged = UNCHANGED
     housemate_id: int | Unchanged | None = UNCHANGED  # None leaves the household
     guardian: int | NewGuardian | Unchanged | None = UNCHANGED
+    activity_ids: tuple[int, ...] | Unchanged = UNCHANGED
+    discount: Discount | Unchanged | None = UNCHANGED  # None removes it
 
     if TYPE_CHECKING:
 
@@ -486,6 +491,9 @@ class BulkChange:
     reason: str = ""
     custom_field: str = ""
     custom_value: str | float | bool | None = None
+    discount: Discount | Unchanged | None = UNCHANGED  # None removes it
+    add_activity_ids: tuple[int, ...] = ()
+    remove_activity_ids: tuple[int, ...] = ()
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -495,9 +503,8 @@ class BulkChange:
         if not isinstance(self.state, Unchanged):
             check.require("since", N_("Enter the start date of the new status."))
             check_decision(check, self.state, self.decided_by, self.reason)
-        changes = (self.category_id, self.college_id, self.channel, self.departement, self.state)
-        if all(value is UNCHANGED for value in changes) and not (
-            self.add_domains or self.remove_domains or self.custom_field
-        ):
+        changes = (self.category_id, self.college_id, self.channel, self.departement, self.state, self.discount)
+        lists = (self.add_domains, self.remove_domains, self.add_activity_ids, self.remove_activity_ids)
+        if all(value is UNCHANGED for value in changes) and not any(lists) and not self.custom_field:
             check.add_error("category_id", N_("Choose at least one field to change."))
         check.finish()

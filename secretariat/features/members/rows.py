@@ -11,6 +11,7 @@ from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import ExtraField, format_extra_value
 from secretariat.features.members.rules.family_mail import FamilyMail
 from secretariat.features.members.rules.field_definitions_and_defaults import AddressFacts, PartyFacts, PersonFacts
@@ -187,6 +188,9 @@ class MemberDetail(PartyFacts):
     household: tuple[RelativeRow, ...] = ()
     guardian: RelativeRow | None = None
     wards: tuple[RelativeRow, ...] = ()
+    activity_ids: tuple[int, ...] = ()
+    activities: tuple[str, ...] = ()  # their names, in the same order
+    discount: Discount | None = None  # None too once its only season is over
 
     @property
     def membership(self) -> MembershipRow | None:

@@ -15,12 +15,15 @@ from secretariat.core.text_normalization import normalize, sort_name_from_normal
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.members.commands import NewMemberData
 from secretariat.features.members.models import (
+    Activity,
     Category,
     CompetenceDomain,
     Consent,
     Contact,
     ContactRole,
     Headcount,
+    MemberActivity,
+    MemberDiscount,
     Membership,
     MembershipState,
     Party,
@@ -29,6 +32,7 @@ from secretariat.features.members.models import (
     PartyName,
 )
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
+from secretariat.features.members.mutations.dues_options import check_discount
 from secretariat.features.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
 from secretariat.features.members.queries import compute_next_member_number, load_latest_numbers
 from secretariat.features.members.rules import (
@@ -42,6 +46,7 @@ from secretariat.features.members.rules import (
     find_departement_or_province,
     format_party_name,
 )
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
 from secretariat.features.members.rules.field_definitions_and_defaults import PARTY_FACTS
 
@@ -100,6 +105,8 @@ def _insert_members(unit: WriteUnit, columns: Columns, today: date) -> list[int]
     if any(columns["domains"]):
         _insert_domains(unit, member_ids, columns["domains"])
     _insert_memberships(unit, member_ids, columns, today)
+    _insert_activities(unit, member_ids, columns["activity_ids"])
+    _insert_discounts(unit, member_ids, columns["discount"])
     if any(contacts):
         _insert_contacts(unit, member_ids, columns, persons)
     _insert_child_rows(unit, Consent, member_ids, columns["consents"])
@@ -201,6 +208,25 @@ def _insert_child_rows(
         unit.insert_rows(
             kind, [kind.column_values(part) | {"party_id": id_} for id_, member_parts in pairs for part in member_parts]
         )
+
+
+def _insert_activities(unit: WriteUnit, member_ids: Sequence[int], activity_ids: Sequence[tuple[int, ...]]) -> None:
+    if not any(activity_ids):
+        return
+    rows = [
+        {"party_id": party_id, "activity_id": activity_id}
+        for party_id, taken in zip(member_ids, activity_ids, strict=True)
+        for activity_id in sorted(set(taken))
+    ]
+    for activity_id in {row["activity_id"] for row in rows}:
+        unit.get(Activity, activity_id)  # it may have been deleted while the form was open
+    unit.insert_rows(MemberActivity, rows)
+
+
+def _insert_discounts(unit: WriteUnit, member_ids: Sequence[int], discounts: Sequence[Discount | None]) -> None:
+    for discount in set(filter(None, discounts)):
+        check_discount(unit.session, discount)
+    _insert_child_rows(unit, MemberDiscount, member_ids, [(discount,) if discount else () for discount in discounts])
 
 
 def _insert_headcounts(unit: WriteUnit, member_ids: Sequence[int], columns: Columns, today: date) -> None:

@@ -6,8 +6,6 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.i18n import N_
-from secretariat.core.money import check_amount
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
@@ -42,10 +40,6 @@ def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> N
 def check_discount(session: Session, discount: Discount) -> None:
     """Raise ``ValidationError`` on the field ``discount`` unless it is 1 to 100 % or a positive amount."""
     try:
-        if discount.amount is None:
-            if not 0 < (discount.percent or 0) <= 100:
-                raise UserError(N_("Enter a whole percentage from 1 to 100, for example 50."))
-        elif check_amount(discount.amount, load_currency(session)) <= 0:
-            raise UserError(N_("Enter an amount above zero, without a minus sign."))
+        discount.check(load_currency(session))
     except UserError as error:
         raise ValidationError({"discount": error}) from error

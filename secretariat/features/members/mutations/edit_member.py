@@ -30,6 +30,7 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.mutations.bulk_insert import check_number, get_or_create_domain_ids
 from secretariat.features.members.mutations.custom_fields import declare_custom_fields
+from secretariat.features.members.mutations.dues_options import set_activities, set_discount
 from secretariat.features.members.mutations.households import unlink_person
 from secretariat.features.members.rules import (
     ContactRoleKind,
@@ -143,6 +144,10 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
             check_number(unit, changes["number"], party.id)
         for name in changes.keys() & {*MEMBERSHIP_FACTS}:
             setattr(membership, name, changes[name])
+    if not isinstance(command.activity_ids, Unchanged):
+        set_activities(unit, party.id, command.activity_ids)
+    if not isinstance(command.discount, Unchanged):
+        set_discount(unit, party.id, command.discount)
     previous_name = party.name
     for name in changes.keys() - {*MEMBERSHIP_FACTS}:
         setattr(party, name, dict(changes[name]) if name == "extra" else changes[name])

@@ -33,6 +33,7 @@ from secretariat.features.members.models import (
     PartyMerge,
     PartyName,
 )
+from secretariat.features.members.queries.dues_options import load_activities_of, load_current_discounts
 from secretariat.features.members.queries.households import load_guardian, load_housemates, load_wards
 from secretariat.features.members.rows import (
     AddressRow,
@@ -180,6 +181,7 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         .order_by(CompetenceDomain.folded_name)
     )
     is_person = party.kind is PartyKind.PERSON
+    activities = load_activities_of(session, party_id)
     return MemberDetail(
         **values,
         parent=parent_name or "",
@@ -194,6 +196,9 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         household=load_housemates(session, party_id, on) if is_person else (),
         guardian=load_guardian(session, party_id, on) if is_person and not is_adult(party.born_on, on) else None,
         wards=load_wards(session, party_id, on) if is_person else (),
+        activity_ids=tuple(activities),
+        activities=tuple(activities.values()),
+        discount=load_current_discounts(session, on, party_id).get(party_id),
     )
 
 

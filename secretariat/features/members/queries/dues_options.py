@@ -1,9 +1,12 @@
 """Load the activities and the discounts on the members' records."""
 
+from datetime import date
+
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.queries import load_year_starting_in
 from secretariat.features.members.models import Activity, MemberActivity, MemberDiscount
 from secretariat.features.members.rules.discounts import Discount
 
@@ -21,6 +24,28 @@ def load_member_activity_ids(session: Session) -> dict[int, set[int]]:
     return by_party
 
 
-def load_discounts(session: Session) -> dict[int, Discount]:
-    """Load the discounts by party id, those for a past season included."""
-    return {row.party_id: copy_fields(Discount, row) for row in session.scalars(select(MemberDiscount))}
+def load_discounts(session: Session, party_id: int | None = None) -> dict[int, Discount]:
+    """Load the discounts by party id, or one member's, those for a past season included."""
+    query = select(MemberDiscount)
+    if party_id is not None:
+        query = query.filter_by(party_id=party_id)
+    return {row.party_id: copy_fields(Discount, row) for row in session.scalars(query)}
+
+
+def load_activities_of(session: Session, party_id: int) -> dict[int, str]:
+    """Load the names of one member's activities by id, in display order."""
+    query = (
+        select(Activity.id, Activity.name)
+        .join(MemberActivity, MemberActivity.activity_id == Activity.id)
+        .where(MemberActivity.party_id == party_id)
+        .order_by(Activity.position, Activity.id)
+    )
+    return dict(session.execute(query).all())
+
+
+def load_current_discounts(session: Session, on: date, party_id: int | None = None) -> dict[int, Discount]:
+    """Load by party id the discounts, or one member's, without those whose only season is over on a date."""
+    discounts = load_discounts(session, party_id)
+    years = {discount.year for discount in discounts.values() if discount.year is not None}
+    past_years = {year for year in years if load_year_starting_in(session, year).ends_on < on}
+    return {id_: discount for id_, discount in discounts.items() if discount.year not in past_years}

@@ -3,6 +3,10 @@
 from dataclasses import dataclass
 from decimal import Decimal
 
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.money import Currency, check_amount
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Discount:
@@ -15,6 +19,14 @@ class Discount:
     amount: Decimal | None = None
     reason: str = ""
     year: int | None = None
+
+    def check(self, currency: Currency) -> None:
+        """Raise ``UserError`` unless the discount is 1 to 100 % or a positive amount."""
+        if self.amount is None:
+            if not 0 < (self.percent or 0) <= 100:
+                raise UserError(N_("Enter a whole percentage from 1 to 100, for example 50."))
+        elif check_amount(self.amount, currency) <= 0:
+            raise UserError(N_("Enter an amount above zero, without a minus sign."))
 
     def applies_to(self, year: int) -> bool:
         """Return whether the discount concerns the season that starts in ``year``."""

@@ -36,6 +36,7 @@ from secretariat.features.members.mutations.edit_member import (
 )
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
+from secretariat.features.members.queries.dues_options import load_activity_names
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
@@ -81,6 +82,7 @@ class MembersService(
     categories = query_method(queries.load_categories)
     colleges = query_method(queries.load_colleges)
     domains = query_method(queries.load_domains)
+    activity_names = query_method(load_activity_names)
     picker_rows = query_method(load_payer_rows)
     active_ids = query_method(load_active_member_ids)
     survivors = query_method(load_merge_survivors)

@@ -1,0 +1,134 @@
+"""Provide the inputs for a member's activities and discount. Both work alone or as a field of a form."""
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_number
+from secretariat.core.money import Currency, parse_amount
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.members.rules.discounts import Discount
+from secretariat.features.members.text import format_discount, format_only_season
+from secretariat.ui.widgets.basic_controls import row, with_accessible_name
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+
+_PERCENT = "percent"
+_AMOUNT = "amount"
+
+
+class ActivitiesField(QWidget):
+    """Offer one check box per activity. The value is the ticked ids, in the order of the ``labels``."""
+
+    value_changed = Signal(object)
+
+    def __init__(self, labels: Mapping[int, str]) -> None:
+        super().__init__()
+        self._labels = dict(labels)
+        self.boxes = {id_: QCheckBox(text.replace("&", "&&")) for id_, text in labels.items()}
+        layout = FlowLayout(self, spacing=12)
+        for box in self.boxes.values():
+            layout.addWidget(box)
+            box.clicked.connect(self._emit_value)
+        if self.boxes:
+            self.setFocusProxy(next(iter(self.boxes.values())))
+
+    def value(self) -> tuple[int, ...]:
+        return tuple(id_ for id_, box in self.boxes.items() if box.isChecked())
+
+    def set_value(self, activity_ids: Collection[int]) -> None:
+        for id_, box in self.boxes.items():
+            box.setChecked(id_ in activity_ids)
+
+    def describe_value(self) -> str:
+        return ", ".join(self._labels[id_] for id_ in self.value())
+
+    def _emit_value(self) -> None:
+        self.value_changed.emit(self.value())
+
+
+class DiscountField(QWidget):
+    """Edit a discount on one line. It lasts, or is only for ``season`` or the one after; an empty number means none."""
+
+    value_changed = Signal(object)
+
+    def __init__(self, season: MembershipPeriod, currency: Currency) -> None:
+        super().__init__()
+        self._season = season
+        self._currency = currency
+        self.number = with_accessible_name(QLineEdit(), _("Discount"), max_width=90)
+        units = [(_PERCENT, "%"), (_AMOUNT, currency.symbol)]
+        self.unit = with_accessible_name(ComboField(units), _("Percentage or amount"))
+        self.unit.setMinimumContentsLength(len(currency.symbol))
+        self.duration = with_accessible_name(ComboField(), _("Duration"))
+        self.duration.setSizeAdjustPolicy(ComboField.SizeAdjustPolicy.AdjustToContents)
+        self.reason = with_accessible_name(QLineEdit(), _("Reason"))
+        self.reason.setPlaceholderText(_("Reason (optional)"))
+        self.setLayout(row(self.number, self.unit, self.duration, (self.reason, 1)))
+        self.setFocusProxy(self.number)
+        self.set_value(None)
+        self.number.textEdited.connect(self._follow_typed_unit)
+        for signal in (self.number.textEdited, self.unit.activated, self.duration.activated, self.reason.textEdited):
+            signal.connect(self._emit_value)
+
+    def value(self) -> Discount | None:
+        """Return the discount, or None if the number is empty or invalid."""
+        try:
+            return self.checked_value()
+        except UserError:
+            return None
+
+    def checked_value(self) -> Discount | None:
+        """Return the discount, or None if the number is empty or 0. Raises ``UserError`` if it is invalid."""
+        text = self.number.text().strip()
+        if text in ("", "0"):
+            return None
+        reason = collapse_spaces(self.reason.text())
+        year = self.duration.value()
+        if self.unit.value() == _AMOUNT:
+            discount = Discount(amount=parse_amount(text, self._currency), reason=reason, year=year)
+        else:
+            digits = text.removesuffix("%").strip()
+            discount = Discount(percent=int(digits) if digits.isdecimal() else None, reason=reason, year=year)
+        discount.check(self._currency)
+        return discount
+
+    def set_value(self, discount: Discount | None) -> None:
+        if discount is None:
+            self.set_raw_input(("", _PERCENT, None, ""))
+        elif discount.amount is None:
+            self.set_raw_input((str(discount.percent), _PERCENT, discount.year, discount.reason))
+        else:
+            self.set_raw_input((format_number(discount.amount), _AMOUNT, discount.year, discount.reason))
+
+    def describe_value(self) -> str:
+        return format_discount(self.value(), self._currency, self._season)
+
+    def get_raw_input(self) -> tuple[Any, ...]:
+        """Return what is typed and chosen, valid or not, for a draft."""
+        return self.number.text(), self.unit.value(), self.duration.value(), self.reason.text()
+
+    def set_raw_input(self, raw_input: Sequence[Any]) -> None:
+        """Show again what :meth:`get_raw_input` returned."""
+        number, unit, chosen_year, reason = raw_input
+        self.number.setText(number)
+        self.unit.set_value(unit)
+        years = sorted({self._season.year, self._season.year + 1, chosen_year} - {None})
+        seasons = [(year, format_only_season(year, self._season)) for year in years]
+        self.duration.set_options([(None, _("Every season")), *seasons])
+        self.duration.set_value(chosen_year)
+        self.reason.setText(reason)
+
+    def _follow_typed_unit(self, text: str) -> None:
+        if "%" in text:
+            self.unit.set_value(_PERCENT)
+        elif self._currency.symbol in text:
+            self.unit.set_value(_AMOUNT)
+
+    def _emit_value(self) -> None:
+        self.value_changed.emit(self.value())

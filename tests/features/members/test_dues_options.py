@@ -1,0 +1,60 @@
+"""Test the activities and the discount on a member's record."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.core.errors import ValidationError
+from secretariat.features.members.commands import AddMember, BulkChange, EditMember
+from secretariat.features.members.models import Activity
+from secretariat.features.members.rules import PartyKind
+from secretariat.features.members.rules.discounts import Discount
+from tests.helpers.club import create_club
+from tests.helpers.families import add_person
+
+
+@pytest.fixture
+def piano(app: Application) -> int:
+    create_club(app)
+    with app.store.write("") as unit:
+        return unit.add(Activity(name="Piano")).id
+
+
+def add_pupil(app: Application, **options) -> int:
+    category_id = app.members.categories()[0].id
+    return app.members.add_member(AddMember(kind=PartyKind.PERSON, last_name="Roy", category_id=category_id, **options))
+
+
+@pytest.mark.both_databases
+def test_activities_and_discount_are_added_with_a_member_and_removed_by_an_edit(app: Application, piano: int) -> None:
+    discount = Discount(amount=Decimal("12.50"), reason="Étudiante")
+    member = app.members.member(add_pupil(app, activity_ids=(piano,), discount=discount))
+    assert (member.activity_ids, member.activities, member.discount) == ((piano,), ("Piano",), discount)
+    app.members.edit_member(EditMember(party_id=member.id, version=member.version, activity_ids=(), discount=None))
+    member = app.members.member(member.id)
+    assert (member.activities, member.discount) == ((), None)
+
+
+@pytest.mark.parametrize("discount", [Discount(percent=101), Discount(amount=Decimal(-5))])
+def test_impossible_discount_is_refused(app: Application, piano: int, discount: Discount) -> None:
+    with pytest.raises(ValidationError) as refusal:
+        add_pupil(app, discount=discount)
+    assert list(refusal.value.errors) == ["discount"]
+
+
+def test_discount_for_one_season_leaves_the_record_after_it(app: Application, piano: int) -> None:
+    party_id = add_pupil(app, discount=Discount(percent=10, year=2026))
+    assert app.members.member(party_id, date(2027, 8, 31)).discount is not None
+    assert app.members.member(party_id, date(2027, 9, 1)).discount is None
+
+
+def test_bulk_change_counts_only_the_members_whose_options_differ(app: Application, piano: int) -> None:
+    discount = Discount(percent=10)
+    party_ids = (add_pupil(app, activity_ids=(piano,), discount=discount), add_person(app, "Tom Petit"))
+    command = BulkChange(party_ids=party_ids, discount=discount, add_activity_ids=(piano,))
+    assert [line.changed_count for line in app.members.preview_bulk_change(command).lines] == [1, 1]
+    assert app.members.bulk_change(command) == 1
+    assert app.members.member(party_ids[1]).discount == discount
+    assert app.members.bulk_change(BulkChange(party_ids=party_ids, remove_activity_ids=(piano,))) == 2
