@@ -5,6 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import N_
 
 RETIRED_MESSAGES = (
+    N_("Vote on the scale saved"),
     N_("Action “{name}” changed"),
     N_("Action “{name}” recorded"),
     N_("Action “{name}” removed"),

@@ -98,7 +98,6 @@ def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
     past, coming = sorted(
         (meeting for meeting in app.meetings.meetings() if meeting.kind in ASSEMBLIES), key=lambda row: row.held_on
     )
-    scale_name = app.dues.scale_detail().scales[0].name
     debtor = app.dues.debts()[0]
     app.dues.mark_paid([debtor.party_id], PaymentMethod.CHEQUE, app.today)
     app.minutes.print_decisions(past.id, tmp_path / "decisions.pdf")
@@ -110,7 +109,6 @@ def test_no_pdf_uses_a_company_word(club_file: Path, tmp_path: Path) -> None:
     app.store.close()
     for name, arguments in {
         "cards": ["cards"],
-        "rates": ["scales", "print", scale_name],
         "slip": ["slips", "print", slip.number],
         "calls": ["calls"],
         "reminders": ["reminders"],

@@ -17,12 +17,11 @@ from secretariat.db.kept_versions import MissingActionsReport
 from secretariat.features.bookkeeping.ui.transactions_page import ConversionNotesDialog
 from secretariat.features.dashboard.ui.handover_dialog import HandoverDialog
 from secretariat.features.dues.commands import RecordPayment
-from secretariat.features.dues.routes import CallMissingDuesRoute, DuesScalesRoute, NewCampaignRoute
+from secretariat.features.dues.routes import CallMissingDuesRoute, NewCampaignRoute
 from secretariat.features.dues.rows.deposit_slips_and_batches import PaymentBatchLine
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.features.dues.ui.deposit_slip_dialog import DepositSlipDialog
 from secretariat.features.dues.ui.rates_view import NewRateDialog, NewSeasonDialog, open_new_season_dialog
-from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.dues.ui.shared.mark_paid_dialog import MarkPaidDialog, ask_and_mark_paid
 from secretariat.features.events.ui.attendance_dialog import EventAttendanceDialog
 from secretariat.features.events.ui.badge_print_dialog import BadgesDialog
@@ -181,14 +180,6 @@ def on_event(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
     return do
 
 
-def who_pays_what(window: MainWindow) -> None:
-    window.go_to(DuesScalesRoute())
-    settle(window)
-    page: Any = window.current_page()
-    page.scale.new_record()
-    page.scale.show_member_comparison()
-
-
 def a_vote(window: MainWindow) -> None:
     """Open the dialog that adds a vote to the minutes, the tallest fact dialog."""
     meeting_id = next(row.id for row in window.context.opened.meetings.meetings() if row.reference.endswith("CA-04"))
@@ -286,7 +277,6 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     MergeTargetPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
     UnmergeDialog: on_members(separation),
     RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
-    ScaleComparisonDialog: who_pays_what,
     MarkPaidDialog: lambda window: ask_and_mark_paid(
         window, window.context, [window.context.opened.dues.debts()[0].party_id]
     ),

@@ -92,7 +92,6 @@ from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
     CallDues,
     CallMissingDues,
-    LinkScaleResolution,
     RecordDebtorNote,
     RecordHeadcounts,
     RecordPayment,
@@ -1063,7 +1062,6 @@ BLIND = {
     SetHeadcount,
     SetHourRate,
     SetStatute,
-    LinkScaleResolution,
     (secretariat.features.newsletter.ui.page, SetBlock),
     (secretariat.features.meetings.ui.minutes.fact_actions, WriteResolution),
     # One fact of a sitting, told whole: the last to tell it is believed.

@@ -5,8 +5,6 @@ from __future__ import annotations
 import io
 import re
 from collections.abc import Iterator
-from dataclasses import replace
-from datetime import date
 from pathlib import Path
 
 import pytest
@@ -14,28 +12,21 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTableView, QW
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.money import XPF
 from secretariat.core.workstation_settings import Settings
 from secretariat.demo.build import build_demo
-from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.bank.service import BankService
 from secretariat.features.dues.commands import (
     AdjustDuesToHeadcounts,
     RecordHeadcounts,
     RecordPayment,
-    SaveScale,
-    SimulateScale,
 )
 from secretariat.features.dues.documents import build_payment_instructions
-from secretariat.features.dues.documents.scale_handout import build_scale_handout
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.finance.rules.invoice_tax import Taxation
 from secretariat.features.invoices.commands import CreditInvoice, IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.pdf.letter_content import PaymentInstructions
 from secretariat.pdf.letter_to_email import render_letter_text
-from secretariat.pdf.letterhead_document_with_tables import write_table_document
 from secretariat.ui.shell.main_window import MainWindow
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from tests.helpers.proofreading import extract_pdf_text
@@ -134,15 +125,6 @@ def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
             yield letters.template.name, file.getvalue()
     app.dues.write_deposit_slip(app.dues.deposit_slips()[0].id, file := io.BytesIO())
     yield "slip", file.getvalue()
-    scale = replace(
-        copy_fields(SaveScale, app.dues.scale_detail().scales[0]), id=None, effective_on=date(year + 1, 1, 1)
-    )
-    forecast, head = (
-        app.dues.simulate_scale(copy_fields(SimulateScale, scale)).forecast,
-        build_letterhead(app.association.detail(), None),
-    )
-    write_table_document(file := io.BytesIO(), build_scale_handout(head, scale, forecast, XPF, app.today, ""))
-    yield "scale", file.getvalue()
 
 
 def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(opened: MainWindow, tmp_path: Path) -> None:

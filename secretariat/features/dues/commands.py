@@ -36,7 +36,6 @@ class SaveScale:
     prorata: Prorata = Prorata.NONE
     lines: tuple[ScaleLineRow, ...] = ()
     reductions: tuple[Reduction, ...] = ()
-    resolution_id: int | None = None
 
     def __post_init__(self) -> None:
         check = FieldValidator(self)
@@ -78,14 +77,6 @@ class SimulateScale:
     effective_on: date
     lines: tuple[ScaleLineRow, ...]
     reductions: tuple[Reduction, ...] = ()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LinkScaleResolution:
-    """Link a scale to the resolution that adopts it, or unlink it with None."""
-
-    id: int
-    resolution_id: int | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

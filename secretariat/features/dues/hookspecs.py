@@ -13,7 +13,6 @@ if TYPE_CHECKING:
 
     from secretariat.db.store import Store
     from secretariat.db.unit_of_work import ReadUnit
-    from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
     from secretariat.features.mail.rows import Enclosure
 
 PROBABLE_PAYMENTS: Hook[Callable[[Session], Mapping[int, date]]] = Hook()
@@ -24,10 +23,6 @@ NEXT_VOTES: Hook[Callable[[Session, date], date | None]] = Hook()
 
 CALL_ENCLOSURES: Hook[Callable[[Store, ReadUnit, int, Collection[int]], Iterable[Enclosure]]] = Hook()
 """Return what may be enclosed with the call for a year's dues to the parties with these ids."""
-
-
-ASSEMBLY_VOTES: Hook[Callable[[Session, date], AssemblyVotes]] = Hook()
-"""Return the resolutions that may adopt a scale, as of a date."""
 
 DEBTOR_EMAILS: Hook[Callable[[Session], Mapping[int, str]]] = Hook()
 """Return by receivable id the e-mail address of a debtor who is not in the directory."""

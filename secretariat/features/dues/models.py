@@ -26,18 +26,13 @@ from secretariat.features.members.rules.discounts import Discount
 
 
 class Scale(Record):
-    """Store a scale of dues, in force from a date on.
-
-    ``resolution_id`` is the general meeting resolution that adopts the scale. Dues may not depend on meetings, so it is
-    not a foreign key and the resolution may have been deleted.
-    """
+    """Store a scale of dues, in force from a date on."""
 
     __tablename__ = "scale"
 
     name: Mapped[str]
     effective_on: Mapped[date]
     prorata: Mapped[Prorata] = mapped_column(EnumType(Prorata), default=Prorata.NONE)
-    resolution_id: Mapped[int | None] = mapped_column(default=None)
 
     # With ``Prorata.FROM_DATE``: the percentage off, and its first date, which comes back every season.
     late_percent: Mapped[int | None] = mapped_column(default=None)

@@ -12,7 +12,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.routes import MeetingsRoute, StatutesRoute
 from secretariat.features.association.hookspecs import STATUTE_CHANGES
 from secretariat.features.committees.hookspecs import ASSEMBLY_DATES, COMMITTEE_WARNINGS
-from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES, NEXT_VOTES
+from secretariat.features.dues.hookspecs import NEXT_VOTES
 from secretariat.features.events.ui.shared.hookspecs import CALENDAR_ENTRIES
 from secretariat.features.mail.composer_hookspecs import COMPOSER_LETTERS
 from secretariat.features.mail.hookspecs import MAILING_KINDS, MAILING_TOPICS, MailingKind, MailingTopic
@@ -74,7 +74,6 @@ if TYPE_CHECKING:
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
     from secretariat.features.committees.rows import CommitteeWarning
-    from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
     from secretariat.features.events.ui.shared.calendar_entry import EventCalendarEntry
     from secretariat.features.mail.correspondence import Correspondence
     from secretariat.ui.context import UiContext
@@ -158,13 +157,6 @@ def _find_next_vote(session: Session, on: date) -> date | None:
     from secretariat.features.meetings.queries.applicable_statutes import find_next_vote_requiring_dues
 
     return find_next_vote_requiring_dues(session, on)
-
-
-@ASSEMBLY_VOTES.implement(FEATURE)
-def _load_assembly_votes(session: Session, on: date) -> AssemblyVotes:
-    from secretariat.features.meetings.queries.applicable_statutes import load_assembly_votes
-
-    return load_assembly_votes(session, on)
 
 
 def _add_meeting_commands(commands: Any) -> None:

@@ -303,7 +303,7 @@ def test_the_forecast_counts_a_household_rate_once(app: Application, rates: dict
     add_person(app, "Yves Briand", category_id=rates["Normal"])
     scale = app.dues.scale_detail().scales[0]
     detail = app.dues.simulate_scale(SimulateScale(id=scale.id, effective_on=scale.effective_on, lines=scale.lines))
-    assert detail.forecast.total.after == 105
+    assert detail.total.amount == 105
 
 
 def test_clock_set_right_again_takes_back_next_years_dues(

@@ -5,17 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
-from pathlib import Path
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.core.money import EUR
-from secretariat.features.association.letterhead_data import build_letterhead
-from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, RecordPayment, SaveScale, SimulateScale
-from secretariat.features.dues.documents.scale_handout import build_scale_handout
+from secretariat.features.dues.commands import DeleteScale, RecordPayment, SaveScale, SimulateScale
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -24,9 +20,7 @@ from secretariat.features.invoices.commands import IssueInvoices
 from secretariat.features.invoices.service import InvoicesService
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import State
-from secretariat.pdf.letterhead_document_with_tables import write_table_document
 from tests.helpers.pdf.pdf_samples import flat
-from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
 from tests.helpers.services.dues_sample import (
     COMPANIES,
@@ -34,7 +28,6 @@ from tests.helpers.services.dues_sample import (
     build_brackets,
     build_dues_call,
     prepare,
-    prepare_with_dues,
 )
 from tests.helpers.tables import assert_undoable
 
@@ -58,10 +51,9 @@ def know(app: Application, party_id: int, **facts: object) -> None:
 def test_rules_are_kept_and_deleted_with_their_scale(app: Application) -> None:
     prepare(app)
     rules = (YOUNG, replace(GROUP, is_applied=False))
-    scale_id = assert_undoable(app, lambda: app.dues.save_scale(scale(*rules)))
-    assert_undoable(app, lambda: app.dues.link_scale_resolution(LinkScaleResolution(id=scale_id, resolution_id=7)))
+    assert_undoable(app, lambda: app.dues.save_scale(scale(*rules)))
     (row,) = app.dues.scale_detail().scales
-    assert (row.reductions, row.resolution_id) == (rules, 7)
+    assert row.reductions == rules
     assert_undoable(app, lambda: app.dues.delete_scale(DeleteScale(id=row.id, version=row.version)))
 
 
@@ -79,7 +71,7 @@ def test_a_call_asks_what_was_tried_and_what_its_preview_said(app: Application) 
     know(app, members["Brume"], founded_on=date(2025, 6, 1), parent_id=members["Caillou"])
     know(app, members["Nacelle"], parent_id=members["Caillou"])
     command = scale(GROUP, YOUNG)
-    tried = app.dues.simulate_scale(copy_fields(SimulateScale, command)).forecast
+    tried = app.dues.simulate_scale(copy_fields(SimulateScale, command))
     call = build_dues_call(app.dues.save_scale(command))
     preview = app.dues.preview_campaign(call)
     assert_undoable(app, lambda: app.dues.call_dues(call))
@@ -89,8 +81,8 @@ def test_a_call_asks_what_was_tried_and_what_its_preview_said(app: Application) 
         (210, "Sociétés d’un même groupe, à partir de la 2e, −30 %"),
         (840, "Sociétés d’un même groupe, à partir de la 2e, −30 %"),
     ]
-    assert tried.total.after == preview.total == detail.figures.called.amount == 1350
-    assert (preview.reductions.count, preview.reductions.amount, tried.former) == (3, 750, None)
+    assert tried.total.amount == preview.total == detail.figures.called.amount == 1350
+    assert (preview.reductions.count, preview.reductions.amount) == (3, 750)
 
 
 @pytest.mark.parametrize(("code", "amount", "owed"), [("EUR", 250, "114.58"), ("XPF", 50_000, "22917")])
@@ -135,34 +127,3 @@ def test_the_call_and_the_invoice_name_the_rule(app: Application) -> None:
         "Société créée il y a moins de 3 ans, −50 % 1 −300,00 €"
         in read_letter_texts(app.service(InvoicesService).prepare_invoices(issued), young)[0]
     )
-
-
-def test_a_scale_is_held_against_the_one_before_and_one_that_served_says_what_it_brought(app: Application) -> None:
-    members = prepare_with_dues(app)
-    app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=date(2027, 3, 1), amount=Decimal(600)))
-    dearer = tuple(replace(line, amount=line.amount + 10) for line in build_brackets())
-    detail = app.dues.simulate_scale(copy_fields(SimulateScale, scale(year=2028, lines=dearer)))
-    forecast = detail.forecast
-    assert forecast.former is not None
-    assert (forecast.former.label, forecast.tariff.label, forecast.total.change) == ("2027", "2028", 30)
-    assert (detail.served, detail.silent_count) == ((), 3)
-    (served,) = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0])).served
-    assert (served.label, served.called, served.received) == ("2027", 2100, 600)
-
-
-def test_the_page_for_the_assembly_is_one_and_names_nobody(app: Application, tmp_path: Path) -> None:
-    know(app, prepare_with_dues(app)["Brume"], founded_on=date(2026, 6, 1))
-    command = replace(scale(YOUNG, GROUP, year=2028), prorata=Prorata.MONTH)
-    forecast, head = (
-        app.dues.simulate_scale(copy_fields(SimulateScale, command)).forecast,
-        build_letterhead(app.association.detail(), None),
-    )
-    assert (
-        write_table_document(tmp_path / "a.pdf", build_scale_handout(head, command, forecast, EUR, app.today, "")) == 1
-    )
-    text = flat(extract_pdf_text((tmp_path / "a.pdf").read_bytes()))
-    assert "3 adhérents 2 100,00 € 1 800,00 €" in text
-    assert "−300,00 € par rapport à 2027, soit −14,3 %" in text
-    assert "adhésion le 1er juillet 2028 150,00 €" in text
-    assert "La date de création de 2 adhérents manque" in text
-    assert not [name for name in ("Brume", "Caillou", "Nacelle") if name in text]

@@ -17,7 +17,6 @@ from secretariat.features.dues.rules.income_forecast import (
     LiableMember,
     Tariff,
     compute_forecast,
-    estimate_collected_amount,
 )
 from secretariat.features.dues.rules.reductions import (
     Reduction,
@@ -45,15 +44,12 @@ def tariff(year: int, starts: tuple[int, ...], amounts: tuple[int, ...], flat: i
         for low, high, amount in zip(starts, ends, amounts, strict=True)
     ]
     lines.append(ScaleLineRow(category_id=2, category="Écoles", amount=Decimal(flat)))
-    return Tariff(label=str(year), starts_on=date(year, 1, 1), lines=tuple(lines), reductions=rules)
+    return Tariff(starts_on=date(year, 1, 1), lines=tuple(lines), reductions=rules)
 
 
 def member(headcount: int | None, circumstances: ReductionCriteria = OLD, category_id: int = 1) -> LiableMember:
     return LiableMember(
         id=0,
-        number="",
-        name="",
-        sort_key="",
         category_id=category_id,
         headcount=headcount,
         category="Entreprises" if category_id == 1 else "Écoles",
@@ -61,8 +57,7 @@ def member(headcount: int | None, circumstances: ReductionCriteria = OLD, catego
     )
 
 
-BEFORE = tariff(2027, (0, 10, 26, 51), (300, 600, 900, 1200), 250)
-AFTER = tariff(2028, (0, 10, 26, 51, 101), (300, 620, 940, 1250, 1600), 260, YOUNG, GROUP)
+TARIFF = tariff(2028, (0, 10, 26, 51, 101), (300, 620, 940, 1250, 1600), 260, YOUNG, GROUP)
 
 
 @pytest.mark.parametrize(
@@ -109,31 +104,17 @@ def test_the_figures_of_the_design_come_out() -> None:
         (140, OLD, 5),
     )
     members = [member(count, facts) for count, facts, many in kinds for _index in range(many)]
-    result = compute_forecast([*members, *[member(None, category_id=2)] * 12], AFTER, BEFORE, EUR)
-    assert (result.total.count, result.total.before, result.total.after) == (176, 92_400, 94_696)
-    assert [(row.count, row.change) for row in result.lines] == [
-        (74, 0),
-        (60, 1200),
-        (16, 640),
-        (9, 450),
-        (5, 2000),
-        (12, 120),
-    ]
-    assert [(row.count, row.after) for row in result.rules] == [(7, -1370), (4, -744)]
-    assert result.change_counts == (97, 68, 11)
-    assert sum(row.changes_bracket for row in result.rows) == 5
-    assert estimate_collected_amount(result.total.after, [Decimal("0.93"), Decimal("0.95")]) == 89_000
+    result = compute_forecast([*members, *[member(None, category_id=2)] * 12], TARIFF, EUR)
+    assert (result.total.count, result.total.amount) == (176, 94_696)
+    assert result.line_counts == (74, 60, 16, 9, 5, 12)
+    assert [(row.count, row.amount) for row in result.rules] == [(7, -1370), (4, -744)]
 
 
-def test_who_cannot_be_priced_is_in_neither_year() -> None:
+def test_who_cannot_be_priced_is_not_counted() -> None:
     untyped = tariff(2028, (0, 10), (300, -1), 260)
-    result = compute_forecast([member(5), member(12), member(None), member(3, category_id=3)], untyped, BEFORE, EUR)
-    assert (result.total.count, result.total.change) == (1, 0)
-    assert (result.lines[1].count, result.without_headcount, sum(result.without_line.values())) == (1, 1, 1)
-
-
-def test_what_a_small_association_will_receive_is_not_rounded_to_nothing() -> None:
-    assert estimate_collected_amount(Decimal(450), [Decimal("0.94")]) == 420
+    result = compute_forecast([member(5), member(12), member(None), member(3, category_id=3)], untyped, EUR)
+    assert (result.total.count, result.total.amount) == (1, 300)
+    assert (result.line_counts[1], result.without_headcount, sum(result.without_line.values())) == (1, 1, 1)
 
 
 @given(
@@ -142,18 +123,17 @@ def test_what_a_small_association_will_receive_is_not_rounded_to_nothing() -> No
     percent=st.integers(1, 100),
     unit=st.sampled_from([EUR, XPF]),
 )
-def test_the_total_is_that_of_the_lines_of_the_categories_and_of_the_members(people, amounts, percent, unit) -> None:  # type: ignore[no-untyped-def]
+def test_the_total_is_that_of_the_lines_less_the_reductions(people, amounts, percent, unit) -> None:  # type: ignore[no-untyped-def]
     members = [
         member(count, ReductionCriteria(group_rank=rank, founded_on=START if is_young else None))
         for count, rank, is_young in people
     ]
     tried = tariff(2028, (0, 20, 70), amounts, 0, replace(YOUNG, percent=percent), GROUP)
-    result = compute_forecast(members, tried, BEFORE, unit)
-    taken_off = sum(row.after for row in result.rules)
-    assert result.total.after == sum(row.after for row in result.lines) + taken_off
-    assert result.total.after == sum(row.after for row in result.categories.values()) + result.reductions.after
-    assert result.total.change == sum(row.change for row in result.rows)
-    assert all(row.price.amount == round(row.price.amount, unit.decimals) for row in result.rows)
+    result = compute_forecast(members, tried, unit)
+    taken_off = sum(row.amount for row in result.rules)
+    gross = sum(line.amount * count for line, count in zip(tried.lines, result.line_counts, strict=True))
+    assert result.total.amount == gross + taken_off
+    assert result.total.amount == round(result.total.amount, unit.decimals)
 
 
 def basis(**others: object) -> DueBasis:

@@ -10,7 +10,6 @@ from typing import Any
 from secretariat.cli.main import build_parser
 from tests.helpers.cli.runner import Run
 from tests.helpers.cli.scales import run_json
-from tests.helpers.proofreading import extract_pdf_text
 
 
 def test_every_command_of_the_treasurer_takes_json() -> None:
@@ -27,7 +26,7 @@ def test_every_command_of_the_treasurer_takes_json() -> None:
     assert [command for name in names for command in without(name)] == []
 
 
-def test_a_scale_is_tried_added_and_printed(run: Run, demo: Path, tmp_path: Path) -> None:
+def test_a_scale_is_tried_then_added(run: Run, demo: Path) -> None:
     before = run_json(run, demo, "scales", "list")
     category = before[0]["lines"][0]["category"]
     arguments = ("scales", "add", "Nouveau", "31/12", f"{category}:20=2 000", f"{category.lower()}=100")
@@ -36,8 +35,6 @@ def test_a_scale_is_tried_added_and_printed(run: Run, demo: Path, tmp_path: Path
     assert run_json(run, demo, *arguments) == tried | {"saved": True}
     lines = [line for line in run_json(run, demo, "scales", "list")[0]["lines"] if line["category"] == category]
     assert [(line["to_headcount"], line["amount"]) for line in lines] == [(19, "100.00"), (None, "2000.00")]
-    run_json(run, demo, "scales", "print", "nouveau", tmp_path / "a.pdf")
-    assert "Nouveau" in extract_pdf_text((tmp_path / "a.pdf").read_bytes())
     for wrong in ("Inconnue=5", f"{category}:3=5", f"{category}=x"):
         assert run("--db", demo, *arguments[:4], wrong).code == 1
 

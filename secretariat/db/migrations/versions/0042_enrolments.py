@@ -13,6 +13,7 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 
 def upgrade() -> None:
     _create_tables()
+    op.execute("ALTER TABLE scale DROP COLUMN resolution_id")
     op.add_column("scale", sa.Column("late_percent", sa.Integer()))
     op.add_column("scale", sa.Column("late_from", sa.Date()))
 

@@ -1,4 +1,4 @@
-"""Define the commands for the basis of dues: scales list, add, print; headcounts list, note, import, correct."""
+"""Define the commands for the basis of dues: scales list, add; headcounts list, note, import, correct."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.column_option import add_map_hint, add_map_option, parse_map_option
-from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
-from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -36,11 +36,7 @@ def add_commands(commands: Any) -> None:
     scales = add_command_group(commands, "scales", _("the amounts of dues, by category and headcount"))
     add_command(scales, "list", list_scales, _("list the scales, newest first"), has_json=True)
     add_parser = add_command(scales, "add", add_scale, _("copy the latest scale with other amounts"), has_json=True)
-    print_parser = add_command(
-        scales, "print", print_scale, _("print the scale for the general meeting"), has_json=True
-    )
-    for parser in (add_parser, print_parser):
-        parser.add_argument("name", metavar=_("NAME"))
+    add_parser.add_argument("name", metavar=_("NAME"))
     add_parser.add_argument("day", metavar=_("DATE"), help=_("In force from"))
     add_parser.add_argument(
         "lines",
@@ -50,7 +46,6 @@ def add_commands(commands: Any) -> None:
     )
     add_parser.add_argument("--prorata", choices=[prorata.value for prorata in Prorata])
     add_parser.add_argument("--dry-run", action="store_true", help=_("show the result without saving"))
-    print_parser.add_argument("target", metavar="TARGET.pdf")
 
     counts = add_command_group(commands, "headcounts", _("manage declared headcounts and correct the dues"))
     add_command(
@@ -104,9 +99,8 @@ def add_scale(context: CommandContext, arguments: Any) -> None:
     Reductions and the amounts of categories that are not named are carried over.
     """
     from secretariat.features.dues.text.income_forecast import (
-        build_forecast_table,
-        format_forecast_basis,
         format_forecast_exclusions,
+        format_forecast_total,
     )
 
     app, detail = context.app, context.app.dues.scale_detail()
@@ -122,21 +116,16 @@ def add_scale(context: CommandContext, arguments: Any) -> None:
         prorata=Prorata(arguments.prorata or (latest.prorata if latest else Prorata.NONE)),
         reductions=latest.reductions if latest else (),
     )
-    simulation = app.dues.simulate_scale(copy_fields(SimulateScale, scale))
+    forecast = app.dues.simulate_scale(copy_fields(SimulateScale, scale))
     if not arguments.dry_run:
         app.dues.save_scale(scale)
-    forecast = simulation.forecast
     if arguments.json:
-        shares = dict(zip(("more", "same", "less"), forecast.change_counts, strict=True))
-        echo_json(
-            {"total": forecast.total, "categories": forecast.categories, **shares, "saved": not arguments.dry_run}
-        )
+        total = {"count": forecast.total.count, "after": forecast.total.amount}
+        echo_json({"total": total, "saved": not arguments.dry_run})
     else:
-        titles, *lines = build_forecast_table(forecast, detail.currency)
-        echo_table(titles, lines)
-        added = "" if arguments.dry_run else _("Scale {name} added", name=scale.name)
-        for text in filter(None, (format_forecast_basis(simulation), added)):
-            echo(text)
+        echo(format_forecast_total(forecast))
+        if not arguments.dry_run:
+            echo(_("Scale {name} added", name=scale.name))
     for text in format_forecast_exclusions(forecast):
         echo_error(text)
 
@@ -164,31 +153,6 @@ def _parse_scale_lines(detail: ScaleDetail, specs: Iterable[str]) -> list[ScaleL
         if following.category_id == lines[index].category_id:
             lines[index] = replace(lines[index], to_headcount=following.from_headcount - 1)
     return lines
-
-
-def print_scale(context: CommandContext, arguments: Any) -> None:
-    """Write a dues scale and its forecast as a PDF for the general assembly."""
-    from secretariat.features.association.letterhead_data import build_letterhead
-    from secretariat.features.dues.documents.scale_handout import build_scale_handout
-    from secretariat.pdf.letterhead_document_with_tables import write_table_document
-
-    app, target = context.app, check_document_path(arguments.target, ending=".pdf")
-    row = next(
-        (
-            candidate
-            for candidate in app.dues.scale_detail().scales
-            if normalize(candidate.name) == normalize(arguments.name)
-        ),
-        None,
-    )
-    if row is None:
-        raise NotFoundError(N_("No scale is called “{name}”. See “scales list”."), name=arguments.name)
-    simulation = app.dues.simulate_scale(copy_fields(SimulateScale, row))
-    head, scale = build_letterhead(app.association.detail(), app.association.logo()), copy_fields(SaveScale, row)
-    write_table_document(
-        target, build_scale_handout(head, scale, simulation.forecast, get_currency(simulation.currency), app.today, "")
-    )
-    echo_saved(target, as_json=arguments.json)
 
 
 def list_headcounts(context: CommandContext, arguments: Any) -> None:

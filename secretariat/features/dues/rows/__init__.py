@@ -358,7 +358,6 @@ class ScaleRow:
     lines: tuple[ScaleLineRow, ...]
     years: tuple[int, ...]
     reductions: tuple[Reduction, ...] = ()
-    resolution_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,12 +11,11 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.dues import queries
-from secretariat.features.dues.commands import DeleteScale, LinkScaleResolution, SaveScale, SimulateScale
-from secretariat.features.dues.hookspecs import ASSEMBLY_VOTES
+from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.features.dues.queries.income_forecast import load_forecast_detail
-from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes, ForecastDetail
+from secretariat.features.dues.queries.income_forecast import load_forecast
 from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rules.income_forecast import Forecast
 
 
 class ScaleInUseError(UserError):
@@ -28,15 +27,10 @@ class ScaleActions(BaseService):
 
     scale_detail = query_method(queries.load_scale_detail)
 
-    def assembly_votes(self) -> AssemblyVotes:
-        """Return the general assemblies' resolutions and the date of the next assembly."""
+    def simulate_scale(self, command: SimulateScale) -> Forecast:
+        """Forecast the income of a scale from the current members, without saving."""
         with self._store.read() as unit:
-            return next((load(unit.session, self._today(unit)) for load in ASSEMBLY_VOTES.all()), AssemblyVotes())
-
-    def simulate_scale(self, command: SimulateScale) -> ForecastDetail:
-        """Forecast the income of a scale and its effect on each current member, without saving."""
-        with self._store.read() as unit:
-            return load_forecast_detail(unit.session, command, self._today(unit))
+            return load_forecast(unit.session, command, self._today(unit))
 
     def save_scale(self, command: SaveScale) -> int:
         """Add or update a dues scale and return its id.
@@ -59,11 +53,6 @@ class ScaleActions(BaseService):
             for rule in command.reductions:
                 unit.add(ScaleReduction(scale_id=scale.id, **ScaleReduction.column_values(rule)))
             return scale.id
-
-    def link_scale_resolution(self, command: LinkScaleResolution) -> None:
-        """Link a dues scale, even one already used, to the resolution that adopts it."""
-        with self._store.write(N_("Vote on the scale saved")) as unit:
-            unit.load(Scale, command.id).resolution_id = command.resolution_id
 
     def delete_scale(self, command: DeleteScale) -> None:
         """Delete a dues scale. Raises ``ScaleInUseError`` if a campaign has used it."""

@@ -19,15 +19,12 @@ from secretariat.core.roles import Permission
 from secretariat.core.routes import MemberRoute
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
-from secretariat.features.dues.rows.scales_and_headcounts import AssemblyVotes
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM
 from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
-from secretariat.features.dues.ui.scale_adoption_status import format_unvoted_scale_warning
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.permissions import needs
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -279,8 +276,6 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
         form.changed.connect(lambda _key: self._update_early_call_note())
         scales = ComboField([(scale.id, scale.name) for scale in draft.scales])
         form.add("scale_id", _("Scale"), scales)
-        self.vote, self._votes = label("", "small", tone="warn", wrap=True), AssemblyVotes()
-        form.add_widget(self.vote)
         form.add(
             "prorata",
             _("Rate for those who join during the year"),
@@ -293,16 +288,6 @@ class RequestAnnualDuesDialog(RequestDuesDialog):
             f"call:{draft.year}",
         )
         self._update_early_call_note()
-        form.changed.connect(lambda _key: self._update_vote_warning(self._votes))
-        self._live = LiveQuery(self, context, lambda app: app.dues.assembly_votes(), self._update_vote_warning)
-
-    def _update_vote_warning(self, votes: AssemblyVotes) -> None:
-        self._votes, scale_id = votes, self.form.values()["scale_id"]
-        warning = "".join(
-            format_unvoted_scale_warning(scale, votes) for scale in self._draft.scales if scale.id == scale_id
-        )
-        self.vote.setText(warning)
-        self.vote.setVisible(bool(warning))
 
     def _update_early_call_note(self) -> None:
         draft, day = self._draft, self.form.values()["called_on"]

@@ -180,11 +180,9 @@ class DuesPage(Page):
         return self.headcounts.import_answers if self._nested_view == "headcounts" else None
 
     def print_rows(self) -> None:
-        """Print the current list, the deposit slip of a cheque batch, or the handout of a scale."""
+        """Print the current list, or the deposit slip of a cheque batch."""
         if self._nested_view == "pile" and self.batch.is_cheques:
             self.batch.print_deposit_slip()
-        elif isinstance(view := self._get_current_view(), ScaleView):
-            view.print_handout()
         else:
             super().print_rows()
 

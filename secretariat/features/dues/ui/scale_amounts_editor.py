@@ -12,10 +12,10 @@ from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.core.locale_formatting import MINUS, format_money, format_percent
+from secretariat.core.locale_formatting import MINUS, format_money, format_percent, join_details
 from secretariat.core.money import Currency, get_currency
 from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE
-from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ForecastDetail, ScaleDetail
+from secretariat.features.dues.rows.scales_and_headcounts import CategoryChoice, ScaleDetail
 from secretariat.features.dues.rules.income_forecast import Forecast, ForecastTotal
 from secretariat.features.dues.rules.reductions import (
     REDUCTION_PARAMETERS,
@@ -29,7 +29,7 @@ from secretariat.features.dues.rules.scale_brackets import (
     ScaleLineRow,
     find_bracket_errors,
 )
-from secretariat.features.dues.text.income_forecast import format_amount_change, format_members_count
+from secretariat.features.dues.text.income_forecast import format_members_count
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -51,23 +51,6 @@ from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 LEAD_WIDTH, AMOUNT_WIDTH = 256, 112
-
-
-class ScaleEffectLabel(QWidget):
-    """Show beside a scale amount its member count and income change; keeps its width when empty."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.count, self.change = label("", "small"), label("", "strong")
-        self.change.setMinimumWidth(96)
-        self.change.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-        self.setLayout(row(self.count, self.change))
-
-    def show_effect(self, count: str, change: str, *, is_unchanged: bool = False) -> None:
-        """Show the member count and the income change, in small type if unchanged."""
-        self.count.setText(count)
-        self.change.setText(change)
-        set_prop(self.change, role="small" if is_unchanged else "strong")
 
 
 class BracketRow(QWidget):
@@ -103,7 +86,7 @@ class BracketRow(QWidget):
         for widget in (self._flat_label, self._bounds):
             widget.setFixedWidth(LEAD_WIDTH)
         self.split = icon_button("plus", _("Add a bracket"))
-        self.effect_label = ScaleEffectLabel()
+        self.effect_label = label("", "small")
         buttons = row(self.remove, self.split, spacing=0)
         cells = row(self._flat_label, self._bounds, self.amount, buttons, None, self.effect_label)
         self.setLayout(column(cells, self.message, spacing=2))
@@ -215,23 +198,16 @@ class ScaleCategoryCard(CardPanel):
     def lines(self) -> tuple[ScaleLineRow, ...]:
         return tuple(bracket.build_line(self.category) for bracket in self.rows)
 
-    def show_effects(self, effects: Sequence[ForecastTotal] | None, *, is_compared: bool) -> None:
-        """Show each bracket's member count and, if ``is_compared``, its income change; None clears them."""
+    def show_counts(self, counts: Sequence[int] | None) -> None:
+        """Show each bracket's member count; None clears them."""
         for index, bracket in enumerate(self.rows):
             if self.category.is_honorary:
-                bracket.effect_label.show_effect(
-                    format_members_count(self.category.member_count), _("exempt"), is_unchanged=True
-                )
-            elif effects is None:
-                bracket.effect_label.show_effect("", "")
+                text = join_details(format_members_count(self.category.member_count), _("exempt"))
+            elif counts is None:
+                text = ""
             else:
-                effect, shows_change = effects[index], is_compared and bracket.build_line(self.category).amount >= 0
-                change = (
-                    format_amount_change(effect.change, self._currency.code) if shows_change and effect.count else ""
-                )
-                bracket.effect_label.show_effect(
-                    format_members_count(effect.count), change, is_unchanged=not effect.change
-                )
+                text = format_members_count(counts[index])
+            bracket.effect_label.setText(text)
 
     def _append_row(self, bracket: BracketRow) -> None:
         bracket.split.clicked.connect(self.add_row)
@@ -325,7 +301,7 @@ class ReductionRuleRow(QWidget):
         )
         self.percent.set_value(rule.percent or None)
         self.remove = icon_button("x", _("Remove this rule"))
-        self.effect_label = ScaleEffectLabel()
+        self.effect_label = label("", "small")
         self.message = label("", "small", tone="bad", wrap=True)
         self.complete = button("", "link", compact=True)
         for widget in (self.message, self.complete):
@@ -370,11 +346,8 @@ class ReductionRuleRow(QWidget):
         missing = undated if kind is ReductionKind.YOUNG else 0
         count = _("future members") if kind is ReductionKind.FIRST_YEAR and not effect.count else ""
         count = "" if missing else count or format_members_count(effect.count)
-        # the amounts above are differences
-        suffix = pgettext("reduction", "in all") if effect.after else ""
-        self.effect_label.show_effect(
-            ", ".join(filter(None, (count, suffix))), format_money(effect.after, currency) if suffix else ""
-        )
+        amount = format_money(effect.amount, currency) if effect.amount else ""
+        self.effect_label.setText(join_details(count, amount))
         self.complete.setText(
             ngettext("Enter {count} missing founding date", "Enter {count} missing founding dates", missing)
         )
@@ -413,13 +386,13 @@ class ReductionsCard(CardPanel):
         self.changed.emit()
         self.rows[-1].kind.setFocus()
 
-    def show_forecast(self, forecast: Forecast | None, currency: str) -> None:
+    def show_forecast(self, forecast: Forecast | None) -> None:
         """Show each rule's effect from a forecast of the current rules; None clears the effects."""
         for index, rule_row in enumerate(self.rows):
             if forecast is None:
-                rule_row.effect_label.show_effect("", "")
+                rule_row.effect_label.clear()
             else:
-                rule_row.show_effect(forecast.rules[index], forecast.undated, currency)
+                rule_row.show_effect(forecast.rules[index], forecast.undated, forecast.currency)
 
     def _append_row(self, rule: Reduction) -> None:
         rule_row = ReductionRuleRow(rule, is_read_only=self._is_read_only)
@@ -528,15 +501,13 @@ class ScaleAmountsEditor(QWidget):
             return False
         return True
 
-    def show_forecast(self, detail: ForecastDetail | None) -> None:
+    def show_forecast(self, forecast: Forecast | None) -> None:
         """Show the forecast effect beside each amount and rule; None clears the effects."""
-        forecast = detail.forecast if detail is not None else None
-        effects = iter(forecast.lines if forecast else ())
-        is_compared = detail is not None and detail.forecast.former is not None and not detail.served
+        counts = iter(forecast.line_counts if forecast else ())
         for card in self.cards:
-            card.show_effects(list(islice(effects, len(card.rows))) if forecast else None, is_compared=is_compared)
+            card.show_counts(list(islice(counts, len(card.rows))) if forecast else None)
         if self.reductions is not None:
-            self.reductions.show_forecast(forecast, detail.currency if detail else "")
+            self.reductions.show_forecast(forecast)
 
     def _on_edited(self) -> None:
         self._update_tab_order()

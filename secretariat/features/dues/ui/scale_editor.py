@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
-from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
@@ -14,30 +13,24 @@ from PySide6.QtWidgets import QButtonGroup, QLineEdit, QPushButton, QWidget
 
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
-from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
-from secretariat.core.money import get_currency
-from secretariat.core.progress import Progress
 from secretariat.core.roles import Permission
 from secretariat.core.routes import UndatedMembersRoute
-from secretariat.features.association.letterhead_data import build_letterhead
 from secretariat.features.dues.commands import DeleteScale, SaveScale, SimulateScale
-from secretariat.features.dues.routes import HeadcountsRoute
 from secretariat.features.dues.rows import ScaleRow
-from secretariat.features.dues.rows.scales_and_headcounts import ForecastDetail, ScaleDetail
+from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
 from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.income_forecast import Forecast
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
-from secretariat.features.dues.text.income_forecast import PRORATA_LABELS
-from secretariat.features.dues.ui.rates_view import NewRateDialog
-from secretariat.features.dues.ui.scale_adoption_status import ScaleAdoptionStatus
-from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor, ScaleCategoryCard
-from secretariat.features.dues.ui.scale_income_forecast import (
-    WIDTH,
-    ForecastPanel,
-    ForecastTotalLabel,
-    ScaleComparisonDialog,
+from secretariat.features.dues.text.income_forecast import (
+    PRORATA_LABELS,
+    format_forecast_exclusions,
+    format_forecast_total,
+    format_members_count,
 )
+from secretariat.features.dues.ui.rates_view import NewRateDialog
+from secretariat.features.dues.ui.scale_amounts_editor import Amounts, ScaleAmountsEditor, ScaleCategoryCard
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
@@ -51,6 +44,7 @@ from secretariat.ui.widgets.basic_controls import (
     column,
     divider_line,
     icon_button,
+    label,
     row,
     with_accessible_name,
     wrap_layout,
@@ -59,9 +53,9 @@ from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.list_panel_splitter import NARROW, ListPanelSplitter
+from secretariat.ui.widgets.list_panel_splitter import NARROW
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
-from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _LIST_WIDTH, _NAME_WIDTH = 200, 140
 _MIN_WIDTH_FOR_LIST = 1340
@@ -78,9 +72,8 @@ class ScaleFrame(QWidget):
     save_requested = Signal()
     delete_requested = Signal()
     copy_requested = Signal()
-    print_requested = Signal()
 
-    def __init__(self, body: Panel, head: QWidget, vote: QWidget) -> None:
+    def __init__(self, body: Panel, head: QWidget) -> None:
         super().__init__()
         self._body, self._head, self._is_narrow, self.can_save = body, head, False, False
         self._scales: Sequence[ScaleRow] = ()
@@ -98,20 +91,16 @@ class ScaleFrame(QWidget):
             "trash", _("Delete the scale"), kind="danger", on=self.delete_requested.emit, needs=Permission.MONEY
         )
         self.copy = button(_("Duplicate"), icon="file", on=self.copy_requested.emit, needs=Permission.MONEY)
-        self.print = button(_("Print for the assembly"), icon="printer", on=self.print_requested.emit)
         self._save = button(
             _("Save the scale"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
         )
         self._cap = KeyCap("Ctrl+Return")
         foot = Panel("surface", margins=(16, 10, 16, 10))
-        foot.add(row(vote, None, self.delete, self.copy, self.print, self._save, self._cap))
+        foot.add(row(None, self.delete, self.copy, self._save, self._cap))
         self._foot = wrap_layout(column(divider_line(), foot, spacing=0))
         self._middle = column((ScrollColumn(body), 1), self._foot, spacing=0)
-        self.panel = ForecastPanel()
-        self.split = ListPanelSplitter(wrap_layout(row(self._side, (self._middle, 1), spacing=0)), self.panel)
-        self.setLayout(column(self._make_bar(), (self.split, 1), spacing=0))
-        self.panel.closed.connect(self.close_detail)
-        self.split.show_panel(WIDTH)
+        content = row(self._side, (self._middle, 1), spacing=0)
+        self.setLayout(column(self._make_bar(), (content, 1), spacing=0))
 
     def _make_bar(self) -> QWidget:
         self.choice = with_accessible_name(ComboField(), _("Scale"), width=172)
@@ -119,15 +108,15 @@ class ScaleFrame(QWidget):
         self._add = icon_button(
             "plus", _("New scale"), on=self.new_requested.emit, kind="secondary", needs=Permission.MONEY
         )
-        self.total, self.detail = ForecastTotalLabel(is_line=True), button(_("Detail"), "link", on=self._toggle_detail)
+        self.total = label("", "strong")
+        self.left_out = label("", "small", tone="warn", wrap=True)
+        self.left_out.hide()
         self._short_save = button(
             _("Save"), "primary", icon="check", on=self.save_requested.emit, needs=Permission.MONEY
         )
         bar = Panel("surface", margins=(16, 8, 16, 8))
-        bar.add(row(self.choice, self._add, 8, (self.total, 1), self.detail, self._short_save))
-        self._bar = wrap_layout(column(bar, divider_line(), spacing=0))
-        self._bar.hide()
-        return self._bar
+        bar.add(row(self.choice, self._add, 8, (self.total, 1), self._short_save), self.left_out)
+        return wrap_layout(column(bar, divider_line(), spacing=0))
 
     @property
     def save_button(self) -> QPushButton:
@@ -166,26 +155,25 @@ class ScaleFrame(QWidget):
         self.delete.setVisible(is_saved and self.can_save)
         self._update_save_buttons()
 
-    def show_forecast(self, detail: ForecastDetail | None) -> None:
-        self.panel.show_detail(detail)
-        self.total.show_detail(detail)
+    def show_forecast(self, forecast: Forecast | None) -> None:
+        """Show the expected total and who is not counted in it; None asks the user to correct the brackets."""
+        left_out = ""
+        if forecast is None:
+            total = _("Correct the brackets first.")
+        elif self.can_save:
+            total = format_forecast_total(forecast)
+            left_out = "\n".join(format_forecast_exclusions(forecast))
+        else:
+            # A total for today's members would contradict what was asked with this scale.
+            total = format_members_count(forecast.total.count)
+        self.total.setText(total)
+        self.total.setEnabled(True)
+        self.left_out.setText(left_out)
+        self.left_out.setVisible(bool(left_out))
 
-    def mark_totals_outdated(self) -> None:
-        """Grey out the totals until the next forecast is shown."""
-        for widget in (self.total, self.panel.total):
-            widget.setEnabled(False)
-
-    def close_detail(self) -> bool:
-        """Hide the forecast panel if it covers the amounts, and return whether it did."""
-        is_covering = self._is_narrow and self.split.is_panel_shown
-        if is_covering:
-            self.detail.setFocus()
-            self.split.hide_panel()
-        return is_covering
-
-    def _toggle_detail(self) -> None:
-        if not self.close_detail():
-            self.split.show_panel(WIDTH)
+    def mark_total_outdated(self) -> None:
+        """Grey out the total until the next forecast is shown."""
+        self.total.setEnabled(False)
 
     def _update_save_buttons(self) -> None:
         self._short_save.setVisible(self.can_save and self._is_narrow)
@@ -193,13 +181,12 @@ class ScaleFrame(QWidget):
             widget.setVisible(self.can_save and not self._is_narrow)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Collapse the list of scales into a bar and hide the forecast as the window narrows."""
+        """Collapse the list of scales into the bar as the window narrows."""
         super().resizeEvent(event)
         is_narrow, has_list = self.width() < NARROW, self.width() >= _MIN_WIDTH_FOR_LIST
         self._side.setVisible(has_list)
-        self._bar.setVisible(not has_list)
-        for widget in (self.detail, self.panel.close_button):
-            widget.setVisible(is_narrow)
+        for widget in (self.choice, self._add):
+            widget.setVisible(not has_list)
         if is_narrow != self._is_narrow:
             self._is_narrow = is_narrow
             # more space for the amounts
@@ -207,10 +194,6 @@ class ScaleFrame(QWidget):
             self._body.content.removeWidget(self._head)
             self._body.content.insertWidget(2 if is_narrow else 1, self._head)  # amounts first when narrow
             self._update_save_buttons()
-            if is_narrow:
-                self.split.hide_panel()
-            else:
-                self.split.show_panel(WIDTH)
 
 
 _FORECAST_DELAY_MS, _BUSY_DELAY_MS = 200, 600
@@ -229,19 +212,18 @@ class ScaleView(QWidget):
         self._was_validated = False
         self._next_scale_id: int | None = None
         self._initial_amounts: Amounts = ((), ())
-        self._forecast: ForecastDetail | None = None
         self.form = FormWidget()
         self.name = QLineEdit()
         self.effective_on = DateEdit(DateTense.ENTRY, today=context.today)
         self.prorata = ComboField()
         self.strip = ResultStrip("info")
-        self.amounts, self.vote = ScaleAmountsEditor(self.prorata), ScaleAdoptionStatus(context)
+        self.amounts = ScaleAmountsEditor(self.prorata)
         # Unsaved input is kept when the scales are reloaded.
         self.live = LiveQuery(self, context, lambda app: app.dues.scale_detail(), self._show_detail)
         self._forecast_query = LiveQuery(self, context)
         self._forecast_timer = make_debounce_timer(self, _FORECAST_DELAY_MS, self._request_forecast)
         self._build()
-        self._busy_timer = make_debounce_timer(self, _BUSY_DELAY_MS, self.frame.mark_totals_outdated)
+        self._busy_timer = make_debounce_timer(self, _BUSY_DELAY_MS, self.frame.mark_total_outdated)
         self._connect()
 
     def _build(self) -> None:
@@ -256,7 +238,7 @@ class ScaleView(QWidget):
         body = Panel("window", margins=(16, 12, 16, 12), spacing=10)
         restrict(Permission.MONEY, self.form, self.amounts)
         body.add(self.strip, head, self.amounts, None)
-        self.frame = ScaleFrame(body, head, self.vote)
+        self.frame = ScaleFrame(body, head)
         self.setLayout(column(self.frame, spacing=0))
 
     def _connect(self) -> None:
@@ -272,9 +254,6 @@ class ScaleView(QWidget):
         frame.save_requested.connect(self.save)
         frame.delete_requested.connect(self.remove)
         frame.copy_requested.connect(self.duplicate)
-        frame.print_requested.connect(self.print_handout)
-        frame.panel.list_requested.connect(self.show_member_comparison)
-        frame.panel.headcounts_requested.connect(lambda: go(HeadcountsRoute()))
 
     @property
     def cards(self) -> list[ScaleCategoryCard]:
@@ -422,23 +401,13 @@ class ScaleView(QWidget):
             is_saved=self._current_scale is not None,
             is_used=is_used,
         )
-        self._update_vote()
         self._request_forecast()
 
     def _on_edited(self) -> None:
         self._is_dirty = True
         self.amounts.validate(with_amounts=self._was_validated)
-        self._update_vote()
         self._forecast_query.clear()  # a pending forecast would be for the old amounts
         self._forecast_timer.start()
-
-    def _update_vote(self) -> None:
-        current = self._current_scale
-        is_changed = current is not None and (
-            self.amounts.value() != self._initial_amounts
-            or bool(self.form.build_draft().keys() - {"name", ORIGINAL_VALUES_KEY})
-        )
-        self.vote.show_scale(current, self.effective_on.value(), is_changed=is_changed)
 
     # Forecast
 
@@ -457,40 +426,10 @@ class ScaleView(QWidget):
         self._busy_timer.start()
         self._forecast_query.set_query(lambda app: app.dues.simulate_scale(draft), self._show_forecast)
 
-    def _show_forecast(self, detail: ForecastDetail | None) -> None:
+    def _show_forecast(self, forecast: Forecast | None) -> None:
         self._busy_timer.stop()
-        self._forecast = detail
-        self.amounts.show_forecast(detail)
-        self.frame.show_forecast(detail)
-
-    def show_member_comparison(self) -> None:
-        """Open the dialog that lists each member's dues under the amounts currently entered."""
-
-        def show() -> None:
-            if self._forecast is not None:
-                ScaleComparisonDialog(self, self._context, self._forecast).open()
-
-        if self._forecast_timer.isActive():
-            self._request_forecast()
-        self._forecast_query.call_when_loaded(show)
-
-    def print_handout(self) -> None:
-        """Preview and print the general meeting handout for the scale as entered, saved or not."""
-        from secretariat.features.dues.documents.scale_handout import build_scale_handout
-        from secretariat.pdf.letterhead_document_with_tables import write_table_document
-        from secretariat.ui.pdf_preview_and_printing import preview_print
-
-        if (command := self._build_command()) is None:
-            return
-        app, vote, today = self._app, self.vote.pill.text, self._context.today()
-
-        def write(target: Path, progress: Progress) -> int:
-            detail = app.dues.simulate_scale(copy_fields(SimulateScale, command))
-            head = build_letterhead(app.association.detail(), app.association.logo())
-            document = build_scale_handout(head, command, detail.forecast, get_currency(detail.currency), today, vote)
-            return write_table_document(target, document, progress=progress)
-
-        preview_print(self._context, self, write, title=command.name, file_name=f"{command.name}.pdf")
+        self.amounts.show_forecast(forecast)
+        self.frame.show_forecast(forecast)
 
     # Recording
 
@@ -511,7 +450,6 @@ class ScaleView(QWidget):
                 version=current.version if current is not None else None,
                 lines=lines,
                 reductions=rules,
-                resolution_id=self.vote.resolution.id if self.vote.resolution is not None else None,
                 **self.form.values(),
             )
         except UserError as error:
@@ -581,12 +519,10 @@ class ScaleView(QWidget):
 
     def focus_areas(self) -> list[QWidget]:
         """Return the widgets that F6 cycles through."""
-        return [self, self.frame.panel]
+        return [self]
 
     def on_escape(self) -> bool:
-        """Close the detail panel, else revert to the saved scale; return whether Escape was used."""
-        if self.frame.close_detail():
-            return True
+        """Revert to the saved scale; return whether Escape was used."""
         if not self._is_dirty or self._current_scale is None:
             return False
         if self._confirm_discard():

@@ -5,12 +5,11 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association import queries as association_queries
 from secretariat.features.association.rules import ASSEMBLIES, MeetingKind, Statutes
-from secretariat.features.dues.rows.scales_and_headcounts import AssemblyResolution, AssemblyVotes
 from secretariat.features.meetings import queries
 from secretariat.features.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.features.meetings.rules import AssemblyPart, MeetingState
@@ -19,8 +18,6 @@ from secretariat.features.meetings.rules.subjects_and_standard_resolutions impor
     AgendaSubject,
     adapt_statutes_to_subject,
 )
-from secretariat.features.meetings.voting.models import Resolution
-from secretariat.features.meetings.voting.rules.enums import ResolutionState
 
 _EXTRAORDINARY_PART_KEY = "extraordinary_part"
 
@@ -98,29 +95,3 @@ def _load_extraordinary_statutes(session: Session, meeting: Meeting) -> Statutes
         return queries.load_meeting_statutes(session, meeting)
     other = association_queries.load_statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
     return other.for_second_meeting() if meeting.rank == 2 else other
-
-
-def load_assembly_votes(session: Session, on: date) -> AssemblyVotes:
-    """Load the general assemblies' resolutions, newest meeting first, and the next assembly's date."""
-    assembly_filter = (Meeting.kind.in_(ASSEMBLIES), Meeting.state != MeetingState.CANCELLED)
-    query = (
-        select(Resolution.id, Resolution.number, Resolution.title, Resolution.state, Meeting.held_on)
-        .join(Meeting, Meeting.id == Resolution.meeting_id)
-        .where(*assembly_filter)
-        .order_by(Meeting.held_on.desc(), Resolution.number)
-    )
-    upcoming_filter = (Meeting.held_on >= on, Meeting.state.in_((MeetingState.DRAFT, MeetingState.CONVENED)))
-    return AssemblyVotes(
-        resolutions=tuple(
-            AssemblyResolution(
-                id=id_,
-                number=number,
-                title=title,
-                held_on=held_on,
-                is_decided=state not in (ResolutionState.PENDING, ResolutionState.OPEN),
-                is_adopted=state is ResolutionState.ADOPTED,
-            )
-            for id_, number, title, state, held_on in session.execute(query)
-        ),
-        next_on=session.scalar(select(func.min(Meeting.held_on)).where(*assembly_filter, *upcoming_filter)),
-    )

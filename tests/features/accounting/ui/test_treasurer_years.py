@@ -116,7 +116,7 @@ def create_scale_and_call_2026(she: Treasurer) -> None:
     she.hands.type("900")
     she.hands.type("150", into=scale.cards[-1].rows[0].amount)
     she.press("Ctrl+Return")
-    assert texts(scale.frame.panel.total.figure) == "4050"  # 3 × 300 + 2 × 600 + 2 × 900 + 150
+    assert " 4050 " in texts(scale.frame.total)  # 3 × 300 + 2 × 600 + 2 × 900 + 150
     she.home()
     she.click("Préparer")
     assert call(she) == "4050 · 8 cotisations à demander · 1 adhérent dispensé ne doit rien"
@@ -298,7 +298,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     she.enter("320", "640", "960", then="Tab")
     she.hands.type("160")
     she.press("Ctrl+Return")
-    assert texts(scale.frame.panel.total.figure, scale.frame.panel.total.change) == "3680 · +230"
+    assert " 3680 " in texts(scale.frame.total)
     she.home()
     she.click("Préparer")
     assert call(she) == "3680 · 7 cotisations à demander · 1 adhérent dispensé ne doit rien"

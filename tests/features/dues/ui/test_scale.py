@@ -1,4 +1,4 @@
-"""« Barème » on a real file: the consequence of each amount, the reductions, who pays more, the page, the vote."""
+"""« Barème » on a real file: the consequence of each amount, and the reductions."""
 
 from __future__ import annotations
 
@@ -13,23 +13,21 @@ from PySide6.QtWidgets import QApplication, QLabel
 from secretariat.core.routes import DuesRoute
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipYearKind
-from secretariat.features.dues.commands import RecordHeadcounts, SaveScale
+from secretariat.features.dues.commands import RecordHeadcounts
 from secretariat.features.dues.models import Campaign
 from secretariat.features.dues.routes import DuesScalesRoute, HeadcountsRoute
 from secretariat.features.dues.ui.campaign_actions import RequestAnnualDuesDialog
 from secretariat.features.dues.ui.page import DuesPage
 from secretariat.features.dues.ui.rates_view import NewRateDialog
 from secretariat.features.dues.ui.scale_editor import ScaleView
-from secretariat.features.dues.ui.scale_income_forecast import ScaleComparisonDialog
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.pdf.pdf_samples import flat
-from tests.helpers.services.dues_sample import add_member, prepare, prepare_with_dues
+from tests.helpers.services.dues_sample import prepare, prepare_with_dues
 from tests.helpers.ui.dues_page import Screen, app, members, screen  # noqa: F401
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
-from tests.helpers.ui.windows import preview_shown
 
 pytestmark = pytest.mark.leaves_home
 
@@ -54,12 +52,11 @@ def view(screen: Screen, hands: SimulatedUser) -> ScaleView:  # noqa: F811
 
 
 def beside(view: ScaleView) -> list[str]:
-    return [flat(f"{row.effect_label.count.text()} {row.effect_label.change.text()}") for row in view.cards[0].rows]
+    return [flat(row.effect_label.text()) for row in view.cards[0].rows]
 
 
 def total(view: ScaleView) -> str:
-    total_widget = view.frame.panel.total
-    return flat(f"{total_widget.figure.text()} {total_widget.change.text()} {total_widget.against.whole_text()}")
+    return flat(view.frame.total.text())
 
 
 def test_a_new_scale_stands_first_in_the_list_by_its_name_until_it_is_saved(
@@ -79,9 +76,8 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
         hands.press("Tab")
     hands.type("1150")
     hands.wait(300)
-    assert beside(view) == ["1 adhérent inchangé", "1 adhérent +20,00 €", "0 adhérent", "1 adhérent −50,00 €"]
-    assert total(view) == "2 070,00 € −30,00 € par rapport à 2027, soit −1,4 %"
-    assert view.frame.panel.legend.accessibleName() == "1 en hausse, 1 sans changement, 1 en baisse"
+    assert beside(view) == ["1 adhérent", "1 adhérent", "0 adhérent", "1 adhérent"]
+    assert total(view) == "Total attendu : 2 070,00 € pour 3 adhérents"
     assert len(view._app.dues.scale_detail().scales) == 1, "nothing is saved while typing"
     assert_accessible(view)
     assert_no_cut_text(view)
@@ -90,15 +86,12 @@ def test_amounts_are_typed_down_the_column_and_the_figures_follow(view: ScaleVie
 def test_a_missing_amount_is_left_out_and_a_hole_leaves_no_total(view: ScaleView, hands: SimulatedUser) -> None:
     hands.press("Del")
     hands.wait(300)
-    assert total(view).startswith("1 800,00 € inchangé")
-    assert (
-        flat(view.frame.panel.left_out.text())
-        == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
-    )
+    assert total(view) == "Total attendu : 1 800,00 € pour 2 adhérents"
+    assert flat(view.frame.left_out.text()) == "L’adhérent de « Entreprises 0–9 » n’est pas compté : son tarif manque."
     hands.click(view.cards[0].rows[1].from_edit)
     hands.type("5")
     hands.wait(300)
-    assert (total(view), set(beside(view))) == ("— Corrigez d’abord les tranches de tarif.", {""})
+    assert (total(view), set(beside(view))) == ("Corrigez d’abord les tranches de tarif.", {""})
 
 
 def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, hands: SimulatedUser) -> None:
@@ -108,7 +101,7 @@ def test_the_end_of_a_bracket_moves_the_beginning_of_the_next(view: ScaleView, h
     hands.type("14")
     hands.wait(300)
     assert second.from_edit.text() == "15"
-    assert beside(view)[:2] == ["2 adhérents −300,00 €", "0 adhérent"]
+    assert beside(view)[:2] == ["2 adhérents", "0 adhérent"]
 
 
 def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleView, hands: SimulatedUser) -> None:
@@ -120,22 +113,13 @@ def test_an_amount_that_is_not_understood_is_marked_once_it_is_left(view: ScaleV
     assert first.amount.property("state") == "error"
 
 
-def test_the_year_before_says_why_it_is_not_what_was_called(view: ScaleView, hands: SimulatedUser) -> None:
-    assert not view.frame.panel.basis.isVisible()
-    add_member(view._app, "Nouvelle", headcount=3)
-    hands.wait(300)
-    assert flat(view.frame.panel.basis.text()) == (
-        "Calcul pour une année entière, avec les adhérents actuels. Le total demandé en 2027 était de 2 100,00 €."
-    )
-
-
 def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: SimulatedUser) -> None:
     card = view.amounts.reductions
     assert card is not None
     hands.click(card.add_rule)
     hands.wait(300)
     (rule,) = card.rows
-    assert not rule.effect_label.count.text()
+    assert not rule.effect_label.text()
     assert flat(rule.complete.text()) == "Saisir la date de création de 3 entreprises"
     hands.press("Tab")
     hands.type("150")
@@ -145,28 +129,6 @@ def test_a_reduction_is_added_judged_and_saved(view: ScaleView, hands: Simulated
     hands.type("-25 %")
     hands.press("Ctrl+Return")
     assert [reduction.percent for reduction in view._app.dues.scale_detail().scales[0].reductions] == [25]
-
-
-def test_who_pays_more_is_listed_with_what_was_just_typed(view: ScaleView, hands: SimulatedUser) -> None:
-    hands.type("350")
-    view.show_member_comparison()
-    hands.wait()
-    (dialog,) = [widget for widget in QApplication.topLevelWidgets() if isinstance(widget, ScaleComparisonDialog)]
-    dialog.list.select_filter("more")
-    assert [(row.name, row.before, row.change) for row in dialog.list.model.shown_rows()] == [
-        ("Caillou & Fils", 300, 50)
-    ]
-    dialog.reject()
-
-
-def test_the_page_is_printed_only_of_a_scale_without_fault(view: ScaleView, hands: SimulatedUser) -> None:
-    hands.press("Del")
-    hands.click(view.frame.print)
-    assert view.cards[0].rows[0].amount.hasFocus()
-    hands.type("310")
-    hands.click(view.frame.print)
-    assert preview_shown().windowTitle() == "Tarifs 2028"
-    preview_shown().reject()
 
 
 def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, app) -> None:  # type: ignore[no-untyped-def]  # noqa: F811
@@ -220,42 +182,16 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
     assert not is_offered()
 
 
-def test_a_scale_is_voted_as_its_resolution_says_and_no_longer_once_it_is_changed(
-    opened: MainWindow, hands: SimulatedUser
-) -> None:
-    dues, votes = get_app(opened).dues, get_app(opened).dues.assembly_votes()
-    first = date(get_app(opened).today.year + 2, 1, 1)
-    dues.save_scale(SaveScale(name="Après", effective_on=first, lines=dues.scale_detail().scales[0].lines))
-    view = scales(opened, hands)
-    assert view.vote.pill.text.startswith("À voter le")
-    adopted = next(at for at, resolution in enumerate(votes.resolutions) if resolution.is_adopted)
-    view.vote.build_menu().actions()[adopted].trigger()
-    hands.wait()
-    assert view.vote.pill.text.startswith("Voté le")
-    hands.click(view.cards[0].rows[0].amount)
-    view.cards[0].rows[0].amount.selectAll()
-    hands.type("5")
-    hands.press("Ctrl+Return")
-    assert (view.vote.pill.text[:10], dues.scale_detail().scales[0].resolution_id) == ("À voter le", None)
-
-
 def test_on_a_narrow_window_the_figures_are_one_line_and_missing_days_are_one_click_away(
     opened: MainWindow, hands: SimulatedUser
 ) -> None:
     opened.resize(911, 500)
     view = scales(opened, hands)
     hands.press("Ctrl+N")
-    assert (view.frame.total.isVisible(), view.frame.panel.isVisible(), view.save_button.isVisible()) == (
-        True,
-        False,
-        True,
-    )
+    assert view.frame.total.isVisible()
+    assert view.save_button.isVisible()
     assert_within_reach(opened)
     assert view.amounts.mapTo(view, QPoint()).y() < view.name.mapTo(view, QPoint()).y(), "the amounts come first"
-    hands.click(view.frame.detail)
-    assert view.frame.panel.isVisible()
-    hands.press("Esc")
-    assert not view.frame.panel.isVisible()
     view.amounts.complete_requested.emit()
     hands.wait()
     page = opened.current_page()
@@ -283,22 +219,6 @@ def test_shift_tab_goes_back_up_the_amounts_and_an_arrow_leaves_one(view: ScaleV
         for key in keys:
             hands.press(key)
         assert QApplication.focusWidget() is reached
-
-
-def test_calling_by_a_scale_that_waits_for_its_vote_says_so(opened: MainWindow, hands: SimulatedUser) -> None:
-    dues, next_on = get_app(opened).dues, get_app(opened).dues.assembly_votes().next_on
-    assert next_on is not None
-    lines = dues.scale_detail().scales[0].lines
-    dues.save_scale(SaveScale(name="Après", effective_on=next_on.replace(day=1), lines=lines))
-    draft = dues.campaign_draft(next_on.year + 1)
-    dialog = RequestAnnualDuesDialog(opened, opened.context, draft)
-    dialog.show()
-    hands.wait()
-    assert "seront soumis à l’assemblée" in dialog.vote.text()
-    dialog.form.set_values({"scale_id": next(scale.id for scale in draft.scales if scale.years)})
-    dialog.form.changed.emit("scale_id")
-    assert not dialog.vote.isVisible()
-    dialog.reject()
 
 
 @pytest.mark.parametrize("is_new_scale", [False, True])
