@@ -63,6 +63,17 @@ def import_columns(scene: Scene) -> Subject:
     return scene.click("Colonnes")
 
 
+@picture("reduction")
+def discount(scene: Scene) -> Subject:
+    page = _open_list(scene)
+    page.actions_.set_discount(page.view.shown_rows()[:3])
+    scene.wait()
+    scene.fill("Réduction", "10")
+    scene.fill("Motif", "Famille nombreuse")
+    scene.wait(600)
+    return scene.dialog
+
+
 @picture("ajouter-adherent")
 def new_member(scene: Scene) -> Subject:
     _open_list(scene)

@@ -13,9 +13,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
+from secretariat.core.member_kind import MemberKind
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
-from secretariat.features.association.queries import load_member_kind
+from secretariat.features.association.queries import load_currency, load_member_kind, load_year_starting_in
 from secretariat.features.mail.text.merge_fields import format_civility_call
 from secretariat.features.member_directory import queries
 from secretariat.features.member_directory.rows import MemberRow
@@ -35,10 +36,12 @@ from secretariat.features.members.importing.importable_fields import (
 )
 from secretariat.features.members.importing.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
 from secretariat.features.members.queries.addressees import load_addressees
+from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
 from secretariat.features.members.rows import ContactRow
 from secretariat.features.members.rules import PartyKind, get_category_title
 from secretariat.features.members.rules.extra_fields import convert_extra_to_cell, get_extra_title
 from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
+from secretariat.features.members.text import format_discount
 from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, Value, write_table
 from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
 from secretariat.formats.workbook_writer import CELL_LIMIT
@@ -137,13 +140,10 @@ def export_members(
         ]
         for member in members
     ]
-    households = queries.load_household_names(session)
-    guardians = {minor_id: name for minor_id, (_id, name) in queries.load_guardian_names(session, on).items()}
-    for header, names in ((_("Household"), households), (_("Legal guardian"), guardians)):
-        if names or not member_kind.has_organisations:
-            headers.append(header)
-            for member, row in zip(members, cells, strict=True):
-                row.append(names.get(member.party_id))
+    for header, texts in _iter_linked_columns(session, on, member_kind):
+        headers.append(header)
+        for member, row in zip(members, cells, strict=True):
+            row.append(texts.get(member.party_id))
     headers += get_mail_merge_headers()
     recipients = load_addressees(session, on, party_ids=ids if len(ids) <= MAX_IDS_IN_QUERY else None)
     for member, row in zip(members, cells, strict=True):
@@ -154,6 +154,22 @@ def export_members(
     return MemberExportResult(
         count=len(members), notes=tuple(_iter_truncation_warnings(members, headers, cells, max_length))
     )
+
+
+def _iter_linked_columns(session: Session, on: date, member_kind: MemberKind) -> Iterator[tuple[str, dict[int, str]]]:
+    """Yield the header and the texts by party id of households, guardians, activities and discounts, where used."""
+    households = queries.load_household_names(session)
+    guardians = {minor_id: name for minor_id, (_id, name) in queries.load_guardian_names(session, on).items()}
+    for header, names in ((_("Household"), households), (_("Legal guardian"), guardians)):
+        if names or not member_kind.has_organisations:
+            yield header, names
+    if activities := load_taken_activities(session):
+        yield _("Activities"), {party_id: ", ".join(names.values()) for party_id, names in activities.items()}
+    if discounts := load_current_discounts(session, on):
+        currency = load_currency(session)
+        season = load_year_starting_in(session, on.year)
+        texts = {id_: _use_plain_spaces(format_discount(one, currency, season)) for id_, one in discounts.items()}
+        yield _("Discount"), texts
 
 
 def _iter_truncation_warnings(

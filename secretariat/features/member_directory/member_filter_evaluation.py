@@ -33,6 +33,7 @@ from secretariat.hookspecs.member_directory import MEMBER_DATE_FILTERS, MemberDa
 ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER = "all", "up_to_date", "late", "candidates", "former"
 UNPAID, NOT_RENEWED = "unpaid", "not_renewed"
 GROUP, SEARCH = "group", "search"
+ACTIVITY = "activity"
 YES, NO = "yes", "no"
 
 MemberPredicate = Callable[[MemberRow], bool]
@@ -146,6 +147,7 @@ def build_filter_fields(
         MemberFilterField("departement", _("Département"), FilterFieldType.WORD, get("departement")),
         MemberFilterField("status", _("Status"), FilterFieldType.WORD, get("status")),
         MemberFilterField("category", get_category_title(member_kind), FilterFieldType.WORD, get("category_id")),
+        MemberFilterField(ACTIVITY, _("Activity"), FilterFieldType.WORD, lambda row: tuple(map(str, row.activities))),
         MemberFilterField("college", _("College"), FilterFieldType.WORD, get("college_id")),
         MemberFilterField("domain", _("Domain"), FilterFieldType.WORD, get("domains")),
         MemberFilterField("headcount", _("Headcount"), FilterFieldType.NUMBER, get("headcount")),

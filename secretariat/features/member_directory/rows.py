@@ -17,6 +17,7 @@ from secretariat.features.mail.rows import MessageRow
 from secretariat.features.member_directory.member_display_status import UNPAID_STATUSES, MemberStatus
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ENDED, Channel, PartyKind, State
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.field_definitions_and_defaults import (
     PARTY_FACTS,
     RECORD_ONLY,
@@ -84,6 +85,8 @@ class MemberRow:
     household: str
     guardian_id: int | None
     guardian: str
+    activities: Mapping[int, str]  # names by id
+    discount: Discount | None
     shared_dues: tuple[SharedDue, ...]
     has_not_renewed: bool
     search_key: str

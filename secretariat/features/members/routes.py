@@ -2,8 +2,17 @@
 
 from __future__ import annotations
 
-from secretariat.core.routes import WindowRoute
+from dataclasses import dataclass
+
+from secretariat.core.routes import MembersRoute, WindowRoute
 
 
 class CustomFieldsRoute(WindowRoute):
     """Edit the custom member fields."""
+
+
+@dataclass(frozen=True)
+class ActivityMembersRoute(MembersRoute):
+    """List the members who take an activity."""
+
+    activity_id: int = 0

@@ -31,6 +31,7 @@ from secretariat.features.members.models import (
     PartyName,
 )
 from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules import ENDED, State
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.hookspecs.palette import PaletteSuggestion
@@ -186,7 +187,11 @@ def iter_remark_entries(session: Session, _now: datetime, _today: date) -> Itera
 
 
 def iter_list_suggestions(app: Application) -> Iterator[PaletteSuggestion]:
-    """Yield a command that opens each saved list."""
+    """Yield a command that opens the list of each activity, and each saved list."""
+    for activity_id, name in app.members.activity_names().items():
+        yield PaletteSuggestion(
+            title=name, detail=_("Activity"), icon="people", route=ActivityMembersRoute(activity_id)
+        )
     for saved_list in app.members.saved_lists():
         yield PaletteSuggestion(
             title=saved_list.name, detail=_("Saved list"), icon="filter", route=SavedListRoute(saved_list.id)

@@ -286,15 +286,20 @@ class BulkActionBar(QFrame):
             more.setProperty("kind", "inverse")
             more.setLayoutDirection(Qt.LayoutDirection.RightToLeft)
             set_icon(more, "down")
-            menu = PlainMenu(more)
-            for text, _name, call in others:
-                menu.addAction(text, call)
-            more.setMenu(menu)
+            self._menu = PlainMenu(more)
+            self.set_other_actions(others)
+            more.setMenu(self._menu)
             layout.addWidget(more)
         layout.addStretch(1)
         clear, cap = self._button(_("Deselect all"), "", self.clear_requested.emit), KeyCap("Esc", inverse=True)
         fill_layout(layout, clear, cap)
         self._hide_order = (cap, *reversed(self._actions), clear)
+
+    def set_other_actions(self, others: Sequence[tuple[str, str, Callable[[], Any]]]) -> None:
+        """Replace the entries of « Autres actions », in a bar that was created with some."""
+        self._menu.clear()
+        for text, _name, call in others:
+            self._menu.addAction(text, call)
 
     def set_count(self, text: str) -> None:
         """Set the selection summary: « 4 adhérents sélectionnés »."""

@@ -58,3 +58,22 @@ def test_bulk_change_counts_only_the_members_whose_options_differ(app: Applicati
     assert app.members.bulk_change(command) == 1
     assert app.members.member(party_ids[1]).discount == discount
     assert app.members.bulk_change(BulkChange(party_ids=party_ids, remove_activity_ids=(piano,))) == 2
+
+
+def test_member_with_an_activity_and_a_discount_can_be_deleted(app: Application, piano: int) -> None:
+    party_id = add_pupil(app, activity_ids=(piano,), discount=Discount(percent=10))
+    app.members.delete_members([party_id])
+    assert app.overview.rows() == ()
+    app.undo()
+    assert app.members.member(party_id).activities == ("Piano",)
+
+
+def test_history_names_the_activity_and_the_discounts(app: Application, piano: int) -> None:
+    party_id = add_pupil(app, activity_ids=(piano,), discount=Discount(amount=Decimal(5)))
+    discount = Discount(percent=10, reason="Bureau", year=2026)
+    app.members.bulk_change(BulkChange(party_ids=(party_id,), discount=discount, remove_activity_ids=(piano,)))
+    assert [" ".join(line.split()) for line in app.overview.detail(party_id).history[0].details] == [
+        "Réduction retirée : 5,00 €",
+        "Réduction ajoutée : 10 % (Bureau, 2026-2027 seulement)",
+        "Activité retirée : Piano",
+    ]

@@ -8,7 +8,9 @@ from pathlib import Path
 from secretariat.application import Application
 from secretariat.core.signed_qr_codes import has_valid_signature
 from secretariat.features.members.cards_service import CardsService, build_membership_card
-from secretariat.features.members.commands import AddContact, NewContact
+from secretariat.features.members.commands import AddContact, AddMember, NewContact
+from secretariat.features.members.rules import PartyKind
+from tests.helpers.club import create_club
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import prepare
 
@@ -58,3 +60,12 @@ def test_every_name_is_on_the_printed_sheets(app: Application, tmp_path: Path) -
     assert (printed.cards, printed.pages) == (6, 2)
     text = text_of(tmp_path / "cartes.pdf")
     assert all(card.name in text for card in draft.cards)
+
+
+def test_member_who_joins_next_season_gets_only_that_seasons_card(app: Application) -> None:
+    category_id = create_club(app)["Normal"]
+    app.members.add_member(
+        AddMember(kind=PartyKind.PERSON, last_name="Roy", category_id=category_id, joined_on=date(2027, 9, 1))
+    )
+    assert app.cards.draft().cards == ()
+    assert [card.valid_until for card in app.cards.draft(year=2027).cards] == [date(2028, 8, 31)]

@@ -46,6 +46,7 @@ from secretariat.features.members.models import (
 )
 from secretariat.features.members.queries import select_current_memberships, select_joined_members
 from secretariat.features.members.queries.addressees import MemberEmailResolver
+from secretariat.features.members.queries.dues_options import load_current_discounts, load_taken_activities
 from secretariat.features.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.features.members.rules.age import is_adult
 from secretariat.features.members.rules.extra_fields import format_extra_value
@@ -74,6 +75,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     search_texts, extras = _load_extra_search_data(session, on)
     mailboxes = MemberEmailResolver(session, on)
     tags = load_party_domains(session)
+    taken_activities = load_taken_activities(session)
+    discounts = load_current_discounts(session, on)
     dues_statuses = load_dues_statuses(session, on)
     households, guardians = load_household_names(session), load_guardian_names(session, on)
     shared_dues = _load_shared_dues(session, on) if households else {}
@@ -123,6 +126,7 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
     rows: list[MemberRow] = []
     no_representative = ("", "")
     no_extra: dict[str, Any] = {}
+    no_activities: dict[int, str] = {}
     no_tags: tuple[tuple[str, ...], str] = ((), "")
     for (
         id_,
@@ -165,13 +169,14 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
         college = colleges[college_id] if college_id is not None else ""
         headcount = counts.get(id_)
         guardian_id, guardian = guardians.get(id_, (None, ""))
+        activities = taken_activities.get(id_, no_activities)
         # Equivalent to search_key(), but faster because most texts are already normalized.
         key = name_key_from_normalized(
             f"{number}\n{folded_name}\n{folded(short_name)}\n{folded(legal_form)}\n{folded_representative}\n{town(city)}\n"
             f"{postcode}\n{folded(departement)}\n{status_labels[member_status]}\n{folded(category)}\n{folded(college)}\n"
             f"{siret}\n{ridet}\n{mails.lower()}\n{_format_searchable_phone(phone)}\n{_format_searchable_phone(mobile)}\n{folded_domains}\n"
             f"{'' if headcount is None else headcount}\n{joined_on or ''}\n{search_texts.pop(id_, '')}\n"
-            f"{folded(guardian)}"
+            f"{folded(guardian)}\n{folded(' '.join(activities.values()))}"
         )
         rows.append(
             MemberRow(
@@ -214,6 +219,8 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
                 household=households.get(id_, ""),
                 guardian_id=guardian_id,
                 guardian=guardian,
+                activities=activities,
+                discount=discounts.get(id_),
                 shared_dues=shared_dues.get(id_, ()),
                 has_not_renewed=id_ in unrenewed_ids,
                 search_key=key,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import date
 from functools import cache
 from typing import Any
@@ -13,17 +13,26 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
-from secretariat.db.change_journal import HISTORY_COLUMNS, journal_change, journal_entry, unpack_row_values
+from secretariat.db.change_journal import (
+    HISTORY_COLUMNS,
+    from_journal_value,
+    journal_change,
+    journal_entry,
+    unpack_row_values,
+)
 from secretariat.db.column_types import EnumType
-from secretariat.features.association.queries import load_member_kind
+from secretariat.features.association.queries import load_currency, load_member_kind, load_year_starting_in
 from secretariat.features.member_directory.rows import MemberHistoryEntry
 from secretariat.features.members.importing.existing_member_values import format_field_value
 from secretariat.features.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.features.members.models import (
+    Activity,
     CompetenceDomain,
     Consent,
     Contact,
     Headcount,
+    MemberActivity,
+    MemberDiscount,
     Membership,
     Party,
     PartyAddress,
@@ -31,14 +40,18 @@ from secretariat.features.members.models import (
     PartyMerge,
 )
 from secretariat.features.members.rules import AddressKind, get_category_title
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.members.rules.extra_fields import format_extra_value, get_extra_title
 from secretariat.features.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
+from secretariat.features.members.text import format_discount
 
 _MAX_ENTRIES = 200
 _MERGE_TABLE, _INSERT_OPERATIONS = PartyMerge.__tablename__, ("insert", "block")
 _HIDDEN_VALUES = frozenset({"iban", "notes"})
 _COLUMNS = {column.name: column for kind in (Membership, Party) for column in kind.__table__.columns}
-_CHILD_MODELS = {kind.__tablename__: kind for kind in (PartyAddress, PartyDomain, Headcount)}
+_CHILD_MODELS = {
+    kind.__tablename__: kind for kind in (PartyAddress, PartyDomain, Headcount, MemberActivity, MemberDiscount)
+}
 _ADDRESS_TITLES = {AddressKind.POSTAL: N_("Postal address"), AddressKind.BILLING: N_("Billing address")}
 
 
@@ -175,12 +188,17 @@ class _ChangeFormatter:
         self._party_id = party_id
         self._category_title = cache(lambda: get_category_title(load_member_kind(session)))
         self._name_in = cache(lambda table, id_: session.scalar(select(table.c.name).where(table.c.id == id_)))
+        self._currency = cache(lambda: load_currency(session))
+        self._season = cache(lambda year: load_year_starting_in(session, year))
         domains = select(CompetenceDomain.id, CompetenceDomain.name)
         self._domains = {row.id: row.name for row in session.execute(domains)}
         addresses = select(PartyAddress.id, PartyAddress.kind).where(PartyAddress.party_id == party_id)
         self._addresses: dict[int, AddressKind] = {row.id: row.kind for row in session.execute(addresses)}
         counted = select(Headcount.id).where(Headcount.party_id == party_id)
-        self._child_ids = {Headcount: set(session.scalars(counted)), PartyAddress: self._addresses, PartyDomain: ()}
+        self._child_ids: dict[type, Container[int]] = {
+            Headcount: set(session.scalars(counted)),
+            PartyAddress: self._addresses,
+        }
 
     def describe_fields(self, old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[str]:
         """Yield a text for each changed field. Computed columns (sort key, version) have no label and are skipped."""
@@ -210,13 +228,19 @@ class _ChangeFormatter:
     def describe_child_row(
         self, kind: Any, row_id: int, old: Mapping[str, Any], new: Mapping[str, Any]
     ) -> Iterator[str]:
-        """Yield the text for a change to one of the party's addresses, domains or headcounts."""
+        """Yield the text for a change to one of the party's addresses, domains, activities, discounts or headcounts."""
         owner = (new or old).get("party_id")
-        if owner != self._party_id and (owner is not None or row_id not in self._child_ids[kind]):
+        if owner != self._party_id and (owner is not None or row_id not in self._child_ids.get(kind, ())):
             return
         if kind is PartyDomain:
             before, after = (self._domains.get(values.get("domain_id", 0), NOTHING) for values in (old, new))
             yield _format_change(BY_KEY["domains"].label, before, after)
+        elif kind is MemberActivity:
+            name = self._name_in(Activity.__table__, (new or old)["activity_id"]) or NOTHING
+            yield _("{name}: {value}", name=_("Activity added") if new else _("Activity removed"), value=name)
+        elif kind is MemberDiscount:
+            title = _("Discount added") if new else _("Discount removed")
+            yield _("{name}: {value}", name=title, value=self._format_discount(new or old))
         elif kind is Headcount:
             yield _format_change(
                 BY_KEY["headcount"].label, _format_value("", old.get("count")), _format_value("", new.get("count"))
@@ -227,6 +251,11 @@ class _ChangeFormatter:
                 ", ".join(str(values[part]) for part in ADDRESS_FACTS if values.get(part)) for values in (old, new)
             )
             yield _format_change(_(title), before or NOTHING, after or NOTHING)
+
+    def _format_discount(self, values: Mapping[str, Any]) -> str:
+        amount = from_journal_value(MemberDiscount.__table__.c.amount, values["amount"])
+        discount = Discount(percent=values["percent"], amount=amount, reason=values["reason"], year=values["year"])
+        return format_discount(discount, self._currency(), self._season(discount.year) if discount.year else None)
 
     def _format_column_value(self, name: str, value: Any) -> str:
         column = _COLUMNS[name]

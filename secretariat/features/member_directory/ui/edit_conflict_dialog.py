@@ -13,6 +13,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.features.member_directory.ui.form_value_conversion import build_member_form_values
 from secretariat.features.member_directory.ui.page_base import BaseMembersPage
 from secretariat.features.members.rules import CHANNEL_LABELS, Channel
+from secretariat.features.members.text import format_discount
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
@@ -110,6 +111,10 @@ class MemberConflictDialog(ModalDialog):
         setting = self._page.setting
         if key == "category_id":
             value = next((category.name for category in setting.categories if category.id == value), "")
+        elif key == "activity_ids":
+            value = tuple(name for id_, name in setting.activities.items() if id_ in value)
+        elif key == "discount":
+            value = format_discount(value, setting.currency, setting.season)
         elif key == "college_id":
             value = next((college.name for college in setting.colleges if college.id == value), "")
         elif key in ("parent_id", "housemate_id", "guardian") and isinstance(value, int):

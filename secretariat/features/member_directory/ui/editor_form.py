@@ -19,6 +19,7 @@ from secretariat.core.identifier_validation import (
     check_ridet,
     check_siret,
 )
+from secretariat.core.money import get_currency
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.features.member_directory.member_display_status import is_state_offered
@@ -48,6 +49,7 @@ from secretariat.features.members.ui.shared.code_and_picker_fields import (
     build_phone_edit,
 )
 from secretariat.features.members.ui.shared.consent_history_and_dialog import list_unused_purposes
+from secretariat.features.members.ui.shared.dues_option_fields import ActivitiesField, DiscountField
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
@@ -181,6 +183,9 @@ class MemberForm(FormWidget):
         self._add_category_field(4)
         if setting.member_kind.has_persons:
             self._relatives = HouseholdAndGuardianFields(self, self.data, members)
+        self._add_activities_field()
+        if setting.has_discounts:
+            self._add_discount_field()
         self._next_line()
         self._add_extra_fields(setting.custom_fields, span=3)
 
@@ -191,6 +196,8 @@ class MemberForm(FormWidget):
         self._more_row = wrap_layout(row(self.more, None))
         self.add_widget(self._more_row)
         everyday_widgets = set(self._list_child_widgets())
+        if "discount" not in self.fields:
+            self._add_discount_field()
         self.add_section(_("Other details"))
         self._add_address_details("")
         self._add_departement_field()
@@ -285,6 +292,9 @@ class MemberForm(FormWidget):
         self.add("admitted_by", _("Admitted by"), QLineEdit(), 8, help=_("For example: board meeting of 12 March"))
         self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
         self._add_declared_fields(MEMBERSHIP)
+        if data.kind is PartyKind.ORGANISATION:
+            self._add_activities_field()
+            self._add_discount_field()
         self._add_extra_fields([SPONSOR])
         if not data.is_new:
             self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
@@ -305,6 +315,18 @@ class MemberForm(FormWidget):
             help_text = _("Add a rate in the Dues tab first.")
         title = get_category_title(setting.member_kind)
         self.add("category_id", title, ComboField(categories), span, required=True, help=help_text)
+
+    def _add_activities_field(self) -> None:
+        """Offer the association's activities, and any that has ended but is still on this record."""
+        labels = dict(self.data.setting.activities)
+        if (detail := self.data.detail) is not None:
+            labels.update(zip(detail.activity_ids, detail.activities, strict=True))
+        if labels:
+            self.add("activity_ids", _("Activities"), ActivitiesField(labels))
+
+    def _add_discount_field(self) -> None:
+        setting = self.data.setting
+        self.add("discount", _("Discount"), DiscountField(setting.season, get_currency(setting.currency)))
 
     def _add_extra_fields(self, fields: Sequence[ExtraField], span: int = 0) -> None:
         """Add inputs for extra fields, which have no database column. Without a ``span``, texts get a long one."""

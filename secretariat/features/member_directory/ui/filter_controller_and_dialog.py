@@ -14,6 +14,7 @@ from secretariat.core.locale_formatting import format_number
 from secretariat.core.roles import Permission
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS, is_state_offered
 from secretariat.features.member_directory.member_filter_evaluation import (
+    ACTIVITY,
     ALL,
     GROUP,
     LATE,
@@ -78,6 +79,8 @@ class CriterionLine(QWidget):
         self._filtering, (key, test, text) = filtering, typed
         subjects = filtering.subjects
         self._subjects = subjects | {key: get_filter_field(key, subjects)}
+        if key != ACTIVITY and not filtering.page.setting.activities:
+            del self._subjects[ACTIVITY]
         self.field = with_accessible_name(
             ComboField([(subject.key, subject.title) for subject in self._subjects.values()]), _("Field")
         )
@@ -328,6 +331,11 @@ class MemberFilterController(QObject):
             self.page.context.notify(_("This list no longer exists."), kind="refused")
         else:
             self.show_criteria(saved.criteria, saved)
+
+    def show_activity(self, activity_id: int) -> None:
+        """Show the members who take an activity and clear all other filters."""
+        self.clear()
+        self.set_field_filter(ACTIVITY, str(activity_id))
 
     def reload_and_show_list(self, list_id: int) -> None:
         """Reload the page, then show the members of a list that was just saved."""

@@ -13,6 +13,7 @@ from secretariat.core.postcode_lookup import departement_label
 from secretariat.core.text_normalization import normalize
 from secretariat.features.member_directory.member_display_status import STATUS_LABELS
 from secretariat.features.member_directory.member_filter_evaluation import (
+    ACTIVITY,
     ALL,
     CANDIDATES,
     FORMER,
@@ -121,6 +122,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
         ),
         build_filter("college", lambda: used_groups("college", setting.colleges)),
         build_filter("category", lambda: used_groups("category", setting.categories)),
+        build_filter(ACTIVITY, setting.activities.items),
         build_filter(
             "status",
             lambda: (
@@ -175,7 +177,7 @@ def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) 
         *(column.key for column in iter_optional_columns(setting.extra_fields)),
     }
     other_keys = (key for key in reversed(filter_by_key) if key not in hidden_keys)
-    return {key: filter_by_key[key] for key in (*custom_keys, "category", *other_keys)}
+    return {key: filter_by_key[key] for key in (ACTIVITY, *custom_keys, "category", *other_keys)}
 
 
 def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: Iterable[MemberRow]) -> FieldFilter:

@@ -27,8 +27,9 @@ from secretariat.features.members.rules.field_definitions_and_defaults import (
 )
 from secretariat.features.members.rules.name_parsing import split_full_name
 
+_CHILD_ROW_FIELDS = ("domains", "former_names", "activity_ids", "discount")
 # Fields that the form shows exactly as stored; the others need a conversion.
-_PLAIN_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains", "former_names")) - {"departement", "extra"}
+_PLAIN_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, *_CHILD_ROW_FIELDS)) - {"departement", "extra"}
 _EXTRA_PREFIX = "extra."
 _ADDRESS_KINDS = (AddressKind.POSTAL, AddressKind.BILLING)
 
@@ -43,6 +44,7 @@ def build_member_form_values(data: MemberEditorData) -> dict[str, Any]:
         values |= {name: getattr(membership, name) for name in MEMBERSHIP_FACTS}
     values["country"] = "" if detail.country in ("", "FR") else detail.country
     values["departement"] = detail.departement if detail.is_departement_manual else ""
+    values["activity_ids"] = tuple(sorted(detail.activity_ids))
     values["housemate_id"] = detail.household[0].party_id if detail.household else None
     values["guardian"] = detail.guardian.party_id if detail.guardian else None
     latest = detail.headcounts[0] if detail.headcounts else None

@@ -42,6 +42,7 @@ from secretariat.features.members.routes import CustomFieldsRoute
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import PartyKind
 from secretariat.features.members.rules.age import is_minor
+from secretariat.features.members.text import format_discount
 from secretariat.features.tasks.ui.shared.note_composer import NoteComposer
 from secretariat.features.tasks.ui.shared.task_list import TaskList, open_task_editor
 from secretariat.hookspecs.member_directory import MEMBER_RECORD_SECTIONS, MemberRecordSection
@@ -241,7 +242,8 @@ class MemberInspector(Inspector):
         dues = SidePanelSection(
             _("Dues"), link=_("Payment"), on_link=self.payment_requested.emit, needs=Permission.MONEY
         )
-        dues.add(self._dues, self._no_due)
+        self.discount = label("", "small", wrap=True)
+        dues.add(self.discount, self._dues, self._no_due)
         self._add_section(dues)
         self.feature_sections = [
             FeatureSection(self, self._page.context, section)
@@ -325,6 +327,9 @@ class MemberInspector(Inspector):
         for entry_widget in self._dues.lines():
             _connect_click_once(entry_widget, self.payment_requested.emit)
         self._no_due.setVisible(not member.dues)
+        discount = format_discount(detail.discount, setting.currency, setting.season)
+        self.discount.setText(_("{name}: {value}", name=_("Discount"), value=discount))
+        self.discount.setVisible(bool(discount))
         for section in self.feature_sections:
             section.show_party(detail.id)
         if self.is_large:

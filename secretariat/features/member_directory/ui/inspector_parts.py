@@ -32,6 +32,7 @@ from secretariat.features.member_directory.ui.page_data import MemberPageSetting
 from secretariat.features.member_directory.ui.timeline import format_journal_time
 from secretariat.features.members.rows import ContactRow, MemberDetail
 from secretariat.features.members.rules import ROLE_LABELS, STATE_LABELS, State
+from secretariat.features.members.text import format_discount_size
 from secretariat.features.tasks.ui.shared.task_list import CaptionedTextButton, TaskList
 from secretariat.ui.badge_and_gauge_painting import PillSpec, get_tone_text_token
 from secretariat.ui.page_base import Page
@@ -127,6 +128,10 @@ class MemberHeader(Panel):
         if membership is not None:
             college = membership.college if setting.member_kind.has_organisations else ""
             pills += [PillSpec(text=name) for name in dict.fromkeys((membership.category, college)) if name]
+        pills += [PillSpec(text=name) for name in detail.activities]
+        if detail.discount is not None:
+            size = format_discount_size(detail.discount, setting.currency)
+            pills.append(PillSpec(text=_("{name}: {value}", name=_("Discount"), value=size)))
         if detail.is_archived:
             pills.append(PillSpec(text=_("Archived"), sign="none"))
         self.pills.set_pills(pills)

@@ -71,9 +71,14 @@ class MemberActions(QObject):
         The actions of the bulk bar are repeated, because a narrow window hides their buttons.
         """
         general_actions: list[tuple[str, str, ActionCallback]] = [
+            (_("Discount…"), "euro", self._bind_selection(self.set_discount)),
             (_("Change a custom field…"), "edit", self.change_custom_field),
             (_("Record departure…"), "usercheck", self._bind_selection(self.mark_as_left)),
         ]
+        if self.page.setting.activities:
+            general_actions.insert(
+                0, (_("Add or remove an activity…"), "tag", partial(self.open_bulk_change, "add_activity_ids"))
+            )
         if self.page.context.member_kind.has_persons:
             general_actions.append((_("Group into one household"), "people", self.group_into_household))
         removals: list[tuple[str, str, ActionCallback]] = [
@@ -143,6 +148,8 @@ class MemberActions(QObject):
             add_action(_("Record another amount…"), "euro", self.record_payment)
         else:
             add_action(_("Record a payment"), "euro", self.record_payment)
+        if not row.has_left:
+            add_action(_("Discount…"), "euro", partial(self.set_discount, (row,)))
         if not self._filtering.is_archived:
             add_action(
                 _("Add a file…"),
@@ -244,6 +251,13 @@ class MemberActions(QObject):
         from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
 
         BulkEditDialog(self.page, self._selected_rows(), field).begin()
+
+    @needs(Permission.COMMON)
+    def set_discount(self, rows: Sequence[MemberRow]) -> None:
+        """Open the dialog that sets or removes the discount of these members."""
+        from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkDiscountDialog
+
+        BulkDiscountDialog(self.page, rows).begin()
 
     @needs(Permission.COMMON)
     def change_custom_field(self) -> None:

@@ -57,6 +57,7 @@ from secretariat.features.member_directory.ui.page_data import (
     load_members_page,
 )
 from secretariat.features.member_directory.ui.side_panel import MembersPageLayout
+from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.tasks.ui.shared.task_list import open_task_editor
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -340,6 +341,8 @@ class MembersPage(BaseMembersPage):
                 self.note_actions.go_to(route)
             case NewMemberRoute():
                 self.editing.open_prefilled(route)
+            case ActivityMembersRoute(activity_id):
+                self.live.call_when_loaded(lambda: self.filtering.show_activity(activity_id))
             case ApplicantsRoute():
                 self.live.call_when_loaded(lambda: self.toolbar.chips.choose(CANDIDATES))
             case UnreachableMembersRoute():
@@ -419,7 +422,10 @@ class MembersPage(BaseMembersPage):
     def _on_members_loaded(self, data: MembersPageData) -> None:
         first = not self._is_loaded
         self._is_loaded = True
+        had_activities = bool(self.setting.activities)
         self.setting = data.setting
+        if had_activities != bool(self.setting.activities):
+            self.bulk.set_other_actions(self.actions_.build_bulk_menu_actions())
         self.page_layout.update_custom_field_columns()
         with self.note_actions.follow_merges(data.survivors):
             self.model.replace(data.rows)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from secretariat.application import Application
@@ -12,6 +13,11 @@ from secretariat.core.locale_formatting import format_money
 from secretariat.core.member_kind import MemberKind
 from secretariat.features.association.rows import AssociationDetail
 from secretariat.features.association.rules import Territory
+from secretariat.features.association.rules.quorum_and_statutory_dates import (
+    MembershipPeriod,
+    compute_membership_period,
+)
+from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
 from secretariat.features.dues.rows import ScaleRow
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, format_bracket
 from secretariat.features.member_directory.member_filter_evaluation import load_date_fields
@@ -24,18 +30,19 @@ from secretariat.hookspecs.member_directory import MemberDateField
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MemberPageSettings:
-    """Hold the association settings that member screens need. ``year`` is the current membership year."""
+    """Hold the association settings that member screens need. ``season`` is the current membership year."""
 
     member_kind: MemberKind = MemberKind.BOTH
     currency: str = "EUR"
     territory: Territory = Territory.METROPOLE
-    year: int
-    year_label: str
+    season: MembershipPeriod
     today: date
     time_zone: str = "Europe/Paris"
     categories: tuple[CategoryRow, ...] = ()
     colleges: tuple[CollegeRow, ...] = ()
     domains: tuple[DomainRow, ...] = ()
+    activities: Mapping[int, str] = field(default_factory=dict)  # names by id, without those that have ended
+    has_discounts: bool = False
     extra_fields: tuple[ExtraField, ...] = PROGRAM_FIELDS
     lists: tuple[SavedListRow, ...] = ()
     date_fields: tuple[MemberDateField, ...] = ()  # loaded for the list only
@@ -58,7 +65,8 @@ class MembersPageData:
 def build_default_page_settings(member_kind: MemberKind = MemberKind.BOTH) -> MemberPageSettings:
     """Return placeholder settings, used until the members page has loaded."""
     today = date.today()
-    return MemberPageSettings(member_kind=member_kind, year=today.year, year_label=str(today.year), today=today)
+    season = compute_membership_period(MembershipYearKind.CIVIL, 1, today)
+    return MemberPageSettings(member_kind=member_kind, season=season, today=today)
 
 
 def load_members_page(app: Application, *, archived: bool = False) -> MembersPageData:
@@ -81,13 +89,14 @@ def load_member_page_settings(app: Application, association: AssociationDetail) 
         member_kind=association.member_kind,
         currency=association.currency,
         territory=association.territory,
-        year=period.year,
-        year_label=period.label,
+        season=period,
         today=today,
         time_zone=association.time_zone,
         categories=app.members.categories(),
         colleges=app.members.colleges(),
         domains=app.members.domains(),
+        activities=app.members.activity_names(),
+        has_discounts=app.members.has_discounts(),
         extra_fields=app.members.extra_fields(),
         lists=app.members.saved_lists(),
     )

@@ -81,7 +81,8 @@ def open_departure_dialog(page: BaseMembersPage, rows: Sequence[MemberRow]) -> F
     if not setting.member_kind.has_organisations:
         form.add_widget(
             label(
-                _("Those who have paid nothing for {year} will owe nothing for it.", year=setting.year_label), wrap=True
+                _("Those who have paid nothing for {year} will owe nothing for it.", year=setting.season.label),
+                wrap=True,
             )
         )
     dialog = FormDialog(

@@ -26,6 +26,7 @@ from secretariat.features.members.rules.extra_fields import (
     format_extra_value,
 )
 from secretariat.features.members.rules.field_definitions_and_defaults import OrganisationField
+from secretariat.features.members.text import format_discount
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
 # Shown on a wide window unless the user chose otherwise.
@@ -50,7 +51,30 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
             TableColumn(key="household", title=lambda: _("Household"), kind="muted", width=180, is_hidden=True),
             TableColumn(key="guardian", title=lambda: _("Legal guardian"), kind="muted", width=150, is_hidden=True),
         )
+    columns += tuple(_iter_dues_option_columns(setting))
     return columns if setting().member_kind.has_organisations else _adapt_columns_to_persons(columns, setting)
+
+
+def _iter_dues_option_columns(setting: Callable[[], MemberPageSettings]) -> Iterator[TableColumn]:
+    """Yield the hidden columns of activities and discounts, if the association has any."""
+    if setting().activities:
+        yield TableColumn(
+            key="activities",
+            title=lambda: _("Activities"),
+            text=lambda row: ", ".join(row.activities.values()),
+            kind="muted",
+            width=160,
+            is_hidden=True,
+        )
+    if setting().has_discounts:
+        yield TableColumn(
+            key="discount",
+            title=lambda: _("Discount"),
+            text=lambda row: format_discount(row.discount, setting().currency, setting().season),
+            kind="muted",
+            width=160,
+            is_hidden=True,
+        )
 
 
 def _adapt_columns_to_persons(
@@ -184,7 +208,7 @@ def _build_general_columns(setting: Callable[[], MemberPageSettings]) -> tuple[T
         ),
         TableColumn(
             key="dues",
-            title=lambda: pgettext("column", "Dues {year}", year=setting().year_label),
+            title=lambda: pgettext("column", "Dues {year}", year=setting().season.label),
             kind="icon_text",
             width=170,
             text=lambda row: formatters_and_sort_keys.format_dues_cell(row, setting().currency),

@@ -13,6 +13,7 @@ from secretariat.core.member_kind import MemberKind
 from secretariat.core.roles import Permission
 from secretariat.features.association.rules import Territory
 from secretariat.features.member_directory.member_filter_evaluation import (
+    ACTIVITY,
     ALL,
     CANDIDATES,
     FORMER,
@@ -29,10 +30,10 @@ from secretariat.ui.widgets.filter_chips import Chip, ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Toolbar
 
-_DEDICATED_CHIPS = ("departement", "college")
+_DEDICATED_CHIPS = (ACTIVITY, "departement", "college")
 _MAX_CHIP_LENGTH = 22
 # Order in which chips are hidden in a narrow window; their choices move to the « Filtres » menu.
-_HIDE_ORDER = (FORMER, "college", "departement", CANDIDATES)
+_HIDE_ORDER = (FORMER, "college", "departement", ACTIVITY, CANDIDATES)
 
 
 class MembersToolbar(Toolbar):
@@ -78,6 +79,7 @@ class MembersToolbar(Toolbar):
         self._separator = divider_line(vertical=True)
         self._separator.setFixedHeight(20)
         self.fields = {
+            ACTIVITY: Chip(_("Activity"), key=ACTIVITY, kind="field"),
             "departement": Chip(_("Département"), key="departement", kind="field"),
             "college": Chip(_("College"), key="college", kind="field"),
             "": Chip(_("Filters"), key="", kind="field"),
@@ -146,13 +148,17 @@ class MembersToolbar(Toolbar):
     def fit(self) -> None:
         """Hide the chips that do not fit the width, least important first, and resize the search field."""
         hidden = (
-            {UNPAID, NOT_RENEWED} if self._has_organisations else {UP_TO_DATE, LATE, NOT_RENEWED, *_DEDICATED_CHIPS}
+            {UNPAID, NOT_RENEWED}
+            if self._has_organisations
+            else {UP_TO_DATE, LATE, NOT_RENEWED, "departement", "college"}
         )
         if not (self._has_organisations or self._has_candidates):
             hidden.add(CANDIDATES)
         self.remind.setVisible(UNPAID not in hidden or self.chips.current() == UNPAID)
         if "college" in self.filters and not self.filters["college"].choices:
             hidden.add("college")
+        if ACTIVITY not in self.filters or not self.filters[ACTIVITY].choices:
+            hidden.add(ACTIVITY)
         order = [key for key in _HIDE_ORDER if key not in hidden]
         self._update_chip_texts(hidden)
         while self._compute_required_width(hidden, 248) > self.width() and order:

@@ -6,16 +6,20 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency
-from secretariat.features.members.models import Activity, MemberActivity, MemberDiscount
+from secretariat.features.members.models import Activity, MemberActivity, MemberDiscount, Party
 from secretariat.features.members.rules.discounts import Discount
 
 
 def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]) -> None:
     """Replace a member's activities. Raises ``NotFoundError`` if one of them was deleted."""
     links = load_records_by(unit.session, MemberActivity.party_id, party_id)
+    if {link.activity_id for link in links} == set(activity_ids):
+        return
+    _touch_record(unit, party_id)
     for link in links:
         if link.activity_id not in activity_ids:
             unit.delete(link)
@@ -26,15 +30,20 @@ def set_activities(unit: WriteUnit, party_id: int, activity_ids: Collection[int]
 def set_discount(unit: WriteUnit, party_id: int, discount: Discount | None) -> None:
     """Replace a member's discount, or remove it with None. Raises like :func:`check_discount`."""
     row = unit.session.scalar(select(MemberDiscount).filter_by(party_id=party_id))
-    if discount is None:
-        if row is not None:
-            unit.delete(row)
+    if discount == (row and copy_fields(Discount, row)):
         return
-    check_discount(unit.session, discount)
-    row = row or MemberDiscount(party_id=party_id)
-    for name, value in MemberDiscount.column_values(discount).items():
-        setattr(row, name, value)
-    unit.add(row)
+    _touch_record(unit, party_id)
+    # The row is replaced rather than updated, so that the journal holds both discounts whole for the history.
+    if row is not None:
+        unit.delete(row)
+    if discount is not None:
+        check_discount(unit.session, discount)
+        unit.add(MemberDiscount(party_id=party_id, **MemberDiscount.column_values(discount)))
+
+
+def _touch_record(unit: WriteUnit, party_id: int) -> None:
+    """Put the action in the member's history, and let another user's open form notice it."""
+    unit.touch(unit.get(Party, party_id))
 
 
 def check_discount(session: Session, discount: Discount) -> None:

@@ -144,10 +144,6 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
             check_number(unit, changes["number"], party.id)
         for name in changes.keys() & {*MEMBERSHIP_FACTS}:
             setattr(membership, name, changes[name])
-    if not isinstance(command.activity_ids, Unchanged):
-        set_activities(unit, party.id, command.activity_ids)
-    if not isinstance(command.discount, Unchanged):
-        set_discount(unit, party.id, command.discount)
     previous_name = party.name
     for name in changes.keys() - {*MEMBERSHIP_FACTS}:
         setattr(party, name, dict(changes[name]) if name == "extra" else changes[name])
@@ -159,7 +155,11 @@ def edit_party(unit: WriteUnit, command: EditMember) -> Party:
         set_addresses(unit, party.id, command.addresses)
     if not isinstance(command.former_names, Unchanged):
         set_former_names(unit, party, command.former_names)
-    record_rename(unit, party, previous_name)  # last, because its query flushes the party
+    record_rename(unit, party, previous_name)  # after all its fields, because its query flushes the party
+    if not isinstance(command.activity_ids, Unchanged):
+        set_activities(unit, party.id, command.activity_ids)
+    if not isinstance(command.discount, Unchanged):
+        set_discount(unit, party.id, command.discount)
     return party
 
 

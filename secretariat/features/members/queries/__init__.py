@@ -33,7 +33,10 @@ from secretariat.features.members.models import (
     PartyMerge,
     PartyName,
 )
-from secretariat.features.members.queries.dues_options import load_activities_of, load_current_discounts
+from secretariat.features.members.queries.dues_options import (
+    load_current_discounts,
+    load_taken_activities,
+)
 from secretariat.features.members.queries.households import load_guardian, load_housemates, load_wards
 from secretariat.features.members.rows import (
     AddressRow,
@@ -181,7 +184,7 @@ def load_member_detail(session: Session, party_id: int, on: date) -> MemberDetai
         .order_by(CompetenceDomain.folded_name)
     )
     is_person = party.kind is PartyKind.PERSON
-    activities = load_activities_of(session, party_id)
+    activities = load_taken_activities(session, party_id).get(party_id, {})
     return MemberDetail(
         **values,
         parent=parent_name or "",

@@ -32,15 +32,19 @@ def load_discounts(session: Session, party_id: int | None = None) -> dict[int, D
     return {row.party_id: copy_fields(Discount, row) for row in session.scalars(query)}
 
 
-def load_activities_of(session: Session, party_id: int) -> dict[int, str]:
-    """Load the names of one member's activities by id, in display order."""
+def load_taken_activities(session: Session, party_id: int | None = None) -> dict[int, dict[int, str]]:
+    """Load by party id, for all members or one, the names of their activities by id, in display order."""
     query = (
-        select(Activity.id, Activity.name)
-        .join(MemberActivity, MemberActivity.activity_id == Activity.id)
-        .where(MemberActivity.party_id == party_id)
+        select(MemberActivity.party_id, Activity.id, Activity.name)
+        .join(Activity, MemberActivity.activity_id == Activity.id)
         .order_by(Activity.position, Activity.id)
     )
-    return dict(session.execute(query).all())
+    if party_id is not None:
+        query = query.where(MemberActivity.party_id == party_id)
+    by_party: dict[int, dict[int, str]] = {}
+    for member_id, activity_id, name in session.execute(query):
+        by_party.setdefault(member_id, {})[activity_id] = name
+    return by_party
 
 
 def load_current_discounts(session: Session, on: date, party_id: int | None = None) -> dict[int, Discount]:

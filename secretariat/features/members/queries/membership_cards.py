@@ -110,6 +110,8 @@ def _load_card_rows(
         period: MembershipPeriod = compute_membership_period(
             association.year_kind, association.year_start_month, day, membership.joined_on
         )
+        if membership.joined_on is not None and membership.joined_on > period.ends_on:
+            continue
         holders = [(contact.format_card_number(membership.number), contact.name) for contact in contacts]
         if not with_contacts or not holders:
             representative = next((contact.name for contact in contacts if contact.is_representative), "")

@@ -36,7 +36,7 @@ from secretariat.features.members.mutations.edit_member import (
 )
 from secretariat.features.members.mutations.households import group_into_household, remove_from_household, set_guardian
 from secretariat.features.members.queries.addressees import load_active_member_ids, load_addressees, load_payer_rows
-from secretariat.features.members.queries.dues_options import load_activity_names
+from secretariat.features.members.queries.dues_options import load_activity_names, load_current_discounts
 from secretariat.features.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
@@ -97,6 +97,11 @@ class MembersService(
         """Return the name and addresses to which each of these members' mail goes today, by party id."""
         with self._store.read() as unit:
             return load_addressees(unit.session, self._today(unit), party_ids=party_ids)
+
+    def has_discounts(self) -> bool:
+        """Return whether any member has a discount that is not over."""
+        with self._store.read() as unit:
+            return bool(load_current_discounts(unit.session, self._today(unit)))
 
     def coverage(self) -> MembershipHistoryCoverage:
         """Return the periods for which the list of members is complete."""

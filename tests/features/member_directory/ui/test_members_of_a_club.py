@@ -8,18 +8,25 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QAbstractButton, QLabel
+from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
 from secretariat.core.routes import MemberRoute, MembersRoute
 from secretariat.core.workstation_settings import Settings
+from secretariat.db.idempotency import RetryableOperation
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.member_directory.rows import MemberRow
 from secretariat.features.member_directory.ui.bulk_edit_dialogs import BulkEditDialog
+from secretariat.features.member_directory.ui.edit_conflict_dialog import MemberConflictDialog
 from secretariat.features.member_directory.ui.list_totals_text import format_member_totals
 from secretariat.features.member_directory.ui.page import MembersPage
 from secretariat.features.members.commands import AddMember, BulkChange, NewAddress, NewGuardian, SaveCustomField
+from secretariat.features.members.models import Activity
+from secretariat.features.members.routes import ActivityMembersRoute
 from secretariat.features.members.rules import AddressKind, PartyKind
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.shell.main_window import MainWindow
 from tests.helpers.club import create_club
@@ -230,3 +237,70 @@ def test_an_adult_housemate_is_proposed_as_guardian(club: MembersPage) -> None:
     assert editor.form.value("guardian") is None
     fill(editor, born_on=f"01/01/{club.setting.today.year - 9}")
     assert editor.form.value("guardian") == find_row(club, "Annie").id
+
+
+def add_activities(page: MembersPage) -> tuple[int, ...]:
+    with page.app.store.write("") as unit:
+        ids = tuple(unit.add(Activity(name=name)).id for name in ("Piano", "Solfège"))
+    wait(page)
+    return ids
+
+
+def test_a_club_without_activities_or_discounts_sees_neither(club: MembersPage) -> None:
+    assert not club.toolbar.fields["activity"].isVisible()
+    assert {"activities", "discount"}.isdisjoint(column.key for column in club.model.columns)
+    form = open_form(club, "Annie").form
+    assert "activity_ids" not in form.fields
+    assert not form.fields["discount"].isVisible()
+
+
+def test_activities_and_a_mistyped_discount_survive_in_a_draft_and_are_saved(club: MembersPage, qtbot: QtBot) -> None:
+    piano, _theory = add_activities(club)
+    editor = open_form(club, "Zoé")
+    editor.form.fields["activity_ids"].control.boxes[piano].click()
+    editor.form.focus("discount")
+    qtbot.keyClicks(editor.form.fields["discount"].control.number, "150")
+    editor.submit()
+    assert editor.form.invalid_keys() == ("discount",)
+    editor.close_keeping()
+    editor = open_form(club, "Zoé")
+    discount = editor.form.fields["discount"].control
+    assert discount.isVisible()
+    discount.number.backspace()
+    editor.submit()
+    wait(club)
+    zoe = find_row(club, "Zoé")
+    assert (zoe.activities, zoe.discount) == ({piano: "Piano"}, Discount(percent=15))
+
+
+def test_a_discount_given_elsewhere_during_an_edit_is_shown_as_a_conflict(club: MembersPage) -> None:
+    editor = open_form(club, "Zoé")
+    editor.form.fields["discount"].control.set_value(Discount(percent=15))
+    with RetryableOperation(device="Autre poste").activate():
+        club.app.members.bulk_change(BulkChange(party_ids=(find_row(club, "Zoé").id,), discount=Discount(percent=50)))
+    editor.submit()
+    wait(club)
+    dialog = find_dialog(club, MemberConflictDialog)
+    assert dialog.keys == ["discount"]
+    dialog.resolve()
+    wait(club)
+    assert find_row(club, "Zoé").discount == Discount(percent=15)
+
+
+def test_an_activity_given_to_ticked_members_is_a_group_to_search_filter_and_print(club: MembersPage) -> None:
+    piano, _theory = add_activities(club)
+    club.filtering.search("duval")
+    club.view.selectAll()
+    next(action for action in club.bulk.findChildren(QAction) if "activité" in action.text()).trigger()
+    dialog = find_dialog(club, BulkEditDialog)
+    dialog.form.set_values({"add_activity_ids": piano})
+    dialog.refresh_preview()
+    wait(club)
+    dialog.submit()
+    wait(club)
+    club.filtering.search("piano")
+    assert list_first_names(club) == ["Annie", "Michel"]
+    club.go_to(ActivityMembersRoute(piano))
+    wait(club)
+    assert list_first_names(club) == ["Annie", "Michel"]
+    assert "Piano" in club.view.notes(club.view.shown_rows())[0]

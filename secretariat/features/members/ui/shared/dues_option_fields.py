@@ -23,7 +23,7 @@ _AMOUNT = "amount"
 
 
 class ActivitiesField(QWidget):
-    """Offer one check box per activity. The value is the ticked ids, in the order of the ``labels``."""
+    """Offer one check box per activity. The value is the ticked ids, sorted."""
 
     value_changed = Signal(object)
 
@@ -39,7 +39,7 @@ class ActivitiesField(QWidget):
             self.setFocusProxy(next(iter(self.boxes.values())))
 
     def value(self) -> tuple[int, ...]:
-        return tuple(id_ for id_, box in self.boxes.items() if box.isChecked())
+        return tuple(sorted(id_ for id_, box in self.boxes.items() if box.isChecked()))
 
     def set_value(self, activity_ids: Collection[int]) -> None:
         for id_, box in self.boxes.items():
