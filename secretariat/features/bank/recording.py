@@ -25,12 +25,13 @@ from secretariat.features.accounting.bank_matches import (
 from secretariat.features.accounting.models import BankLine, BankMatch
 from secretariat.features.association.queries import load_currency, load_first_unlocked_date
 from secretariat.features.bank.commands import MatchLine
-from secretariat.features.bank.queries.matching_context import iter_uncalled_dues_plans, select_bank_movements
+from secretariat.features.bank.queries.matching_context import select_bank_movements
 from secretariat.features.bank.rules.line_text_parsing import CHEQUE_PATTERN, DIRECT_DEBIT_PATTERN, extract_payer_name
 from secretariat.features.bank.rules.matching_types import BankLineShare, BankMovement, Counterpart, MatchKind
 from secretariat.features.dues.queries import load_open_charges
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules import split_payment
-from secretariat.features.dues.service.due_creation import insert_planned_dues
+from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import Account, Payment, Receivable, Reversal, Transaction
 from secretariat.features.finance.mutations import (
@@ -94,12 +95,10 @@ class BankMatchRecorder:
             self._balances |= dict(unit.session.execute(ledger.select(Receivable.id, ledger.balance)).all())
 
     def _call_newcomers(self, amounts: dict[int | None, Decimal]) -> None:
-        for campaign, plan in iter_uncalled_dues_plans(self._unit.session, self._today) if amounts else ():
-            priced = (due for (party_id, price), due in plan.by_price.items() if amounts.get(party_id) == price)
-            if new_dues := (*(due for due in plan.dues if due.party_id in amounts), *priced):
-                first = min(map(self._get_booking_date, self.lines.values()))  # so that no payment predates its due
-                called_on = min(max(first, campaign.called_on), self._today)
-                insert_planned_dues(self._unit, campaign, replace(plan, dues=new_dues), called_on)
+        if paid_amounts := {party_id: amount for party_id, amount in amounts.items() if party_id}:
+            first = min(map(self._get_booking_date, self.lines.values()))  # so that no payment predates its due
+            terms = load_season_terms(self._unit.session, self._today, on=first)
+            enrol(self._unit, terms, paid_amounts, is_from_payment=True, paid_amounts=paid_amounts)
 
     def apply(self) -> list[int]:
         """Record the transactions and the matches, and return the ids of the matches."""

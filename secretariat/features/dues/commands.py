@@ -13,11 +13,13 @@ from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, PaymentMethod, PaymentReversal
 from secretariat.features.members.commands import SetHeadcount
+from secretariat.features.members.rules.discounts import Discount
 
 INVALID_PERCENT_MESSAGE = N_("Enter a whole percentage from 1 to 100, for example 50.")
 
@@ -63,10 +65,23 @@ class SaveScale:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StartSeason:
-    """Set all the rates of the season that starts in ``year``, before or after it began."""
+    """Set all the rates of the season that starts in ``year``, before or after it began; None leaves a part as is."""
 
     year: int
     rates: tuple[Rate, ...]
+    activities: tuple[PricedActivity, ...] | None = None
+    late_joining: LateJoining | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChangeEnrolment:
+    """Replace a member's rate, activities and discount for the season that starts in ``year``."""
+
+    party_id: int
+    year: int
+    category_id: int
+    activity_ids: frozenset[int] = frozenset()
+    discount: Discount | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

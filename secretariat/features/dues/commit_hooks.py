@@ -1,8 +1,8 @@
-"""Provide the commit hooks of dues: automatic dues, notices after an action, and a check against duplicate dues."""
+"""Provide the commit hooks of dues: following records, notices after an action, and a check against duplicate dues."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from datetime import date
 from zoneinfo import ZoneInfo
 
@@ -16,87 +16,53 @@ from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.models import Association
 from secretariat.features.association.queries import load_time_zone
-from secretariat.features.dues.models import Campaign, Due, DueCover, Scale, ScaleLine
+from secretariat.features.dues.models import Due
 from secretariat.features.finance.models import Invoice, Payment, Split
 from secretariat.features.finance.rules import ZERO, TransactionKind
 from secretariat.features.mail.models import Message
 from secretariat.features.mail.rules import MessageState
-from secretariat.features.members.models import Category, Headcount, HouseholdMember, Membership, Party, PartyMerge
-
-_PRICING_TABLES = frozenset(
-    kind.__tablename__ for kind in (Association, Category, Scale, ScaleLine, Campaign, PartyMerge)
+from secretariat.features.members.models import (
+    Headcount,
+    HouseholdMember,
+    MemberActivity,
+    MemberDiscount,
+    Membership,
+    Party,
+    PartyMerge,
 )
-_PARTY_LINKS: dict[str, type[Membership | HouseholdMember]] = {
-    kind.__tablename__: kind for kind in (Membership, HouseholdMember)
-}
-_MAX_CHANGED_MEMBERS = 300
+
+_RECORD_TABLES = frozenset(kind.__tablename__ for kind in (Membership, HouseholdMember, MemberActivity, MemberDiscount))
 
 
 def update_dues_before_commit(unit: WriteUnit) -> None:
-    """Correct the dues after an action, an undo or a redo that changed members, rates, households or payments."""
-    first = len(unit.row_changes)
-    party_ids = _find_changed_members(unit)
-    has_lost_payment = any(
-        change.table in (Payment.__tablename__, Split.__tablename__)
-        and (change.before or (change.after or {}).get("kind") == TransactionKind.REALLOCATION)
-        for change in unit.row_changes
-    )
-    if party_ids == set() and not has_lost_payment:
-        return
-    from secretariat.features.dues.service import automatic_dues  # every action comes here, and few need it
+    """Let enrolments follow an action on members' records or on payments.
 
-    if has_lost_payment:
-        automatic_dues.withdraw_unpaid_uncalled_dues(unit)
-    if party_ids != set():
-        automatic_dues.sync_automatic_dues(unit, party_ids)
+    Every action comes here and few need anything, so the modules that do the work are imported on demand.
+    """
+    first = len(unit.row_changes)
+    tables = {change.table for change in unit.row_changes}
+    if any(map(_may_take_payment_back, unit.row_changes)):
+        from secretariat.features.dues.service.enrolment_upkeep import end_unpaid_enrolments
+
+        end_unpaid_enrolments(unit)
+    # An undo restores enrolments together with records, and a merge has its own rules.
+    if unit.kind == "do" and PartyMerge.__tablename__ not in tables and tables & _RECORD_TABLES:
+        from secretariat.features.dues.service.record_following import follow_record_changes
+
+        follow_record_changes(unit)
+    year_settings = unit.find_changed_rows(Association, "year_kind", "year_start_month")
+    if unit.kind == "do" and any(before for before, _after in year_settings.values()):
+        from secretariat.features.dues.service.record_following import follow_season_dates
+
+        follow_season_dates(unit)
     if unit.journal_entry_id is not None:
         unit.append_to_journal(unit.journal_entry_id, unit.row_changes[first:])
 
 
-def _find_changed_members(unit: WriteUnit) -> set[int] | None:
-    """Return the ids of the parties whose dues an action may have changed; None if that may be anybody."""
-    party_ids: set[int] = set()
-    links: dict[str, set[int]] = {}
-    for change in unit.row_changes:
-        if change.table in _PRICING_TABLES:
-            return None
-        if change.table in _PARTY_LINKS:
-            if change.operation == "block" and unit.kind == "undo":  # the rows are gone, with their party ids
-                return None
-            links.setdefault(change.table, set()).update(range(change.first_id, change.last_id + 1))
-            party_ids.update(row["party_id"] for row in (change.before, change.after) if row and "party_id" in row)
-        elif (
-            change.table == Party.__tablename__
-            and change.operation == "update"
-            and (not change.after or "is_archived" in change.after)
-        ):
-            party_ids.add(change.first_id)  # an erasure journals no values
-    for table, ids in links.items():
-        if len(ids) > _MAX_CHANGED_MEMBERS:
-            return None
-        kind = _PARTY_LINKS[table]
-        party_ids.update(unit.session.scalars(select(kind.party_id).where(kind.id.in_(ids))))
-    return party_ids
-
-
-def release_dues_before_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    """Let an undo remove members who have since come to owe automatic dues, for example because the year turned."""
-    added = [
-        change
-        for change in changes
-        if change.table == Membership.__tablename__ and change.operation in ("insert", "block")
-    ]
-    if unit.kind != "undo" or not added or unit.session.scalar(select(Association.automatic_dues_from)) is None:
-        return
-    from secretariat.features.dues.service.automatic_dues import remove_later_dues
-
-    def list_ids(table: str) -> set[int]:
-        created = (change for change in changes if change.table == table and change.operation in ("insert", "block"))
-        return {id_ for change in created for id_ in range(change.first_id, change.last_id + 1)}
-
-    remove_later_dues(
-        unit, list_ids(Membership.__tablename__), list_ids(Due.__tablename__), list_ids(DueCover.__tablename__)
-    )
+def _may_take_payment_back(change: RowChange) -> bool:
+    if change.table not in (Payment.__tablename__, Split.__tablename__):
+        return False
+    return bool(change.before) or (change.after or {}).get("kind") == TransactionKind.REALLOCATION
 
 
 def build_dues_notices(unit: WriteUnit) -> Iterator[str]:

@@ -33,15 +33,13 @@ from secretariat.features.mail.routes import ComposerRoute
 from secretariat.features.members.hookspecs import (
     ADD_RATES,
     BEFORE_DELETION,
-    CATCH_UP,
     LISTED_PAYMENTS,
-    REVERT_PREMATURE,
     WRITE_OFF_DEBTS,
     ListedPayments,
 )
 from secretariat.hookspecs.cli import CLI_COMMANDS, CliCommands
 from secretariat.hookspecs.dashboard import KEY_FIGURES, TODO_ITEMS, KeyFigure, KeyFigureSource, TodoItem
-from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_GUARDS, UNDO_HANDLERS
+from secretariat.hookspecs.database import BEFORE_COMMIT, COMMIT_VALIDATORS, MODELS, NOTICES, UNDO_HANDLERS
 from secretariat.hookspecs.demo import DEMO_STEPS
 from secretariat.hookspecs.palette import PALETTE_COMMANDS, PALETTE_DETAILS, PaletteCommand
 from secretariat.hookspecs.people import PERSONAL_DATA
@@ -54,9 +52,7 @@ if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
     from secretariat.application import Application
-    from secretariat.db.change_journal import RowChange
     from secretariat.db.personal_data import PersonalDataSpec
-    from secretariat.db.store import Store
     from secretariat.db.undo import UndoHandler
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.demo.context import DemoContext
@@ -89,30 +85,11 @@ def _before_commit(unit: WriteUnit) -> None:
     update_dues_before_commit(unit)
 
 
-@CATCH_UP.implement(FEATURE)
-def _open_current_year(store: Store) -> None:
-    from secretariat.features.association.queries import has_automatic_dues
-
-    with store.read() as unit:
-        if not has_automatic_dues(unit.session):
-            return
-    from secretariat.features.dues.service.automatic_dues import open_current_year
-
-    open_current_year(store)
-
-
-@REVERT_PREMATURE.implement(FEATURE)
-def _withdraw_premature_dues(unit: WriteUnit, _changes: object) -> None:
-    from secretariat.features.dues.service.automatic_dues import withdraw_premature_dues
-
-    withdraw_premature_dues(unit)
-
-
 @BEFORE_DELETION.implement(FEATURE)
 def _release_dues(unit: WriteUnit, party_ids: Sequence[int]) -> None:
-    from secretariat.features.dues.service.automatic_dues import release_automatic_dues
+    from secretariat.features.dues.service.enrolment_upkeep import release_enrolments
 
-    release_automatic_dues(unit, party_ids)
+    release_enrolments(unit, party_ids)
 
 
 @COMMIT_VALIDATORS.implement(FEATURE)
@@ -135,13 +112,6 @@ def _get_undo_handlers() -> dict[str, UndoHandler]:
     from secretariat.features.dues.service.payments import PAYMENTS_COUNTER, undo_payments
 
     return {PAYMENTS_COUNTER: undo_payments, DEPOSIT_SLIP_COUNTER: cancel_deposit_slip}
-
-
-@UNDO_GUARDS.implement(FEATURE)
-def _check_replay(unit: WriteUnit, changes: Sequence[RowChange]) -> None:
-    from secretariat.features.dues.commit_hooks import release_dues_before_replay
-
-    release_dues_before_replay(unit, changes)
 
 
 @HAS_AMOUNTS.implement(FEATURE)
@@ -239,7 +209,6 @@ PAGES.add(
 def _load_debt_todos(app: Application, now: datetime) -> Iterable[TodoItem]:
     from secretariat.features.dues.dashboard import iter_debt_todos, iter_other_debt_todos
 
-    app.dues.open_current_year()  # the window may have been open since last year
     debts = app.dues.debts_detail(now.date())
     return (*iter_debt_todos(debts), *iter_other_debt_todos(debts, has_list=app.member_kind.has_organisations))
 

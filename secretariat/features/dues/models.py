@@ -1,4 +1,4 @@
-"""Define the ORM models of dues: scales, campaigns, dues and instalments."""
+"""Define the ORM models of dues: scales, campaigns, enrolments, dues and instalments."""
 
 from datetime import date
 from decimal import Decimal
@@ -21,7 +21,7 @@ from secretariat.features.dues.rules.reductions import ReductionKind
 from secretariat.features.finance.models import Receivable
 from secretariat.features.finance.rules import ZERO, ReceivableKind
 from secretariat.features.mail.models import Message
-from secretariat.features.members.models import DELETE_WITH_PARTY, MERGED_BY_OWN_RULE, Membership, MembershipState
+from secretariat.features.members.models import MERGED_BY_OWN_RULE, Membership, MembershipState
 from secretariat.features.members.rules.discounts import Discount
 
 
@@ -75,7 +75,7 @@ class ActivityPrice(Record):
 
 
 class Campaign(Record):
-    """The dues of one membership year, called together."""
+    """Store the dates and the scale of one season's dues; ``origin`` says whether they were called."""
 
     __tablename__ = "campaign"
     __caused_by__ = (Message,)  # whoever posts the calls notes that they were sent
@@ -95,8 +95,9 @@ class Campaign(Record):
 
 
 class Due(Receivable):
-    """Store the amount that one member owes for one campaign, with its calculation basis.
+    """Store the amount owed for one enrolment, or for those that share a household rate.
 
+    ``full_amount`` is the price of the rate alone; ``amount`` counts activities, members' discounts and late joining.
     Its first adjustment may be the scale's reduction of ``reduction_percent``. ``is_withdrawn`` marks a cancellation
     made by the program, which unlike a user's does not keep the member from owing that year again.
     """
@@ -116,16 +117,6 @@ class Due(Receivable):
 
     if TYPE_CHECKING:
         party_id: Mapped[int]
-
-
-class DueCover(Record):
-    """Name another member for whom a household's due counts. Stored, so that past years ignore later moves."""
-
-    __tablename__ = "due_cover"
-    __caused_by__ = (Membership, MembershipState)
-
-    due_id: Mapped[int] = mapped_column(ForeignKey("due.id"), index=True)
-    party_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True, info=DELETE_WITH_PARTY)
 
 
 class Enrolment(Record):
@@ -183,12 +174,6 @@ class Instalment(Record):
 
 
 PERSONAL_DATA_SPECS = (
-    PersonalDataSpec(
-        DueCover,
-        N_("Household dues"),
-        (kept_column(Receivable.reference, N_("Reference")),),
-        whose=(DueCover.party_id,),
-    ),
     PersonalDataSpec(
         Instalment,
         N_("Instalments"),

@@ -22,6 +22,8 @@ class MemberStatus(enum.StrEnum):
     DUE = "due"
     LATE = "late"
     NOT_CALLED = "not_called"
+    TO_RENEW = "to_renew"
+    NEXT_SEASON = "next_season"
     EXEMPT = "exempt"
     PROSPECT = "prospect"
     CANDIDATE = "candidate"
@@ -39,6 +41,8 @@ STATUS_LABELS: Mapping[MemberStatus, str] = {
     MemberStatus.DUE: N_("To pay"),
     MemberStatus.LATE: N_("Late"),
     MemberStatus.NOT_CALLED: N_("Not called"),
+    MemberStatus.TO_RENEW: N_("To renew"),
+    MemberStatus.NEXT_SEASON: N_("Next season"),
     MemberStatus.EXEMPT: N_("Exempt"),
     **{MemberStatus(state.value): label for state, label in STATE_LABELS.items() if state is not State.ACTIVE},
 }

@@ -13,8 +13,6 @@ from secretariat.core.registry import Hook
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
-    from secretariat.db.change_journal import RowChange
-    from secretariat.db.store import Store
     from secretariat.db.unit_of_work import WriteUnit
     from secretariat.features.members.importing.rows import Difference, ListedPaymentsSummary, RateAnswer
     from secretariat.formats.table_reader import ParsedTable
@@ -26,12 +24,6 @@ WRITE_OFF_DEBTS: Hook[Callable[[WriteUnit, int, date, str], None]] = Hook()
 
 BEFORE_DELETION: Hook[Callable[[WriteUnit, Sequence[int]], None]] = Hook()
 """Remove the rows that the program created by itself for the parties with these ids, which are about to be deleted."""
-
-REVERT_PREMATURE: Hook[Callable[[WriteUnit, Sequence[RowChange]], None]] = Hook()
-"""Take back what can be of these changes, which a clock that was ahead caused and later actions depend on."""
-
-CATCH_UP: Hook[Callable[[Store], None]] = Hook()
-"""Apply what has come due since the file was last used, after the scheduled states. Write only if there is a need."""
 
 ADD_TASKS: Hook[Callable[[WriteUnit, int, Sequence[tuple[str, date | None]]], None]] = Hook()
 """Create the tasks, given as (text, due date), that were typed in the form of the party with this id."""

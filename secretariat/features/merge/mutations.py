@@ -28,6 +28,7 @@ from secretariat.features.association.queries import load_first_unlocked_date
 from secretariat.features.committees.models import Mandate
 from secretariat.features.committees.rules import get_mandate_end
 from secretariat.features.dues.models import Due
+from secretariat.features.dues.service.enrolment_upkeep import merge_enrolments, repair_enrolments
 from secretariat.features.events.models import Registration
 from secretariat.features.events.rules import EXPECTED, RegistrationState
 from secretariat.features.finance.models import Receivable, Transaction
@@ -215,6 +216,7 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     _take_values(unit, kept, absorbed, taken_keys)
     _drop_rejected_rows(unit, kept, absorbed, taken_keys)
     membership = _merge_memberships(unit, kept, absorbed, taken_keys, on)
+    merge_enrolments(unit, kept.id, absorbed.id, on)
     _move_money(unit, absorbed.id, kept.id, membership)
     merge_roll_lines(unit, kept, absorbed.id, membership, on)
     merge_family_links(unit, kept.id, absorbed.id)
@@ -402,4 +404,5 @@ def unmerge_records(unit: WriteUnit, merge_id: int) -> tuple[str, str]:
                 row.membership_id = change.before.get("membership_id", row.membership_id)
             session.flush()
     delete_inserted_rows(unit, [row_change for row_change in merged.row_changes if row_change.operation == "insert"])
+    repair_enrolments(unit)
     return merge.name, unit.get(Party, merge.kept_id).name

@@ -16,7 +16,6 @@ from secretariat.features.association.commands import CreateAssociation
 from secretariat.features.dues.commands import AdjustDue, CallDues, CancelDue, RecordPayment, SimulateScale, StartSeason
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.dues.service.automatic_dues import sync_automatic_dues
 from secretariat.features.dues.service.payments import NothingOwedError
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.commands import BulkChange, ChangeState

@@ -26,9 +26,8 @@ from secretariat.features.dues.commands import (
     SetDueFollowUp,
 )
 from secretariat.features.dues.rules import DuesStatus, Prorata
-from secretariat.features.dues.service.campaigns import YearAlreadyCalledError, YearClosedError
+from secretariat.features.dues.service.campaigns import NobodyToCallError, YearAlreadyCalledError, YearClosedError
 from secretariat.features.dues.service.due_adjustment_and_collection import DuePaidError
-from secretariat.features.dues.service.due_creation import NobodyToCallError
 from secretariat.features.members.commands import Readmit
 from secretariat.features.members.models import Headcount, Membership
 from secretariat.features.members.rules import State

@@ -9,8 +9,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.money import EUR, XPF
-from secretariat.features.dues.rules import Prorata, prorate_dues
+from secretariat.core.money import EUR, XPF, Currency
+from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 
 START, END = date(2027, 1, 1), date(2027, 12, 31)
 TABLE = {
@@ -22,6 +23,13 @@ TABLE = {
     9: ("160.00", "83.33", "16667", "240.00"),
     12: ("40.00", "20.83", "4167", "120.00"),
 }
+
+
+def prorate_dues(
+    amount: Decimal, method: Prorata, joined_on: date | None, starts_on: date, ends_on: date, currency: Currency
+) -> Decimal:
+    formula = PriceFormula(late_joining=LateJoining(method), starts_on=starts_on, ends_on=ends_on, currency=currency)
+    return formula.compute(amount, [Enrollee(party_id=1, membership_id=1, category_id=1, joined_on=joined_on)])
 
 
 @pytest.mark.parametrize("month", TABLE)

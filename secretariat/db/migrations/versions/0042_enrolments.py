@@ -14,8 +14,63 @@ _ID = sa.BigInteger().with_variant(sa.Integer(), "sqlite")
 def upgrade() -> None:
     _create_tables()
     op.execute("ALTER TABLE scale DROP COLUMN resolution_id")
+    _enrol_members_with_dues()
+    _enrol_members_without_dues()
+    _forbid_undo()
+    op.drop_table("due_cover")
     op.add_column("scale", sa.Column("late_percent", sa.Integer()))
     op.add_column("scale", sa.Column("late_from", sa.Date()))
+
+
+def _enrol(candidates: str) -> None:
+    """Enrol the rows of a SELECT, apart from those who already are for that year."""
+    op.execute(
+        "INSERT INTO enrolment (version, party_id, year, category_id, due_id, discount_reason, surcharge,"
+        " is_from_payment) SELECT 1, party_id, year, category_id, due_id, '', 0, is_from_payment"
+        f" FROM ({candidates}) AS candidate WHERE NOT EXISTS"
+        " (SELECT 1 FROM enrolment WHERE enrolment.party_id = candidate.party_id AND enrolment.year = candidate.year)"
+        " ORDER BY year, party_id"
+    )
+
+
+def _enrol_members_with_dues() -> None:
+    """Of several dues for one year, an enrolment takes one that is not cancelled, then one that the member holds."""
+    held = "SELECT id AS due_id, party_id FROM due"
+    covered = "SELECT due_id, party_id FROM due_cover"
+    for state in ("cancelled_on IS NULL", "NOT is_withdrawn"):
+        for links in (held, covered):
+            _enrol(
+                "SELECT latest.party_id, campaign.year, due.category_id, due.id AS due_id,"
+                " (due.origin = 'payment' AND campaign.origin = 'payment') AS is_from_payment"
+                f" FROM (SELECT link.party_id, max(due.id) AS due_id FROM ({links}) AS link"
+                f" JOIN due ON due.id = link.due_id WHERE {state} GROUP BY link.party_id, due.campaign_id) AS latest"
+                " JOIN due ON due.id = latest.due_id JOIN campaign ON campaign.id = due.campaign_id"
+            )
+
+
+def _enrol_members_without_dues() -> None:
+    """Enrol a club's other members: all took part in each season, but a free or unpriced rate gave no due."""
+    seasons = "SELECT year, starts_on, ends_on FROM campaign WHERE origin = 'automatic'"
+    _enrol(
+        "SELECT party_id, season.year, category_id, CAST(NULL AS BIGINT) AS due_id, FALSE AS is_from_payment"
+        f" FROM membership JOIN party ON party.id = party_id CROSS JOIN ({seasons}) AS season"
+        " WHERE membership.id IN (SELECT max(id) FROM membership GROUP BY party_id)"
+        " AND state = 'active' AND NOT is_archived"
+        " AND (joined_on IS NULL OR joined_on <= season.ends_on) AND (left_on IS NULL OR left_on > season.starts_on)"
+        " AND NOT EXISTS (SELECT 1 FROM scale_line JOIN campaign ON campaign.scale_id = scale_line.scale_id"
+        " JOIN category ON category.id = scale_line.category_id WHERE campaign.year = season.year"
+        " AND category.id = membership.category_id AND amount > 0 AND NOT is_honorary)"
+    )
+
+
+def _forbid_undo() -> None:
+    """Refuse to undo or redo the actions that enrolments would have had to follow."""
+    op.execute(
+        "UPDATE journal_entry SET is_undoable = FALSE WHERE id IN (SELECT entry_id FROM journal_change"
+        " WHERE table_name = 'due_cover' OR (table_name = 'due' AND (operation <> 'update' OR entry_id IN"
+        " (SELECT entry_id FROM journal_change WHERE table_name"
+        " IN ('membership', 'household_member', 'party_merge')))))"
+    )
 
 
 def _create_tables() -> None:

@@ -11,7 +11,6 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key
 from secretariat.db.statement_cache import alias
 from secretariat.features.accounting.bank_matches import iter_id_filters
@@ -32,11 +31,12 @@ from secretariat.features.bank.rules.matching_types import (
     UncalledDue,
     UnmatchedDeposit,
 )
-from secretariat.features.dues.models import Campaign, Due, DueCover
+from secretariat.features.dues.models import Campaign, Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
-from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, CallTerms, plan_calls
 from secretariat.features.dues.queries.deposit_slips_and_batches import load_held_cheques
-from secretariat.features.dues.rules import MIN_PAYMENT_TERM
+from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, plan_enrolments
+from secretariat.features.dues.queries.household_dues import select_covered
+from secretariat.features.dues.queries.season_prices import load_season_terms
 from secretariat.features.dues.rules.scale_brackets import format_bracket
 from secretariat.features.events.models import Event, Registration
 from secretariat.features.finance.models import (
@@ -131,7 +131,7 @@ def load_matching_context(session: Session, since: date, today: date | None = No
         for due in _iter_uncalled_dues(campaign.year, campaign.label, plan)
     ]
     covers: dict[int, list[int]] = {}
-    for due_id, party_id in session.execute(select(DueCover.due_id, DueCover.party_id)):
+    for due_id, party_id in session.execute(select_covered()):
         covers.setdefault(due_id, []).append(party_id)
     return MatchingContext(
         members=[*_iter_members(session, early), *strangers.values()],
@@ -155,16 +155,15 @@ def load_matching_context(session: Session, since: date, today: date | None = No
     )
 
 
-def iter_uncalled_dues_plans(session: Session, today: date) -> Iterator[tuple[Campaign, CallPlan]]:
+def iter_uncalled_dues_plans(session: Session, today: date) -> Iterator[tuple[Campaign, EnrolmentPlan]]:
     """Yield the running campaign, if any, with the planned dues of the members not called yet."""
     is_running = (Campaign.closed_on.is_(None), Campaign.starts_on <= today, Campaign.ends_on >= today)
     for campaign in session.scalars(select(Campaign).where(*is_running).order_by(Campaign.year.desc()).limit(1)).all():
-        due_on = max(today + MIN_PAYMENT_TERM, campaign.due_on)
-        terms = copy_fields(CallTerms, campaign, called_on=today, due_on=due_on, campaign_id=campaign.id)
-        yield campaign, plan_calls(session, terms)
+        terms = load_season_terms(session, today, campaign.year)
+        yield campaign, plan_enrolments(session, terms)
 
 
-def _iter_uncalled_dues(year: int, label: str, plan: CallPlan) -> Iterator[UncalledDue]:
+def _iter_uncalled_dues(year: int, label: str, plan: EnrolmentPlan) -> Iterator[UncalledDue]:
     yield from (UncalledDue(due.party_id, year, due.owed, label=label) for due in plan.dues)
     yield from (UncalledDue(member.party_id, year, None, label=label) for member in plan.left_out)
     for (party_id, price), due in plan.by_price.items():

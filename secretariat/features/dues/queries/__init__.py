@@ -1,6 +1,5 @@
 """Query the dues tables and return frozen rows."""
 
-from secretariat.features.dues.queries.campaign_billing_plan import plan_calls
 from secretariat.features.dues.queries.campaigns import (
     build_campaign_row,
     load_campaign_detail,
@@ -14,6 +13,7 @@ from secretariat.features.dues.queries.due_balances import (
     load_year_dues,
 )
 from secretariat.features.dues.queries.dues_status import load_dues_statuses
+from secretariat.features.dues.queries.enrolment_plan import plan_enrolments
 from secretariat.features.dues.queries.payments_and_credits import (
     load_open_charges,
     load_payment_draft,

@@ -10,10 +10,12 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.features.association.queries import load_currency
+from secretariat.features.association.queries import has_automatic_dues, load_currency
 from secretariat.features.dues.models import Campaign, Due, Scale
 from secretariat.features.dues.queries.due_balances import load_due_rows, load_unpaid_dues, load_year_dues
-from secretariat.features.dues.queries.dues_status import is_uncalled, load_exempt_category_ids
+from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
+from secretariat.features.dues.queries.enrolments import is_not_enrolled
+from secretariat.features.dues.queries.rates import load_period
 from secretariat.features.dues.rows import CampaignDetail, CampaignFigures, CampaignRow, DueRow, DuesTotal, OverdueYear
 from secretariat.features.dues.rules import DuesOrigin, DuesStatus
 from secretariat.features.finance.rules import ZERO
@@ -27,7 +29,7 @@ def build_campaign_row(campaign: Campaign) -> CampaignRow:
 
 def load_campaign_rows(session: Session) -> tuple[CampaignRow, ...]:
     """Load all dues campaigns, latest first, apart from a year that only holds dues paid before its call."""
-    query = select(Campaign).where(Campaign.origin != DuesOrigin.PAYMENT).order_by(Campaign.year.desc())
+    query = select(Campaign).where(Campaign.origin != DuesOrigin.UNCALLED).order_by(Campaign.year.desc())
     return tuple(build_campaign_row(row) for row in session.scalars(query))
 
 
@@ -62,8 +64,10 @@ def compute_campaign_figures(rows: Iterable[DueRow]) -> CampaignFigures:
 
 
 def load_campaign_detail(session: Session, year: int | None, on: date) -> CampaignDetail:
-    """Load the data of the campaign screen as of a date; the latest campaign if ``year`` is None."""
+    """Load the data of the campaign screen as of a date; by default a club's running season or the last call."""
     campaigns = load_campaign_rows(session)
+    if year is None and has_automatic_dues(session):
+        year = load_period(session, on).year
     campaign = next((row for row in campaigns if year is None or row.year == year), None)
     rows = load_year_dues(session, campaign.year, on) if campaign else ()
     overdue = tuple(row for row in load_unpaid_dues(session, on, Due.due_on <= on) if row.overdue)
@@ -114,7 +118,7 @@ def count_uncalled_members(session: Session, campaign: CampaignRow, on: date) ->
             (Membership.joined_on.is_(None)) | (Membership.joined_on <= campaign.ends_on),
             (Membership.left_on.is_(None)) | (Membership.left_on > campaign.starts_on),
             Membership.category_id.not_in(load_exempt_category_ids(session, on)),
-            is_uncalled(campaign.id),
+            is_not_enrolled(campaign.year),
         )
     )
     return int(session.scalar(query) or 0)

@@ -17,10 +17,12 @@ from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.features.dues.queries.due_balances import load_due_rows
+from secretariat.features.dues.queries.enrolments import load_enrollees_by_due
 from secretariat.features.dues.queries.scales import load_scale_lines
 from secretariat.features.dues.rows import CampaignRow, DueRow, DuesTotal
 from secretariat.features.dues.rows.scales_and_headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally
 from secretariat.features.dues.rules.headcount_corrections import DueBasis, HeadcountOutcome, get_headcount_date
+from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.scale_brackets import find_scale_line, group_lines_by_category
 from secretariat.features.finance.rules import ZERO, AdjustmentKind
 from secretariat.features.members.models import Headcount, Membership, Party
@@ -132,17 +134,21 @@ def _add_rows(
     session: Session, detail: HeadcountDetail, records: Mapping[int, Any], on: date, condition: ColumnElement[bool]
 ) -> HeadcountDetail:
     dues = load_due_rows(session, on, condition, order_by=(Party.sort_key, Due.id))
-    return replace(detail, rows=tuple(_build_row(detail, due, records[due.id]) for due in dues if due.id in records))
+    enrollees = load_enrollees_by_due(session, on, condition)
+    rows = (_build_row(detail, due, records[due.id], enrollees.get(due.id, ())) for due in dues if due.id in records)
+    return replace(detail, rows=tuple(rows))
 
 
-def _build_row(detail: HeadcountDetail, due: DueRow, record: Any) -> DueHeadcountRow:
+def _build_row(detail: HeadcountDetail, due: DueRow, record: Any, enrollees: tuple[Enrollee, ...]) -> DueHeadcountRow:
     assert detail.campaign is not None
-    later = [line for line in due.lines[bool(due.reduction) :] if line.former_headcount is None]
+    later = [
+        line for line in due.lines[bool(due.reduction) :] if line.former_headcount is None and not line.is_automatic
+    ]
     basis = copy_fields(
         DueBasis,
         due,
         prorata=detail.campaign.prorata,
-        joined_on=record.joined_on,
+        enrollees=enrollees,
         is_invoiced=bool(due.invoice),
         tax=_sum_lines(due.lines, AdjustmentKind.VAT),
         by_hand=_sum_lines(later, AdjustmentKind.COMPLEMENT, AdjustmentKind.REDUCTION),

@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import fields
+from dataclasses import fields, replace
 from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, and_, case, exists, func, or_, select
 from sqlalchemy.orm import Session
 
+from secretariat.core.i18n import N_, Reason
 from secretariat.db.statement_cache import Query, cache_statement
-from secretariat.features.dues.models import Campaign, Due, DueCover, Instalment, Scale, ScaleLine
+from secretariat.features.dues.models import Campaign, Due, Enrolment, Instalment, Scale, ScaleLine
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
+from secretariat.features.dues.queries.enrolment_plan import load_renewals
+from secretariat.features.dues.queries.enrolments import load_later_joiner_ids
 from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
-from secretariat.features.dues.rules import Charge, DuesStatusResult, compute_dues_status
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rules import Charge, DuesOrigin, DuesStatus, DuesStatusResult, compute_dues_status
 from secretariat.features.dues.rules.expected_payments import find_next_due_date, get_last_day_to_pay
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.rules import ENDED
@@ -47,6 +51,8 @@ def load_dues_statuses(
             result = compute_dues_status(charges, on, is_exempt=is_exempt, settled_year=settled.get(party_id))
             cache[key] = result
         results[party_id] = result
+    if without_due := [party_id for party_id, result in results.items() if not result.called]:
+        _add_renewals(session, on, results, without_due)
     return results
 
 
@@ -55,15 +61,38 @@ def load_exempt_category_ids(session: Session, on: date) -> frozenset[int]:
     return frozenset(session.scalars(_select_exempt_categories(on)))
 
 
-def is_uncalled(campaign_id: int) -> ColumnElement[bool]:
-    """Build the SQL condition that a campaign has not yet called a membership's dues.
-
-    A member who left and rejoined in the same year is called only once, and so is a household.
-    """
-    called = select(Due.party_id).where(Due.campaign_id == campaign_id, is_due_active())
-    handled = select(Due.membership_id).where(Due.campaign_id == campaign_id, ~Due.is_withdrawn)
-    covered = select(DueCover.party_id).join(Due).where(Due.campaign_id == campaign_id, ~Due.is_withdrawn)
-    return Membership.party_id.not_in(called) & Membership.party_id.not_in(covered) & Membership.id.not_in(handled)
+def _add_renewals(session: Session, on: date, results: dict[int, DuesStatusResult], party_ids: Collection[int]) -> None:
+    """Complete the statuses of members who have no due for the season of a date."""
+    terms = load_season_terms(session, on)
+    renewals = load_renewals(session, terms, party_ids)
+    expected = {party_id: (due.owed, due.starts_on, due.label) for party_id, due in renewals.items()}
+    # Enrolling later changes nothing about who had renewed, and so could vote, on that date.
+    enrolled_later = (
+        select(Enrolment.party_id, Due.amount, Due.starts_on)
+        .join(Due, Due.id == Enrolment.due_id)
+        .join(Membership, Membership.id == Due.membership_id)
+        .where(Due.called_on > on, Due.starts_on <= on, Due.ends_on >= on)
+        .where(Membership.joined_on.is_(None) | (Membership.joined_on <= on))
+    )
+    for party_id, amount, starts_on in session.execute(enrolled_later):
+        expected[party_id] = (amount, starts_on, terms.label)
+    is_club = terms.origin is DuesOrigin.AUTOMATIC
+    later_ids = load_later_joiner_ids(session, terms.year) if is_club else ()
+    for party_id in party_ids:
+        result = results[party_id]
+        if party_id in later_ids and not result.balance:
+            reason: Reason = (N_("enrolled for the next season"), {})
+            results[party_id] = replace(result, standing=DuesStatus.NEXT_SEASON, reason=reason)
+        # Where dues are called, an honorary member has nothing to renew.
+        elif party_id in expected and (is_club or result.standing is not DuesStatus.EXEMPT):
+            amount, starts_on, label = expected[party_id]
+            has_missed = amount > 0 and on > max(terms.last_day_to_pay or date.max, starts_on)
+            result = replace(result, renewal=amount, has_missed_renewal=has_missed)
+            if not result.balance:
+                result = replace(result, standing=DuesStatus.TO_RENEW)
+            if not result.balance or (has_missed and result.standing.is_up_to_date):
+                result = replace(result, reason=(N_("not renewed for {year}"), {"year": label}))
+            results[party_id] = result
 
 
 def _load_relevant_dues(session: Session, on: date, party_ids: Collection[int] | None) -> dict[int, tuple[Any, ...]]:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from typing import Any
 
-from sqlalchemy import ColumnElement, exists, func, select
+from sqlalchemy import ColumnElement, Select, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.features.dues.models import Due, DueCover
+from secretariat.db.statement_cache import alias
+from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.rows import CoveredMember
 from secretariat.features.members.models import Membership, Party
 from secretariat.features.members.rules import ENDED
@@ -15,13 +17,20 @@ from secretariat.features.members.rules import ENDED
 
 def is_due_of(party_ids: Collection[int | None]) -> ColumnElement[bool]:
     """Build the SQL condition that a due counts for one of the parties, who holds it or is covered by it."""
-    covering = select(DueCover.due_id).where(DueCover.party_id.in_(party_ids)).correlate(None)
+    covering = select(Enrolment.due_id).where(Enrolment.party_id.in_(party_ids)).correlate(None)
     return Due.party_id.in_(party_ids) | Due.id.in_(covering)
+
+
+def select_covered() -> Select[Any]:
+    """Select the (due id, party id) of each enrolment whose due another member of the household holds."""
+    due = alias(Due, "shared")
+    query = select(Enrolment.due_id, Enrolment.party_id).join(due, due.id == Enrolment.due_id)
+    return query.where(Enrolment.party_id != due.party_id)
 
 
 def has_household_dues() -> ColumnElement[bool]:
     """Build the SQL condition that any due covers several members, which saves a query where none does."""
-    return select(func.max(DueCover.id)).correlate(None).scalar_subquery().is_not(None)
+    return select_covered().correlate(None).exists()
 
 
 def load_covered_members(session: Session, *conditions: ColumnElement[bool]) -> dict[int, tuple[CoveredMember, ...]]:
@@ -29,11 +38,11 @@ def load_covered_members(session: Session, *conditions: ColumnElement[bool]) -> 
     is_member = exists().where(Membership.party_id == Party.id, Membership.state.not_in(ENDED)).correlate(Party)
     number = select(func.max(Membership.number)).where(Membership.party_id == Party.id).correlate(Party)
     query = (
-        select(DueCover.due_id, Party.id, number.scalar_subquery(), Party.name, Party.is_archived | ~is_member)
-        .join(Party, Party.id == DueCover.party_id)
-        .join(Due, Due.id == DueCover.due_id)
-        .where(DueCover.party_id != Due.party_id, *conditions)  # a merge can make them the same
-        .order_by(DueCover.id)
+        select(Enrolment.due_id, Party.id, number.scalar_subquery(), Party.name, Party.is_archived | ~is_member)
+        .join(Party, Party.id == Enrolment.party_id)
+        .join(Due, Due.id == Enrolment.due_id)
+        .where(Enrolment.party_id != Due.party_id, *conditions)
+        .order_by(Enrolment.id)
     )
     covered: dict[int, dict[int, CoveredMember]] = {}
     for due_id, party_id, member_number, name, has_left in session.execute(query):

@@ -9,8 +9,9 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.money import get_currency
 from secretariat.features.dues.commands import SimulateScale
-from secretariat.features.dues.queries.campaign_billing_plan import load_reduction_criteria, select_headcount_on
+from secretariat.features.dues.queries.enrolments import select_headcount_on
 from secretariat.features.dues.queries.scales import load_scale_detail
+from secretariat.features.dues.queries.season_prices import load_reduction_criteria
 from secretariat.features.dues.rows.scales_and_headcounts import ScaleDetail
 from secretariat.features.dues.rules.income_forecast import Forecast, LiableMember, Tariff, compute_forecast
 from secretariat.features.members.models import Category, Membership, Party

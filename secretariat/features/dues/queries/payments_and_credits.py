@@ -19,9 +19,9 @@ from secretariat.core.text_normalization import search_key, sort_name
 from secretariat.db.column_types import Cents
 from secretariat.db.statement_cache import alias
 from secretariat.features.association.queries import load_currency
-from secretariat.features.dues.models import Campaign, Due, DueCover
+from secretariat.features.dues.models import Campaign, Due, Enrolment
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
-from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
+from secretariat.features.dues.queries.enrolment_plan import load_expected_charges
 from secretariat.features.dues.queries.household_dues import has_household_dues, is_due_of, load_covered_members
 from secretariat.features.dues.queries.other_debts import build_charge, is_owed_by, load_other_debts
 from secretariat.features.dues.rows import OpenDue, PaymentDraft, PaymentPart, PaymentRow, RefundRow
@@ -286,7 +286,7 @@ def load_payment_draft(session: Session, party_id: int, on: date) -> PaymentDraf
     ids = [charge.id for charge in charges]
     name_rows = session.execute(select(Due.id, Due.reference, Campaign.label).join(Campaign).where(Due.id.in_(ids)))
     names = {id_: (reference, label) for id_, reference, label in name_rows}
-    for uncalled in load_uncalled_charges(session, on, [party_id]).values():
+    for uncalled in load_expected_charges(session, on, [party_id]).values():
         charges, names[uncalled.id] = (*charges, uncalled), ("", uncalled.label)
     others = load_other_debts(session, LATEST, Receivable.party_id == party_id)
     held = load_held_amounts(session, Split.receivable_id.in_([*ids, *(debt.id for debt in others)]))
@@ -367,7 +367,7 @@ def load_payer_and_debtor_keys(
     """Load the keys of those who made the given payments or owe the given receivables."""
     payers = session.scalars(select(Payment.party_id).where(Payment.id.in_(payment_ids)))
     debtors = select(Receivable.party_id, Receivable.counterparty).where(Receivable.id.in_(receivable_ids))
-    covered = select(DueCover.party_id, literal("")).where(DueCover.due_id.in_(receivable_ids))
+    covered = select(Enrolment.party_id, literal("")).where(Enrolment.due_id.in_(receivable_ids))
     return set(filter(None, (*payers, *(get_payer_key(*debtor) for debtor in session.execute(debtors.union(covered))))))
 
 
@@ -387,7 +387,7 @@ def load_payer_accounts(
         reversals[allocation.receivable_id or 0] -= allocation.amount
     charges: defaultdict[PayerKey, tuple[Charge, ...]] = defaultdict(tuple)
     charges.update(load_open_charges(session, party_ids, settled=reversals, with_covered=True).items())
-    for party_id, uncalled in load_uncalled_charges(session, on, party_ids).items():
+    for party_id, uncalled in load_expected_charges(session, on, party_ids).items():
         charges[party_id] += (uncalled,)
     references = dict(session.execute(select(Due.id, Due.reference).where(*conditions)).all())
     names = _load_outside_payers(session, party_ids)

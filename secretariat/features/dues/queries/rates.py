@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from datetime import date
+from decimal import Decimal
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import Session
 
 from secretariat.features.association.models import Association
 from secretariat.features.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
-from secretariat.features.dues.models import Campaign, Scale, ScaleLine
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.features.dues.models import ActivityPrice, Campaign, Enrolment, Scale, ScaleLine
+from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
 from secretariat.features.members.models import Category
+from secretariat.features.members.queries.dues_options import load_activity_names
 
 
 def find_scale_in_force(session: Session, on: date) -> Scale | None:
@@ -52,3 +55,43 @@ def load_rates(session: Session, on: date) -> tuple[Rate, ...]:
         Rate(name=category.name, amount=amount, is_per_household=category.is_per_household, category_id=category.id)
         for category, amount in session.execute(query)
     )
+
+
+def load_season(session: Session, year: int) -> MembershipPeriod:
+    """Load the association's season that starts in ``year``."""
+    return load_period(session, date(year, 12, 31))
+
+
+def get_late_joining(scale: Scale | None) -> LateJoining:
+    """Return a scale's rule for those who join during the season; the full price without a scale."""
+    if scale is None:
+        return LateJoining()
+    return LateJoining(scale.prorata, scale.late_percent, scale.late_from)
+
+
+def load_activity_prices(session: Session, year: int) -> dict[int, Decimal]:
+    """Load by id the prices of the activities offered in a season; one without prices of its own uses the last."""
+    query = select(ActivityPrice.activity_id, ActivityPrice.amount).where(ActivityPrice.year <= year)
+    latest = dict(session.execute(query.order_by(ActivityPrice.year)).all())
+    return {activity_id: amount for activity_id, amount in latest.items() if amount is not None}
+
+
+def load_activities(session: Session, year: int) -> tuple[PricedActivity, ...]:
+    """Load the activities offered in the season that starts in ``year``, in display order."""
+    prices = load_activity_prices(session, year)
+    return tuple(
+        PricedActivity(name=name, amount=prices[activity_id], activity_id=activity_id)
+        for activity_id, name in load_activity_names(session).items()
+        if activity_id in prices
+    )
+
+
+def find_open_next_season(session: Session, today: date) -> MembershipPeriod | None:
+    """Return the next season if the user has opened it, by giving it prices or by enrolling somebody; else None."""
+    season = load_season(session, load_period(session, today).year + 1)
+    is_open = (
+        exists().where(Scale.effective_on.between(season.starts_on, season.ends_on))
+        | exists().where(ActivityPrice.year == season.year)
+        | exists().where(Enrolment.year == season.year)
+    )
+    return season if session.scalar(select(is_open)) else None

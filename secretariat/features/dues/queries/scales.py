@@ -56,7 +56,7 @@ def load_scale_rows(session: Session) -> tuple[ScaleRow, ...]:
     """Load all dues scales, newest first, in four SQL statements."""
     lines, rules = load_scale_lines(session), load_scale_reductions(session)
     years: dict[int, list[int]] = {}
-    uses = select(Campaign.scale_id, Campaign.year).where(Campaign.origin != DuesOrigin.PAYMENT)
+    uses = select(Campaign.scale_id, Campaign.year).where(Campaign.origin != DuesOrigin.UNCALLED)
     for scale_id, year in session.execute(uses.order_by(Campaign.year)):
         years.setdefault(scale_id, []).append(year)
     return tuple(

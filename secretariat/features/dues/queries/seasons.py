@@ -9,14 +9,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.features.association.queries import load_currency
 from secretariat.features.dues.models import Campaign
-from secretariat.features.dues.queries.due_balances import load_year_dues
-from secretariat.features.dues.queries.dues_status import load_exempt_category_ids
-from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
+from secretariat.features.dues.queries.dues_status import load_dues_statuses
+from secretariat.features.dues.queries.rates import find_year_scale, get_late_joining, load_period, load_rates
 from secretariat.features.dues.rows import SeasonDraft
-from secretariat.features.dues.rules import DuesStatus, Prorata
-from secretariat.features.members.models import Membership
-from secretariat.features.members.queries import count_active_members, select_joined_members
-from secretariat.features.members.rules import State
+from secretariat.features.members.queries import count_active_members
 
 _LATE_START = timedelta(days=183)
 _DAY = timedelta(days=1)
@@ -42,22 +38,12 @@ def load_season_draft(session: Session, today: date, year: int | None = None) ->
         rates=load_rates(session, period.starts_on),
         member_count=count_active_members(session, today),
         currency=load_currency(session).code,
-        prorata=scale.prorata if scale is not None else Prorata.NONE,
+        late_joining=get_late_joining(scale),
     )
 
 
 def load_unrenewed_ids(session: Session, on: date) -> frozenset[int]:
-    """Load the party ids of the active members who paid last year in full, and nothing yet for this one.
-
-    Those who have nothing to pay this year, or whose cheque is held, are left out.
-    """
-    year = load_period(session, on).year
-    last_year = (due for due in load_year_dues(session, year - 1, on) if due.standing is DuesStatus.UP_TO_DATE)
-    if not (paid_up := {party_id for due in last_year for party_id in due.party_ids}):
-        return frozenset()
-    dues = [due for due in load_year_dues(session, year, on) if not due.is_cancelled]
-    renewed = {id_ for due in dues if due.paid or due.kept_until or not due.balance for id_ in due.party_ids}
-    paying = select_joined_members(on, Membership.party_id).where(
-        Membership.state == State.ACTIVE, Membership.category_id.not_in(load_exempt_category_ids(session, on))
+    """Load the party ids of the members who are « À renouveler » on a date."""
+    return frozenset(
+        party_id for party_id, status in load_dues_statuses(session, on).items() if status.renewal is not None
     )
-    return frozenset(paid_up.intersection(session.scalars(paying)) - renewed)

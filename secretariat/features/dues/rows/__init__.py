@@ -15,6 +15,7 @@ from secretariat.core.locale_formatting import format_list
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues.rules import Charge, DuesOrigin, DuesStatus, Prorata
 from secretariat.features.dues.rules.expected_payments import ScheduledInstalment
+from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.reductions import Reduction
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow
@@ -31,6 +32,7 @@ class DueChange:
     reason: str
     noted_on: date
     former_headcount: int | None = None  # set for a headcount correction
+    is_automatic: bool = False  # it follows from the enrolment; no user entered it
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,7 +108,9 @@ class DueRow:
     @property
     def reduction(self) -> str:
         """Return the name of the reduction rule applied when the due was called; empty if none."""
-        return self.lines[0].reason if self.reduction_percent and self.lines else ""
+        if self.reduction_percent and self.lines and self.lines[0].kind is AdjustmentKind.REDUCTION:
+            return self.lines[0].reason
+        return ""
 
     @property
     def corrections(self) -> tuple[DueChange, ...]:
@@ -411,4 +415,4 @@ class SeasonDraft:
     rates: tuple[Rate, ...]
     member_count: int
     currency: str
-    prorata: Prorata = Prorata.NONE
+    late_joining: LateJoining

@@ -25,6 +25,7 @@ class Prorata(enum.StrEnum):
     MONTH = "month"
     QUARTER = "quarter"
     DAY = "day"
+    FROM_DATE = "from_date"  # a fixed percentage off from a date of the season
 
 
 class DuesOrigin(enum.StrEnum):
@@ -32,7 +33,7 @@ class DuesOrigin(enum.StrEnum):
 
     CALL = "call"
     AUTOMATIC = "automatic"  # owed without a call, in an association of persons
-    PAYMENT = "payment"  # paid before any call; such a campaign is not listed
+    UNCALLED = "payment"  # enrolled outside a call, where dues are called; such a campaign is not listed
 
 
 class DuesStatus(enum.StrEnum):
@@ -43,6 +44,8 @@ class DuesStatus(enum.StrEnum):
     DUE = "due"  # called, not yet past its due date
     LATE = "late"
     NOT_CALLED = "not_called"
+    TO_RENEW = "to_renew"  # a current member who is not enrolled, which is no debt
+    NEXT_SEASON = "next_season"  # joined for a season that has not started
     EXEMPT = "exempt"  # honorary, or nothing to pay
 
     @property
@@ -84,7 +87,8 @@ class DuesStatusResult:
     """Hold a member's dues status on a date, with the reason.
 
     ``year`` is the year of the deciding due. ``called`` and ``paid`` concern the current year; ``balance`` covers all
-    years that have begun. ``reason`` is an ``N_`` message and its raw values.
+    years that have begun. ``reason`` is an ``N_`` message and its raw values. ``renewal`` is the amount expected
+    from a current member who is not enrolled, or from her household; she may also be late for an earlier season.
     """
 
     standing: DuesStatus
@@ -93,10 +97,13 @@ class DuesStatusResult:
     paid: Decimal
     balance: Decimal
     reason: Reason
+    renewal: Decimal | None = None
+    has_missed_renewal: bool = False  # an amount is expected and the last day to pay has passed
 
     @property
     def is_up_to_date(self) -> bool:
-        return self.standing.is_up_to_date
+        """Return whether the member meets statutes that require paid dues."""
+        return self.standing.is_up_to_date and not self.has_missed_renewal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -110,26 +117,6 @@ class PaymentSplit:
     def shares(self) -> tuple[tuple[int | None, Decimal], ...]:
         """Return the non-zero (due id, amount) pairs of the payment; the id is None for credit."""
         return tuple((due_id, part) for due_id, part in (*self.parts.items(), (None, self.rest)) if part)
-
-
-def prorate_dues(
-    amount: Decimal, method: Prorata, joined_on: date | None, starts_on: date, ends_on: date, currency: Currency
-) -> Decimal:
-    """Prorate the dues of a member who joins during a period, both ends included (COT-3, TV-COT-02).
-
-    Months and quarters are counted from the start of the period, not of the calendar year. The result is rounded once,
-    half up, to the cent or franc.
-    """
-    if method is Prorata.NONE or joined_on is None or joined_on <= starts_on:
-        return round_half_up(amount, currency)
-    months_elapsed = (joined_on.year - starts_on.year) * 12 + joined_on.month - starts_on.month
-    if method is Prorata.MONTH:
-        part, whole = 12 - months_elapsed, 12
-    elif method is Prorata.QUARTER:
-        part, whole = 4 - months_elapsed // 3, 4
-    else:
-        part, whole = (ends_on - joined_on).days + 1, (ends_on - starts_on).days + 1
-    return round_half_up(amount * max(part, 0) / whole, currency)
 
 
 def compute_vat(net: Decimal, rate: Decimal, currency: Currency) -> Decimal:

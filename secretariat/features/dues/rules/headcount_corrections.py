@@ -6,10 +6,11 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.core.money import Currency
-from secretariat.features.dues.rules import Prorata, compute_vat, prorate_dues
-from secretariat.features.dues.rules.reductions import apply_discount
+from secretariat.features.dues.rules import Prorata, compute_vat
+from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
 from secretariat.features.finance.rules import ZERO
 
 REQUEST, CORRECTION = "headcount_request", "dues_correction"
@@ -52,7 +53,7 @@ class DueBasis:
     full_amount: Decimal
     reduction_percent: int | None = None
     prorata: Prorata = Prorata.NONE
-    joined_on: date | None = None
+    enrollees: tuple[Enrollee, ...]
     starts_on: date
     ends_on: date
     called: Decimal
@@ -67,22 +68,12 @@ class DueBasis:
         The prorata and reduction of the call apply to both amounts. The due never goes below zero, and a change already
         made by hand is not repeated.
         """
-        new, old = (
-            prorate_dues(
-                apply_discount(amount, self.reduction_percent),
-                self.prorata,
-                self.joined_on,
-                self.starts_on,
-                self.ends_on,
-                currency,
-            )
-            for amount in (full_amount, self.full_amount)
-        )
+        formula = copy_fields(PriceFormula, self, late_joining=LateJoining(self.prorata), currency=currency)
+        new = formula.compute(full_amount, self.enrollees, self.reduction_percent)
+        old = formula.compute(self.full_amount, self.enrollees, self.reduction_percent)
         net = self.called - self.tax
         change = ZERO if new - old == self.by_hand else max(new - old, -net)
-        if not (self.tax and net and change):
-            return change, ZERO
-        return change, compute_vat(net + change, round(self.tax * 100 / net, 1), currency) - self.tax
+        return change, compute_tax_change(net, self.tax, change, currency)
 
     def classify_change(self, change: Decimal) -> HeadcountOutcome:
         """Return the kind of correction that a change of the due needs, or why it cannot be done in bulk."""
@@ -95,6 +86,13 @@ class DueBasis:
         if self.called + change < self.paid:
             return HeadcountOutcome.CREDIT
         return HeadcountOutcome.COMPLEMENT if self.paid and change > 0 else HeadcountOutcome.AMEND
+
+
+def compute_tax_change(net: Decimal, tax: Decimal, change: Decimal, currency: Currency) -> Decimal:
+    """Return by how much a due's tax changes, at the same rate, when its net amount does."""
+    if not (tax and net and change):
+        return ZERO
+    return compute_vat(net + change, round(tax * 100 / net, 1), currency) - tax
 
 
 def get_headcount_date(starts_on: date, called_on: date) -> date:

@@ -14,3 +14,12 @@ class Rate:
     amount: Decimal
     is_per_household: bool = False
     category_id: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PricedActivity:
+    """Hold an activity with its price for one season. ``activity_id`` is None until it is saved."""
+
+    name: str
+    amount: Decimal
+    activity_id: int | None = None

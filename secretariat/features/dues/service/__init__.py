@@ -3,6 +3,7 @@
 from secretariat.features.dues.service.campaigns import CampaignActions
 from secretariat.features.dues.service.declared_headcounts import HeadcountActions
 from secretariat.features.dues.service.due_adjustment_and_collection import DueActions
+from secretariat.features.dues.service.enrolments import EnrolmentActions
 from secretariat.features.dues.service.payments import PaymentAssignmentActions
 from secretariat.features.dues.service.rates import RateActions
 from secretariat.features.dues.service.refunds import RefundActions
@@ -10,6 +11,13 @@ from secretariat.features.dues.service.scales import ScaleActions
 
 
 class DuesService(
-    CampaignActions, DueActions, HeadcountActions, RefundActions, PaymentAssignmentActions, RateActions, ScaleActions
+    CampaignActions,
+    DueActions,
+    EnrolmentActions,
+    HeadcountActions,
+    RefundActions,
+    PaymentAssignmentActions,
+    RateActions,
+    ScaleActions,
 ):
     """Call dues, record payments and manage scales; each public method is one action or one query."""

@@ -5,13 +5,13 @@ from __future__ import annotations
 from datetime import date, timedelta
 
 from sqlalchemy import select
-from sqlalchemy.orm import Session
 
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
+from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.association.models import Association
@@ -19,20 +19,26 @@ from secretariat.features.association.queries import load_currency, load_first_u
 from secretariat.features.association.rules import MembershipYearKind, compute_membership_period
 from secretariat.features.dues import queries
 from secretariat.features.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
-from secretariat.features.dues.models import Campaign, Due, Scale
+from secretariat.features.dues.models import Campaign, Due, Enrolment, Scale
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
-from secretariat.features.dues.queries.campaign_billing_plan import CallTerms
+from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan
 from secretariat.features.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
+from secretariat.features.dues.queries.season_prices import SeasonTerms
 from secretariat.features.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
 from secretariat.features.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
-from secretariat.features.dues.service.due_creation import insert_planned_dues, lock_due_creation
+from secretariat.features.dues.service.due_changes import lock_due_creation
+from secretariat.features.dues.service.enrolling import enrol
 from secretariat.features.finance.rules import LATEST
 from secretariat.features.mail.models import Mailing, Message
 
 
 class YearAlreadyCalledError(UserError):
     """The dues of the year were called already."""
+
+
+class NobodyToCallError(UserError):
+    """No member is left to call."""
 
 
 class YearClosedError(UserError):
@@ -91,18 +97,16 @@ class CampaignActions(BaseService):
     def preview_campaign(self, command: CallDues) -> CampaignPreview:
         """Compute the totals that a campaign would call and the members left out, without saving."""
         with self._store.read() as unit:
-            return queries.plan_calls(
-                unit.session, _build_terms(unit.session, command, self._today(unit))
-            ).build_preview()
+            return queries.plan_enrolments(unit.session, _build_terms(command, self._today(unit))).build_preview()
 
     def preview_missing_dues(self, command: CallMissingDues) -> CampaignPreview:
         """Compute the dues of the members that an existing campaign has not called yet, without saving."""
         with self._store.read() as unit:
             terms = build_late_call_terms(unit.get(Campaign, command.campaign_id), command, self._today(unit))
-            return queries.plan_calls(unit.session, terms).build_preview()
+            return queries.plan_enrolments(unit.session, terms).build_preview()
 
     def call_dues(self, command: CallDues, progress: Progress | None = None) -> int:
-        """Create a campaign and the year's dues of all active members; return the campaign id.
+        """Create a campaign and enrol all active members for its year; return the campaign id.
 
         Honorary members and those with a zero amount get no due; :meth:`preview_campaign` lists the members who cannot
         be called. Raises ``YearAlreadyCalledError`` or ``NobodyToCallError``.
@@ -110,17 +114,16 @@ class CampaignActions(BaseService):
         with self._store.write(N_("Dues {year} requested"), year=command.label or str(command.year)) as unit:
             lock_due_creation(unit)
             campaign = unit.session.scalar(select(Campaign).where(Campaign.year == command.year))
-            if campaign is not None and campaign.origin is not DuesOrigin.PAYMENT:
+            if campaign is not None and campaign.origin is not DuesOrigin.UNCALLED:
                 raise _build_already_called_error(queries.build_campaign_row(campaign))
             unit.get(Scale, command.scale_id)
-            plan = queries.plan_calls(unit.session, _build_terms(unit.session, command, self._today(unit)))
+            terms = _build_terms(command, self._today(unit))
             if campaign is None:
                 campaign = unit.save(Campaign, None, command)
+                _check_somebody_called(enrol(unit, terms, progress=progress))
             else:
                 _mark_called(unit, campaign, command)
-                if not plan.dues:
-                    return campaign.id
-            insert_planned_dues(unit, campaign, plan, command.called_on, progress)
+                enrol(unit, terms, progress=progress)
             return campaign.id
 
     def call_missing_dues(self, command: CallMissingDues, progress: Progress | None = None) -> int:
@@ -130,7 +133,8 @@ class CampaignActions(BaseService):
         """
         with self._store.write(N_("Dues requested from members")) as unit:
             campaign = _load_open_campaign(unit, command.campaign_id)
-            plan = queries.plan_calls(unit.session, build_late_call_terms(campaign, command, self._today(unit)))
+            plan = enrol(unit, build_late_call_terms(campaign, command, self._today(unit)), progress=progress)
+            _check_somebody_called(plan)
             unit.label(
                 N_("Dues {year} requested from one more member")
                 if len(plan.dues) == 1
@@ -138,7 +142,6 @@ class CampaignActions(BaseService):
                 year=campaign.label or str(campaign.year),
                 count=len(plan.dues),
             )
-            insert_planned_dues(unit, campaign, plan, command.called_on, progress)
             return len(plan.dues)
 
     def mark_calls_sent(self, command: MarkCallsSent) -> None:
@@ -194,6 +197,9 @@ def _mark_called(unit: WriteUnit, campaign: Campaign, command: CallDues) -> None
         del values["called_on"], values["starts_on"]
     for name, value in values.items():
         setattr(campaign, name, value)
+    # The call asks them too, so they stay enrolled even if their payment turns out to be a mistake.
+    for enrolment in load_records_by(unit.session, Enrolment.year, campaign.year):
+        enrolment.is_from_payment = False
 
 
 def _build_already_called_error(campaign: CampaignRow) -> YearAlreadyCalledError:
@@ -204,16 +210,19 @@ def _build_already_called_error(campaign: CampaignRow) -> YearAlreadyCalledError
     return YearAlreadyCalledError(message, year=year)
 
 
-def _build_terms(session: Session, command: CallDues, today: date) -> CallTerms:
-    """Build the terms of a year's call, which skips the members who paid before it."""
-    prepaid = select(Campaign.id).where(Campaign.year == command.year, Campaign.origin == DuesOrigin.PAYMENT)
-    return copy_fields(CallTerms, command, campaign_id=session.scalar(prepaid), today=today)
+def _build_terms(command: CallDues, today: date) -> SeasonTerms:
+    return copy_fields(SeasonTerms, command, origin=DuesOrigin.CALL, today=today)
 
 
-def build_late_call_terms(campaign: Campaign, command: CallMissingDues, today: date = date.max) -> CallTerms:
+def _check_somebody_called(plan: EnrolmentPlan) -> None:
+    if not plan.dues:
+        raise NobodyToCallError(N_("There are no dues to request. Check the scale and the headcounts."))
+
+
+def build_late_call_terms(campaign: Campaign, command: CallMissingDues, today: date) -> SeasonTerms:
     """Build the terms for calling dues from members added to an existing campaign."""
     return copy_fields(
-        CallTerms, campaign, called_on=command.called_on, due_on=command.due_on, campaign_id=campaign.id, today=today
+        SeasonTerms, campaign, called_on=command.called_on, due_on=command.due_on, origin=DuesOrigin.CALL, today=today
     )
 
 

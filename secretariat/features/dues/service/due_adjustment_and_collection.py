@@ -297,6 +297,8 @@ def _check_not_below_paid(due: Due, amount: Decimal, paid: Decimal, currency: Cu
 
 def _add_line(unit: WriteUnit, due: Due, kind: AdjustmentKind, amount: Decimal, reason: str, on: date) -> None:
     """Increase or decrease a due from a date on, leaving earlier balances unchanged."""
+    if due.cancelled_on is not None:
+        raise UserError(N_("The due {reference} is cancelled. Ask for it again first."), reference=due.reference)
     check_not_invoiced(unit, due)
     unit.add(ReceivableAdjustment(receivable_id=due.id, kind=kind, amount=amount, reason=reason, noted_on=on))
     unit.touch(due)

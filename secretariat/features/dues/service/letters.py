@@ -88,7 +88,7 @@ class DuesLettersService(LetterServiceBase):
         with self._store.read() as unit:
             session, on = unit.session, self._today(unit)
             campaign = find_record_by(session, Campaign.year, year)
-            if campaign is None or campaign.origin is DuesOrigin.PAYMENT:
+            if campaign is None or campaign.origin is DuesOrigin.UNCALLED:
                 label = association_queries.load_year_starting_in(session, year).label
                 if association_queries.has_automatic_dues(session):
                     raise NotFoundError(N_("Nobody owes dues for {year}."), year=label)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -24,22 +24,25 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_currency, load_member_kind
 from secretariat.features.association.rules import MembershipPeriod
 from secretariat.features.dues import queries
-from secretariat.features.dues.commands import CallMissingDues, RecordPayment
+from secretariat.features.dues.commands import RecordPayment
 from secretariat.features.dues.importing import PAYMENT_CHOICES, DuesColumns, ParsedDuesEntry
-from secretariat.features.dues.models import Campaign, Due, DueCover
-from secretariat.features.dues.queries.campaign_billing_plan import CallPlan, plan_uncalled_dues
+from secretariat.features.dues.models import Due
+from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan
+from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.payments_and_credits import load_called_dues
 from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
 from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
-from secretariat.features.dues.rules import DuesOrigin, Prorata
+from secretariat.features.dues.queries.season_prices import load_season_terms
+from secretariat.features.dues.rules import Prorata
 from secretariat.features.dues.rules.rates import Rate
 from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
-from secretariat.features.dues.service.automatic_dues import create_dues_to_pay, sync_automatic_dues
-from secretariat.features.dues.service.campaigns import build_late_call_terms
 from secretariat.features.dues.service.due_adjustment_and_collection import waive_due
-from secretariat.features.dues.service.due_creation import insert_planned_dues
+from secretariat.features.dues.service.enrolling import enrol_payers
 from secretariat.features.dues.service.payments import insert_payments
+from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.dues.service.rates import write_rates
+from secretariat.features.dues.service.record_following import follow_record_changes
+from secretariat.features.dues.service.repricing import keep_protected
 from secretariat.features.dues.text import format_payment_method
 from secretariat.features.finance.models import (
     Payment,
@@ -92,7 +95,7 @@ class _Ledger:
         self._years = years
         self.dues: dict[tuple[int, int], Any] = load_called_dues(session, years)
         by_id = {due.id: due for due in self.dues.values()}
-        for due_id, party_id in session.execute(select(DueCover.due_id, DueCover.party_id)):
+        for due_id, party_id in session.execute(select_covered()):
             if due_id in by_id:
                 self.dues.setdefault((party_id, by_id[due_id].year), by_id[due_id])
         self.imported: dict[tuple[int, int], Decimal] = defaultdict(Decimal)
@@ -238,7 +241,7 @@ class DuesPaymentImporter:
             return True
         if year not in self._to_call:
             plan = self._plan_calls(self._session, year)
-            self._to_call[year] = frozenset(id_ for due in plan.dues for id_ in (due.party_id, *due.covered_ids))
+            self._to_call[year] = frozenset(id_ for due in plan.dues for id_ in due.party_ids)
         return member.ref in self._to_call[year]
 
     def _add_claim(self, member: ListedMember, entry: ParsedDuesEntry) -> bool:
@@ -309,10 +312,8 @@ class DuesPaymentImporter:
     def _uncalled_amounts(self) -> dict[tuple[int, int], Decimal]:
         """Return what existing members who have no due yet would owe, by (party id, year)."""
         plans = {year: self._plan_calls(self._session, year) for year, row in self._campaigns.items() if row.is_open}
-        if self._period.year not in self._campaigns and (
-            planned := plan_uncalled_dues(self._session, self._today, None)
-        ):
-            plans[self._period.year] = planned[1]
+        if self._period.year not in self._campaigns:
+            plans[self._period.year] = self._plan_calls(self._session, self._period.year)
         return {(due.party_id, year): due.owed for year, plan in plans.items() for due in plan.dues}
 
     @cached_property
@@ -324,12 +325,8 @@ class DuesPaymentImporter:
     def _find_category(self) -> Callable[[str], tuple[int, str]]:
         return build_category_finder(self._session)
 
-    def _plan_calls(self, session: Session, year: int) -> CallPlan:
-        """Plan the dues that a year's campaign can still call today."""
-        campaign = self._campaigns[year]
-        due_on = max(self._today, campaign.due_on)
-        command = CallMissingDues(campaign_id=campaign.id, called_on=self._today, due_on=due_on)
-        return queries.plan_calls(session, build_late_call_terms(session.get_one(Campaign, campaign.id), command))
+    def _plan_calls(self, session: Session, year: int) -> EnrolmentPlan:
+        return queries.plan_enrolments(session, load_season_terms(session, self._today, year))
 
     def _list_cell_warnings(self, member: ListedMember, entry: ParsedDuesEntry) -> list[str]:
         """Return warnings about a cell that was not understood, or that disagrees with a recorded payment."""
@@ -544,7 +541,7 @@ class DuesPaymentImporter:
 
     def _create_missing_dues(self, unit: WriteUnit, new_ids: Mapping[int, int], paid_on: date) -> dict[int, str]:
         """Create the dues of members who paid without a call; return why some cannot be, by party id."""
-        sync_automatic_dues(unit)
+        follow_record_changes(unit, approve=keep_protected)
         reasons: dict[int, str] = {}
         listed = [
             *self._accounts.values(),
@@ -556,20 +553,10 @@ class DuesPaymentImporter:
         for year in {account.year for account in listed}:
             accounts = [account for account in listed if account.year == year]
             payers = {new_ids.get(ref, ref) for account in accounts for ref in account.refs}
-            campaign = self._campaigns.get(year)
-            if campaign is None or (year == self._period.year and self._is_uncalled(unit, campaign.id)):
-                days = (claim.entry.paid_on or paid_on for account in accounts for claim in account.claims)
-                create_dues_to_pay(unit, payers, min(days))
-            elif campaign.is_open:
-                plan = self._plan_calls(unit.session, year)
-                if dues := tuple(due for due in plan.dues if not payers.isdisjoint((due.party_id, *due.covered_ids))):
-                    insert_planned_dues(unit, unit.get(Campaign, campaign.id), replace(plan, dues=dues), self._today)
-                reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
+            days = (claim.entry.paid_on or paid_on for account in accounts for claim in account.claims)
+            plan = enrol_payers(unit, payers, min(days), year)
+            reasons |= {member.party_id: str(member.problem) for member in plan.left_out}
         return reasons
-
-    @staticmethod
-    def _is_uncalled(unit: WriteUnit, campaign_id: int) -> bool:
-        return unit.get(Campaign, campaign_id).origin is not DuesOrigin.CALL
 
 
 def add_imported_rates(unit: WriteUnit, answers: Sequence[RateAnswer], today: date) -> None:
@@ -577,7 +564,8 @@ def add_imported_rates(unit: WriteUnit, answers: Sequence[RateAnswer], today: da
     added = (
         Rate(name=rate.name, amount=rate.amount or ZERO, is_per_household=rate.is_per_household) for rate in answers
     )
-    write_rates(unit, [*load_rates(unit.session, today), *added], load_period(unit.session, today))
+    with following_prices(unit):
+        write_rates(unit, [*load_rates(unit.session, today), *added], load_period(unit.session, today))
 
 
 def _sum_dues(dues: Sequence[Any], *, is_household: bool) -> Decimal:

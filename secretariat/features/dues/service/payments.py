@@ -30,8 +30,8 @@ from secretariat.features.dues.commands import (
     GiveCredit,
     RecordPayment,
 )
-from secretariat.features.dues.models import Due
-from secretariat.features.dues.queries.campaign_billing_plan import load_uncalled_charges
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.enrolment_plan import decode_expected_id, load_expected_charges
 from secretariat.features.dues.queries.household_dues import is_due_of
 from secretariat.features.dues.queries.other_debts import (
     build_charge,
@@ -44,7 +44,7 @@ from secretariat.features.dues.queries.payments_and_credits import load_payment_
 from secretariat.features.dues.rows import PaymentDraft
 from secretariat.features.dues.rows.deposit_slips_and_batches import get_payer_key
 from secretariat.features.dues.rules import Charge, OverAllocationError, PaymentSplit, apply_allocations, split_payment
-from secretariat.features.dues.service.automatic_dues import create_dues_to_pay
+from secretariat.features.dues.service.enrolling import enrol_payers
 from secretariat.features.finance.commands import SplitDraft
 from secretariat.features.finance.models import (
     Account,
@@ -317,7 +317,7 @@ class PaymentActions(BaseService):
         """
         with self._store.write(N_("Payment recorded")) as unit:
             session, ids = unit.session, []
-            create_dues_to_pay(unit, party_ids, paid_on)
+            enrol_payers(unit, party_ids, paid_on)
             for party_id in party_ids:
                 session.execute(select(Due.id).where(is_due_of([party_id])).with_for_update())
                 charges = queries.load_open_charges(session, [party_id], with_covered=True).get(party_id, ())
@@ -447,7 +447,7 @@ def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today:
     party_id, session = command.party_id, unit.session
     uncalled = None
     if party_id is not None and (command.allocation is None or command.owed is not None):
-        uncalled = load_uncalled_charges(session, today, [party_id]).get(party_id)
+        uncalled = load_expected_charges(session, today, [party_id]).get(party_id)
     if command.allocation is not None:
         command = replace(command, allocation=_create_chosen_dues(unit, command.allocation, command.paid_on))
     if party_id is None or uncalled is None:
@@ -457,20 +457,22 @@ def _create_due_paid_before_call(unit: WriteUnit, command: RecordPayment, today:
     debts = (*charges, uncalled, *load_other_charges(session, party_id))
     is_paid = uncalled.id in split_payment(command.amount, debts).parts
     if is_for_this_year and is_paid and command.amount > sum(charge.balance for charge in charges):
-        create_dues_to_pay(unit, [party_id], command.paid_on)
-    if command.owed is not None and load_uncalled_charges(session, today, [party_id]):
+        enrol_payers(unit, [party_id], command.paid_on)
+    if command.owed is not None and load_expected_charges(session, today, [party_id]):
         return replace(command, owed=command.owed - uncalled.amount)  # the form counted a due that stays uncalled
     return command
 
 
 def _create_chosen_dues(unit: WriteUnit, parts: Mapping[int, Decimal], paid_on: date) -> Mapping[int, Decimal]:
-    """Create the dues that have a negative id in ``parts`` (see ``OpenDue``), and return the parts by real id."""
-    if not (party_ids := [-due_id for due_id, part in parts.items() if due_id < 0 and part > 0]):
-        return parts
-    create_dues_to_pay(unit, party_ids, paid_on)
-    charges = queries.load_open_charges(unit.session, party_ids, with_covered=True)
-    latest = {-party_id: max(due.id for due in dues) for party_id, dues in charges.items()}
-    return {latest.get(due_id, due_id): part for due_id, part in parts.items() if part > 0}
+    """Enrol for the dues that have a negative id in ``parts`` (see ``OpenDue``), and return the parts by real id."""
+    real_parts = {due_id: part for due_id, part in parts.items() if due_id > 0}
+    for charge_id, part in parts.items():
+        if charge_id < 0 and part > 0:
+            party_id, year = decode_expected_id(charge_id)
+            enrol_payers(unit, [party_id], paid_on, year)
+            due_id = unit.session.scalar(select(Enrolment.due_id).filter_by(party_id=party_id, year=year)) or charge_id
+            real_parts[due_id] = real_parts.get(due_id, ZERO) + part
+    return real_parts
 
 
 def undo_payments(unit: WriteUnit, values: Mapping[str, Any]) -> None:

@@ -16,16 +16,18 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService
 from secretariat.features.association.queries import load_currency, load_today
 from secretariat.features.association.rules import MembershipPeriod
-from secretariat.features.dues.commands import StartSeason
+from secretariat.features.dues.commands import INVALID_PERCENT_MESSAGE, StartSeason
 from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates
+from secretariat.features.dues.queries.rates import find_year_scale, load_period, load_rates, load_season
 from secretariat.features.dues.queries.season_list import load_season_list
 from secretariat.features.dues.queries.seasons import load_season_draft, load_unrenewed_ids
 from secretariat.features.dues.rows import SeasonDraft
 from secretariat.features.dues.rows.season_list import SeasonList
 from secretariat.features.dues.rules import DuesOrigin, Prorata
+from secretariat.features.dues.rules.pricing import LateJoining
 from secretariat.features.dues.rules.rates import Rate
-from secretariat.features.dues.service.automatic_dues import open_current_year
+from secretariat.features.dues.service.activities import write_activities
+from secretariat.features.dues.service.price_following import following_prices
 from secretariat.features.members.models import Category, Membership
 from secretariat.features.members.queries import select_current_memberships
 from secretariat.features.members.rules import ENDED
@@ -41,12 +43,10 @@ class RateActions(BaseService):
             return load_rates(unit.session, on or self._today(unit))
 
     def save_rates(self, rates: Sequence[Rate], prorata: Prorata | None = None) -> None:
-        """Replace this year's rates, and any prorata given; automatic dues follow. Raises like :func:`write_rates`."""
-        with self._store.write(N_("Rates saved")) as unit:
-            period = load_period(unit.session, self._today(unit))
-            write_rates(unit, rates, period)
-            if prorata is not None:
-                _open_year_scale(unit, period).prorata = prorata
+        """Replace the running season's rates, and any prorata given, as :meth:`start_season` does."""
+        late_joining = None if prorata is None else LateJoining(prorata)
+        year = self.current_season().period.year
+        self.start_season(StartSeason(year=year, rates=tuple(rates), late_joining=late_joining))
 
     def add_rate(self, rate: Rate, scale_id: int | None) -> int:
         """Create a rate's category and return its id. Raises ``ValidationError``.
@@ -88,22 +88,44 @@ class RateActions(BaseService):
             return load_season_draft(unit.session, self._today(unit), year)
 
     def start_season(self, command: StartSeason) -> None:
-        """Set the rates of a season; the members stay. Raises like :func:`write_rates`."""
-        with self._store.write("") as unit:
-            period = load_period(unit.session, date(command.year, 12, 31))
-            if period.ends_on < self._today(unit):
-                raise UserError(N_("The {year} season is over. Its rates can no longer be changed."), year=period.label)
+        """Set the prices of a season, which opens it if it is the next one; its dues follow.
+
+        Raises like :func:`write_rates` and ``write_activities``, or ``ValidationError`` for ``late_joining``.
+        """
+        with self._store.write("") as unit, following_prices(unit):
+            period = load_season_to_price(unit, command.year)
             unit.label(N_("Rates of {year} saved"), year=period.label)
             write_rates(unit, command.rates, period)
+            if command.activities is not None:
+                write_activities(unit, command.activities, period.year)
+            if command.late_joining is not None:
+                _write_late_joining(_open_year_scale(unit, period), command.late_joining)
 
     def unrenewed_ids(self, on: date | None = None) -> frozenset[int]:
-        """Load the party ids of the members who were paid up last season and have paid nothing for this one."""
+        """Load the party ids of the current members who are not enrolled for the season of a date."""
         with self._store.read() as unit:
             return load_unrenewed_ids(unit.session, on or self._today(unit))
 
-    def open_current_year(self) -> None:
-        """Create the automatic dues if the year has turned while the file was open."""
-        open_current_year(self._store)
+
+def load_season_to_price(unit: WriteUnit, year: int | None) -> MembershipPeriod:
+    """Load the season that starts in ``year``, by default the running one. Raises ``UserError`` if it is over."""
+    today = load_today(unit)
+    period = load_period(unit.session, today) if year is None else load_season(unit.session, year)
+    if period.ends_on < today:
+        raise UserError(N_("The {year} season is over. Its rates can no longer be changed."), year=period.label)
+    return period
+
+
+def _write_late_joining(scale: Scale, rule: LateJoining) -> None:
+    if rule.prorata is not Prorata.FROM_DATE:
+        rule = LateJoining(rule.prorata)
+    elif not 0 < (rule.percent or 0) <= 100:
+        raise ValidationError({"late_joining": UserError(INVALID_PERCENT_MESSAGE)})
+    elif rule.first_on is None:
+        raise ValidationError({"late_joining": UserError(N_("Enter the date from which the price is reduced."))})
+    scale.prorata = rule.prorata
+    scale.late_percent = rule.percent
+    scale.late_from = rule.first_on
 
 
 def write_rates(unit: WriteUnit, rates: Sequence[Rate], period: MembershipPeriod) -> None:
@@ -202,7 +224,8 @@ def _open_year_scale(unit: WriteUnit, period: MembershipPeriod) -> Scale:
     frozen_by = session.scalar(select(Campaign.id).where(Campaign.scale_id == source.id, is_frozen).limit(1))
     if source.effective_on >= period.starts_on and frozen_by is None:
         return source
-    scale = unit.add(Scale(name=name, effective_on=max(period.starts_on, source.effective_on), prorata=source.prorata))
+    own_values = {"name": name, "effective_on": max(period.starts_on, source.effective_on)}
+    scale = unit.add(Scale(**Scale.column_values(source) | own_values))
     for kind in (ScaleLine, ScaleReduction):
         for row in session.scalars(select(kind).where(kind.scale_id == source.id).order_by(kind.id)).all():
             unit.add(kind(**kind.column_values(row) | {"scale_id": scale.id}))

@@ -16,6 +16,7 @@ from secretariat.features.dues.models import Campaign, Scale, ScaleLine, ScaleRe
 from secretariat.features.dues.queries.income_forecast import load_forecast
 from secretariat.features.dues.rules import DuesOrigin
 from secretariat.features.dues.rules.income_forecast import Forecast
+from secretariat.features.dues.service.price_following import following_prices
 
 
 class ScaleInUseError(UserError):
@@ -38,10 +39,9 @@ class ScaleActions(BaseService):
         Raises ``ScaleInUseError``, or ``ValidationError`` for fractions of a franc.
         """
         label = N_("Scale {name} saved") if command.id else N_("Scale {name} added")
-        with self._store.write(label, name=command.name) as unit:
+        with self._store.write(label, name=command.name) as unit, following_prices(unit):
             _check_amounts(command, load_currency(unit.session))
             if command.id is not None:
-                # The running automatic dues follow their scale, and dues paid before a call keep their own amounts.
                 is_past = (Campaign.origin == DuesOrigin.AUTOMATIC) & (Campaign.ends_on < load_today(unit))
                 _check_unused(unit, unit.get(Scale, command.id), (Campaign.origin == DuesOrigin.CALL) | is_past)
             scale = unit.save(Scale, command.id, command)

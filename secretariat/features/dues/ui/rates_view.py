@@ -94,8 +94,8 @@ class RatesView(QWidget):
             self.editor.set_currency(get_currency(season.currency))
             if self.editor.rates() != season.rates:
                 self.editor.set_rates(season.rates)
-            self.prorata.set_value(season.prorata)
-            if season.prorata is not Prorata.NONE:
+            self.prorata.set_value(season.late_joining.prorata)
+            if season.late_joining.prorata is not Prorata.NONE:
                 self._reveal_prorata()
 
     def _set_dirty(self, is_dirty: bool) -> None:

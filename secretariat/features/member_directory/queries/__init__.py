@@ -15,9 +15,10 @@ from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, search_key, town_key
 from secretariat.features.association.queries import load_member_kind
-from secretariat.features.dues.models import Due, DueCover
+from secretariat.features.dues.models import Due, Enrolment
 from secretariat.features.dues.queries import load_dues_statuses
 from secretariat.features.dues.queries.balance_sql import DuesBalanceSql, is_due_active
+from secretariat.features.dues.queries.household_dues import select_covered
 from secretariat.features.dues.queries.seasons import load_unrenewed_ids
 from secretariat.features.dues.rules import DuesStatus
 from secretariat.features.finance.rules import ZERO
@@ -231,10 +232,10 @@ def _build_member_rows(session: Session, on: date, archived: bool) -> list[Membe
 
 def _load_shared_dues(session: Session, on: date) -> dict[int, tuple[SharedDue, ...]]:
     """Return, by party id, the household dues of the years that have begun by a date."""
-    ledger = DuesBalanceSql(on, Due.id.in_(select(DueCover.due_id).correlate(None)))
+    ledger = DuesBalanceSql(on, Due.id.in_(select_covered().with_only_columns(Enrolment.due_id).correlate(None)))
     query = (
-        ledger.select_dues(Due.id, Due.party_id, DueCover.party_id, ledger.amount, ledger.paid, Due.ends_on)
-        .join(DueCover, DueCover.due_id == Due.id)
+        ledger.select_dues(Due.id, Due.party_id, Enrolment.party_id, ledger.amount, ledger.paid, Due.ends_on)
+        .join(Enrolment, Enrolment.due_id == Due.id)
         .where(is_due_active(on), Due.called_on <= on, Due.starts_on <= on)
     )
     dues: dict[int, set[SharedDue]] = defaultdict(set)

@@ -19,6 +19,8 @@ STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {
     MemberStatus.DUE: ("info", "wait"),
     MemberStatus.LATE: ("bad", "act"),
     MemberStatus.NOT_CALLED: ("neutral", "none"),
+    MemberStatus.TO_RENEW: ("neutral", "none"),
+    MemberStatus.NEXT_SEASON: ("neutral", "none"),
     MemberStatus.EXEMPT: ("neutral", "none"),
     MemberStatus.PROSPECT: ("plum", "wait"),
     MemberStatus.CANDIDATE: ("plum", "wait"),

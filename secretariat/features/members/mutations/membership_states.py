@@ -16,7 +16,6 @@ from secretariat.db.change_journal import RowChange, from_journal_value, to_jour
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.queries import load_time_zone, load_today
-from secretariat.features.members.hookspecs import CATCH_UP, REVERT_PREMATURE
 from secretariat.features.members.models import Membership, MembershipState, Party
 from secretariat.features.members.rules import ENDED, TRANSITIONS, State, adapt_state_to_kind
 from secretariat.features.members.rules.errors import WrongStateError
@@ -78,7 +77,7 @@ def change_membership_state(
 
 
 def apply_scheduled_states(store: Store) -> int:
-    """Apply the state changes whose date has come, then the ``CATCH_UP`` hooks; return the number of changes.
+    """Apply the state changes whose date has come, and return their number.
 
     First takes back what was applied while the clock was ahead.
     """
@@ -86,12 +85,8 @@ def apply_scheduled_states(store: Store) -> int:
         return 0
     if remaining := revert_premature_entries(store):
         with write_calendar_entry(store) as unit:
-            for revert in (_restore_memberships, *REVERT_PREMATURE.all()):
-                revert(unit, remaining)
-    count = _apply_due_states(store)
-    for catch_up in CATCH_UP.all():
-        catch_up(store)
-    return count
+            _restore_memberships(unit, remaining)
+    return _apply_due_states(store)
 
 
 def _restore_memberships(unit: WriteUnit, changes: Sequence[RowChange]) -> None:

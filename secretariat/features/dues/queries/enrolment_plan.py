@@ -1,0 +1,251 @@
+"""Compute what enrolling members would cost, without writing: for a call, a renewal or a payment."""
+
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import ColumnElement, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import Due, Enrolment
+from secretariat.features.dues.queries.enrolments import (
+    MAX_FILTERED_PARTIES,
+    DueState,
+    is_not_enrolled,
+    load_due_states,
+    load_later_joiner_ids,
+    load_members,
+)
+from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, SeasonTerms, load_season_terms
+from secretariat.features.dues.rows import CampaignPreview, DuesTotal, UncallableMember
+from secretariat.features.dues.rules import Charge, DuesOrigin
+from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.models import HouseholdMember, Membership, Party
+from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
+from secretariat.features.members.rules import State
+
+_YEAR_FACTOR = 10_000
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EnrolmentPlan:
+    """Hold the dues to create, sorted by member name, those who would pay nothing, and those without a price.
+
+    For members without a headcount, ``by_price`` gives the possible dues by (party id, bracket price).
+    """
+
+    terms: SeasonTerms
+    currency: str
+    dues: tuple[PlannedDue, ...] = ()
+    free: tuple[PlannedDue, ...] = ()
+    left_out: tuple[UncallableMember, ...] = ()
+    unpriced: tuple[Enrollee, ...] = ()  # the same members as ``left_out``
+    by_price: Mapping[tuple[int, Decimal], PlannedDue] = field(default_factory=dict)
+
+    @property
+    def by_party(self) -> dict[int, PlannedDue]:
+        """Return the plan of each member who has a price, free ones included; a household's members share one."""
+        return {party_id: due for due in (*self.dues, *self.free) for party_id in due.party_ids}
+
+    @property
+    def exempt_ids(self) -> frozenset[int]:
+        return frozenset(party_id for due in self.free for party_id in due.party_ids)
+
+    def build_preview(self) -> CampaignPreview:
+        """Summarise the planned dues as counts and totals, overall and by category."""
+        by_name: dict[str, tuple[Decimal, int]] = {}
+        for due in self.dues:
+            amount, count = by_name.get(due.category, (ZERO, 0))
+            by_name[due.category] = (amount + due.owed, count + 1)
+        taken_off = [due.taken_off for due in self.dues if due.taken_off]
+        return copy_fields(
+            CampaignPreview,
+            self,
+            count=len(self.dues),
+            exempt_count=len(self.exempt_ids),
+            total=sum((due.owed for due in self.dues), ZERO),
+            reductions=DuesTotal(amount=sum(taken_off, ZERO), count=len(taken_off)),
+            reduced_count=sum(due.amount < due.full_amount for due in self.dues),
+            by_category={name: DuesTotal(amount=amount, count=count) for name, (amount, count) in by_name.items()},
+        )
+
+
+def plan_enrolments(
+    session: Session,
+    terms: SeasonTerms,
+    party_ids: Collection[int] | None = None,
+    *,
+    with_household: bool = True,
+    with_cancelled: bool = False,
+) -> EnrolmentPlan:
+    """Plan the enrolment of the active members who have none for a season, from their records.
+
+    Args:
+        party_ids: The members to enrol; all by default.
+        with_household: Also enrol those who share a household rate with them.
+        with_cancelled: Also ask again for dues that were cancelled.
+    """
+    wanted_ids = None if party_ids is None else set(party_ids)
+    members = _load_members_to_enrol(session, terms, wanted_ids, with_cancelled=with_cancelled)
+    if not with_household and wanted_ids is not None:
+        members = [member for member in members if member.party_id in wanted_ids]
+    if not members:
+        return EnrolmentPlan(terms=terms, currency=load_currency(session).code)
+    prices = SeasonPrices(session, terms)
+    groups: dict[Hashable, list[Enrollee]] = {}
+    for member in _add_options(session, prices, members):
+        groups.setdefault(prices.get_sharing_key(member), []).append(member)
+    household_dues = _load_household_dues(session, prices, members)
+    planned: list[PlannedDue] = []
+    left_out: list[UncallableMember] = []
+    unpriced: list[Enrollee] = []
+    by_price: dict[tuple[int, Decimal], PlannedDue] = {}
+    for key, group in groups.items():
+        if wanted_ids is not None and wanted_ids.isdisjoint(member.party_id for member in group):
+            continue
+        try:
+            if key in household_dues:
+                planned.append(_plan_joining(prices, household_dues[key], group))
+            else:
+                planned.append(prices.plan_due(put_holder_first(group)))
+        except UserError as problem:
+            unpriced += group
+            left_out += [copy_fields(UncallableMember, member, problem=problem) for member in group]
+            by_price |= _plan_brackets(prices, group)
+    return EnrolmentPlan(
+        terms=terms,
+        currency=prices.currency.code,
+        dues=tuple(due for due in planned if not due.is_free),
+        free=tuple(due for due in planned if due.is_free),
+        left_out=tuple(left_out),
+        unpriced=tuple(unpriced),
+        by_price=by_price,
+    )
+
+
+def load_renewals(
+    session: Session, terms: SeasonTerms, party_ids: Collection[int] | None = None
+) -> dict[int, PlannedDue]:
+    """Load by party id what is expected from the members who are « À renouveler » for a season.
+
+    With rolling years, the running season means each member's own running year.
+    """
+    if terms.scale_id is None:
+        return {}
+    renewals = plan_enrolments(session, terms, party_ids).by_party
+    if not renewals:
+        return {}
+    if terms.starts_on <= terms.today:
+        waiting_ids = {party_id for party_id, due in renewals.items() if due.starts_on > terms.today}
+        if waiting_ids:
+            renewals = {party_id: due for party_id, due in renewals.items() if party_id not in waiting_ids}
+            previous = load_season_terms(session, terms.today, terms.year - 1)
+            renewals |= plan_enrolments(session, previous, waiting_ids).by_party
+    later_ids = load_later_joiner_ids(session, terms.year)
+    return {party_id: due for party_id, due in renewals.items() if party_id not in later_ids}
+
+
+def encode_expected_id(party_id: int, year: int) -> int:
+    """Return the negative id by which a payment names the due that enrolling a member for a season would create."""
+    return -(party_id * _YEAR_FACTOR + year)
+
+
+def decode_expected_id(charge_id: int) -> tuple[int, int]:
+    """Return the (party id, year) given to :func:`encode_expected_id`."""
+    return divmod(-charge_id, _YEAR_FACTOR)
+
+
+def load_expected_charges(
+    session: Session, today: date, party_ids: Collection[int] | None = None, year: int | None = None
+) -> dict[int, Charge]:
+    """Load by party id the due that a payment would create for a season, by default the running one."""
+    renewals = load_renewals(session, load_season_terms(session, today, year), party_ids)
+    return {
+        party_id: copy_fields(
+            Charge, due, id=encode_expected_id(due.party_id, due.year), amount=due.owed, called_on=today
+        )
+        for party_id, due in renewals.items()
+        if due.owed > 0 and (party_ids is None or party_id in party_ids)
+    }
+
+
+def _load_members_to_enrol(
+    session: Session, terms: SeasonTerms, party_ids: Collection[int] | None, *, with_cancelled: bool
+) -> list[Enrollee]:
+    """Load the members who can be enrolled; the result includes at least the parties and their households."""
+    if terms.is_closed:
+        return []
+    has_joined: ColumnElement[bool] = Membership.joined_on <= terms.ends_on
+    if terms.origin is DuesOrigin.CALL:
+        # A call dated in the past could not know who has joined since, whereas a future member is known in advance.
+        has_joined &= (Membership.joined_on <= terms.called_on) | (Membership.joined_on > terms.today)
+    conditions = [
+        Membership.state == State.ACTIVE,
+        Party.is_archived.is_(False),
+        Membership.joined_on.is_(None) | has_joined,
+        Membership.left_on.is_(None) | (Membership.left_on > terms.starts_on),
+        is_not_enrolled(terms.year, with_cancelled=with_cancelled),
+    ]
+    if party_ids is not None and len(party_ids) <= MAX_FILTERED_PARTIES:
+        households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(party_ids))
+        housemates = select(HouseholdMember.party_id).where(
+            HouseholdMember.household_id.in_(households.correlate(None))
+        )
+        conditions.append(Party.id.in_(party_ids) | Party.id.in_(housemates.correlate(None)))
+    return load_members(session, terms.priced_on, *conditions)
+
+
+def _add_options(session: Session, prices: SeasonPrices, members: Iterable[Enrollee]) -> Iterator[Enrollee]:
+    """Yield the members with the activities and the discount that their records give for the season."""
+    activity_ids = load_member_activity_ids(session) if prices.activities else {}
+    year = prices.terms.year
+    discounts = {id_: discount for id_, discount in load_discounts(session).items() if discount.applies_to(year)}
+    for member in members:
+        if member.party_id in activity_ids or member.party_id in discounts:
+            activities = prices.price_activities(activity_ids.get(member.party_id, ()))
+            yield replace(member, activities=activities, discount=discounts.get(member.party_id))
+        else:
+            yield member
+
+
+def _load_household_dues(
+    session: Session, prices: SeasonPrices, members: Iterable[Enrollee]
+) -> dict[Hashable, DueState]:
+    """Load by sharing key the season's dues that the members' households already have."""
+    household_ids = {member.household_id for member in members if member.category_id in prices.household_rate_ids}
+    household_ids.discard(None)
+    if not household_ids:
+        return {}
+    due_ids = (
+        select(Enrolment.due_id)
+        .join(HouseholdMember, HouseholdMember.party_id == Enrolment.party_id)
+        .where(Enrolment.year == prices.terms.year, Enrolment.category_id.in_(prices.household_rate_ids))
+    )
+    if len(household_ids) <= MAX_FILTERED_PARTIES:
+        due_ids = due_ids.where(HouseholdMember.household_id.in_(household_ids))
+    states = load_due_states(session, prices.terms.priced_on, Due.id.in_(due_ids.correlate(None)))
+    return {prices.get_sharing_key(member): state for state in states.values() for member in state.enrollees}
+
+
+def _plan_joining(prices: SeasonPrices, state: DueState, joiners: Sequence[Enrollee]) -> PlannedDue:
+    """Plan what members add to their household's due, whose rate is not charged again."""
+    together = (*state.enrollees, *joiners)
+    if not state.is_protected:
+        together = put_holder_first(together, state.due.party_id)
+    after = prices.plan_due(together, charged=state.due)
+    added = after.owed - prices.plan_due(state.enrollees, charged=state.due).owed
+    return replace(after, enrollees=tuple(joiners), amount=added, taken_off=ZERO, due_id=state.due.id)
+
+
+def _plan_brackets(prices: SeasonPrices, group: Sequence[Enrollee]) -> dict[tuple[int, Decimal], PlannedDue]:
+    """Plan a due for each bracket of a member without a headcount, so that the amount paid can tell which is hers."""
+    lines = reversed(prices.lines.get(group[0].category_id, ()))
+    candidates = [prices.plan_due(group, line) for line in lines if line.amount]
+    by_price = {(due.party_id, due.owed): due for due in candidates}
+    # An online form charges the full price, without prorata.
+    return by_price | {(due.party_id, due.full_amount): due for due in candidates}

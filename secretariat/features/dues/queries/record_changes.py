@@ -1,0 +1,72 @@
+"""Read from an action's row changes what it did to the members' records, as far as dues are concerned."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.db.change_journal import RowChange, from_journal_value
+from secretariat.db.model_base import Record
+from secretariat.features.members.models import HouseholdMember, MemberActivity, MemberDiscount, Membership
+from secretariat.features.members.rules import State
+
+
+@dataclass(slots=True)
+class RecordChanges:
+    """Hold the ids of the parties whose records an action changed, by kind of change."""
+
+    new_ids: set[int] = field(default_factory=set)  # added, admitted or readmitted
+    rate_ids: set[int] = field(default_factory=set)
+    household_ids: set[int] = field(default_factory=set)
+    departure_ids: set[int] = field(default_factory=set)  # they may have left, or plan to
+    former_joining_dates: dict[int, date | None] = field(default_factory=dict)
+    activities: dict[int, set[int]] = field(default_factory=dict)  # ids of those added or removed
+    discounts: dict[int, int | None] = field(default_factory=dict)  # the only season of the former one, if any
+
+    @property
+    def edited_ids(self) -> set[int]:
+        return {*self.rate_ids, *self.household_ids, *self.activities, *self.discounts}
+
+
+def load_record_changes(session: Session, row_changes: Sequence[RowChange]) -> RecordChanges:
+    """Sort the row changes of an action that is being done, not undone or redone."""
+    changes = RecordChanges()
+    for before, row in _iter_rows(session, row_changes, Membership):
+        party_id = row["party_id"]
+        if before is None or before.get("state") in (State.PROSPECT, State.CANDIDATE):
+            changes.new_ids.add(party_id)
+            continue
+        if "category_id" in before:
+            changes.rate_ids.add(party_id)
+        if before.keys() & {"state", "left_on", "joined_on"}:
+            changes.departure_ids.add(party_id)
+        if "joined_on" in before:
+            changes.former_joining_dates[party_id] = from_journal_value(
+                Membership.__table__.c.joined_on, before["joined_on"]
+            )
+    for _before, row in _iter_rows(session, row_changes, HouseholdMember):
+        changes.household_ids.add(row["party_id"])
+    for _before, row in _iter_rows(session, row_changes, MemberActivity):
+        changes.activities.setdefault(row["party_id"], set()).add(row["activity_id"])
+    for before, row in _iter_rows(session, row_changes, MemberDiscount):
+        changes.discounts[row["party_id"]] = (before or {}).get("year", row["year"])
+    return changes
+
+
+def _iter_rows(
+    session: Session, row_changes: Sequence[RowChange], kind: type[Record]
+) -> Iterator[tuple[Mapping[str, Any] | None, Mapping[Any, Any]]]:
+    """Yield the (replaced values, whole row) of each change to a table; the first is None for a new row."""
+    table = kind.__table__
+    for change in row_changes:
+        if change.table != kind.__tablename__:
+            continue
+        if change.operation == "delete":
+            yield {}, change.before
+        elif change.operation != "update" or change.before:
+            rows = session.execute(select(table).where(table.c.id.between(change.first_id, change.last_id)))
+            for row in rows.mappings().all():
+                yield change.before, row

@@ -1,0 +1,275 @@
+"""Load the terms and the prices of a season, and price dues with them."""
+
+from collections.abc import Hashable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from functools import cached_property
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_currency
+from secretariat.features.association.rules.quorum_and_statutory_dates import compute_membership_period
+from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
+from secretariat.features.dues.models import Campaign, Due, Scale
+from secretariat.features.dues.queries.rates import (
+    find_year_scale,
+    get_late_joining,
+    load_activity_prices,
+    load_period,
+    load_season,
+)
+from secretariat.features.dues.queries.scales import load_scale_lines, load_scale_reductions
+from secretariat.features.dues.rules import MIN_PAYMENT_TERM, DuesOrigin, Prorata
+from secretariat.features.dues.rules.pricing import Enrollee, LateJoining, PriceFormula
+from secretariat.features.dues.rules.reductions import ReductionCriteria, compute_group_ranks, find_best_reduction
+from secretariat.features.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category
+from secretariat.features.finance.queries.allocations import load_credits
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.models import Category, Membership, Party
+from secretariat.features.members.rules import PartyKind, State
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeasonTerms:
+    """Hold the dates, scale and prorata with which members are enrolled for the season that starts in ``year``."""
+
+    year: int
+    label: str
+    starts_on: date
+    ends_on: date
+    called_on: date
+    due_on: date
+    scale_id: int | None
+    prorata: Prorata
+    origin: DuesOrigin
+    today: date
+    is_closed: bool = False
+    last_day_to_pay: date | None = None  # a club's first day, or the due date of the call; None before a call
+
+    @property
+    def priced_on(self) -> date:
+        """Return the date of the headcounts and ages that count."""
+        return self.called_on if self.origin is DuesOrigin.CALL else self.today
+
+
+def load_season_terms(session: Session, today: date, year: int | None = None, on: date | None = None) -> SeasonTerms:
+    """Load the terms of an enrolment outside a call, by default for the running season.
+
+    ``on`` is the date of the enrolment if it is before today, such as that of the payment that makes it.
+    """
+    season = load_period(session, today) if year is None else load_season(session, year)
+    campaign = session.scalar(select(Campaign).where(Campaign.year == season.year))
+    automatic_from = session.scalar(select(Association.automatic_dues_from))
+    scale = find_year_scale(session, season)
+    on = min(on or today, today)
+    terms = copy_fields(
+        SeasonTerms,
+        season,
+        called_on=on if today < season.starts_on else max(on, season.starts_on),
+        due_on=today + MIN_PAYMENT_TERM,
+        scale_id=scale.id if scale else None,
+        prorata=scale.prorata if scale else Prorata.NONE,
+        origin=DuesOrigin.UNCALLED,
+        today=today,
+        is_closed=campaign is not None and campaign.closed_on is not None,
+    )
+    if automatic_from is not None and automatic_from <= season.ends_on:
+        # A club's dues are owed at once, but those of the next season are in no account before it starts.
+        owed_on = max(on, season.starts_on)
+        return replace(
+            terms, called_on=owed_on, due_on=owed_on, origin=DuesOrigin.AUTOMATIC, last_day_to_pay=season.starts_on
+        )
+    if campaign is None or campaign.origin is DuesOrigin.UNCALLED:
+        return terms
+    return replace(
+        terms,
+        starts_on=campaign.starts_on,
+        ends_on=campaign.ends_on,
+        due_on=max(campaign.due_on, terms.due_on),
+        scale_id=campaign.scale_id,
+        prorata=campaign.prorata,
+        last_day_to_pay=max(campaign.due_on, campaign.starts_on),
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PlannedDue:
+    """Hold what enrolling one member, or those who share a household rate, would cost.
+
+    The scale's rule named ``reduction`` deducts ``taken_off`` from ``amount``. With ``due_id``, the enrollees join
+    their household's existing due and ``amount`` is what they add to it.
+    """
+
+    enrollees: tuple[Enrollee, ...]
+    holder: Enrollee
+    year: int
+    label: str
+    category: str
+    headcount: int | None
+    bracket: str
+    full_amount: Decimal
+    amount: Decimal
+    starts_on: date
+    ends_on: date
+    due_on: date
+    reduction: str = ""
+    reduction_percent: int | None = None
+    taken_off: Decimal = ZERO
+    due_id: int | None = None
+
+    @property
+    def party_id(self) -> int:
+        return self.enrollees[0].party_id
+
+    @property
+    def party_ids(self) -> tuple[int, ...]:
+        return tuple(member.party_id for member in self.enrollees)
+
+    @property
+    def owed(self) -> Decimal:
+        return self.amount - self.taken_off
+
+    @property
+    def is_free(self) -> bool:
+        """Return whether nothing is charged even before a discount, in which case no due is created."""
+        has_priced_activity = any(any(member.activities.values()) for member in self.enrollees)
+        return not (self.full_amount or self.amount or has_priced_activity or self.due_id)
+
+
+class SeasonPrices:
+    """Hold a season's prices as they were when it was built. Use it only while its session is open."""
+
+    def __init__(self, session: Session, terms: SeasonTerms) -> None:
+        self.terms = terms
+        self.currency = load_currency(session)
+        self.activities = load_activity_prices(session, terms.year)
+        scale_id = terms.scale_id or 0
+        self.late_joining = replace(get_late_joining(session.get(Scale, scale_id)), prorata=terms.prorata)
+        self.reductions = [rule for rule in load_scale_reductions(session).get(scale_id, ()) if rule.is_applied]
+        self.lines = dict(group_lines_by_category(load_scale_lines(session, scale_id).get(scale_id, ())))
+        self.household_rate_ids: set[int] = set()
+        self._rate_names: dict[int, str] = {}
+        for category in session.scalars(select(Category)):
+            self._rate_names[category.id] = category.name
+            if category.is_per_household:
+                self.household_rate_ids.add(category.id)
+            if category.is_honorary:
+                self.lines[category.id] = (ScaleLineRow(category_id=category.id, amount=ZERO),)
+        self._is_rolling = session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING
+        self._session = session
+
+    @cached_property
+    def _criteria(self) -> dict[int, ReductionCriteria]:
+        return load_reduction_criteria(self._session)
+
+    def price_activities(self, activity_ids: Iterable[int]) -> dict[int, Decimal]:
+        """Return the prices of activities by id, without those that the season does not offer."""
+        return {id_: self.activities[id_] for id_ in sorted(activity_ids) if id_ in self.activities}
+
+    def get_sharing_key(self, member: Enrollee) -> Hashable:
+        """Return a value that is equal for the members who owe one rate together."""
+        if member.household_id is not None and member.category_id in self.household_rate_ids:
+            return member.household_id, member.category_id
+        return member.party_id
+
+    def plan_due(
+        self, enrollees: Sequence[Enrollee], line: ScaleLineRow | None = None, charged: Due | None = None
+    ) -> PlannedDue:
+        """Price the due of enrollees, holder first. Raises ``MissingScaleLineError`` or ``MissingHeadcountError``.
+
+        Args:
+            line: The bracket to charge, instead of that of the holder's headcount.
+            charged: An existing due whose price of the rate and whose reduction are kept.
+        """
+        holder = enrollees[0]
+        rate_name = self._rate_names[holder.category_id]
+        joined_on = min(member.joined_on or date.min for member in enrollees)
+        formula = self._build_formula(joined_on)
+        rule = None
+        if charged is None:
+            line = line or find_scale_line(self.lines.get(holder.category_id, ()), holder.headcount, rate_name)
+            rate = line.amount
+            bracket = line.bracket
+            if self.reductions and holder.party_id in self._criteria:
+                rule = find_best_reduction(self.reductions, self._criteria[holder.party_id], formula.starts_on, rate)
+            percent = rule.percent if rule else None
+        else:
+            rate = charged.full_amount
+            bracket = charged.bracket
+            percent = charged.reduction_percent
+        amount = formula.compute(rate, enrollees)
+        taken_off = amount - formula.compute(rate, enrollees, percent) if percent else ZERO
+        due_on = max(self.terms.due_on, formula.starts_on)
+        if joined_on > self.terms.today or self.terms.origin is DuesOrigin.AUTOMATIC:
+            due_on = max(due_on, joined_on)
+        return PlannedDue(
+            enrollees=tuple(enrollees),
+            holder=holder,
+            year=self.terms.year,
+            label=self.terms.label,
+            category=rate_name,
+            headcount=holder.headcount if charged is None else charged.headcount,
+            bracket=bracket,
+            full_amount=rate,
+            amount=amount,
+            starts_on=formula.starts_on,
+            ends_on=formula.ends_on,
+            due_on=due_on,
+            reduction=rule.name if rule and taken_off else "",
+            reduction_percent=percent,
+            taken_off=taken_off,
+        )
+
+    def _build_formula(self, joined_on: date) -> PriceFormula:
+        if self._is_rolling and joined_on != date.min:
+            period = compute_membership_period(MembershipYearKind.ROLLING, 1, self.terms.ends_on, joined_on)
+            return copy_fields(PriceFormula, period, late_joining=LateJoining(), currency=self.currency)
+        return PriceFormula(
+            late_joining=self.late_joining,
+            starts_on=self.terms.starts_on,
+            ends_on=self.terms.ends_on,
+            currency=self.currency,
+        )
+
+
+def load_reduction_criteria(session: Session) -> dict[int, ReductionCriteria]:
+    """Load the data that reduction rules need for active, non-honorary members, by party id.
+
+    Runs four SQL statements.
+    """
+    members = session.execute(
+        select(Party.id, Party.kind, Party.founded_on, Membership.joined_on)
+        .join(Membership, Membership.party_id == Party.id)
+        .join(Category, Category.id == Membership.category_id)
+        .where(Membership.state == State.ACTIVE, Party.is_archived.is_(False), Category.is_honorary.is_(False))
+    ).all()
+    parents = session.execute(select(Party.id, Party.parent_id).where(Party.parent_id.is_not(None)))
+    ranks = compute_group_ranks(
+        (row.id for row in sorted(members, key=lambda row: (row.joined_on or date.min, row.id))),
+        {id_: parent_id for id_, parent_id in parents if parent_id is not None},
+    )
+    rejoined_ids = set(
+        session.scalars(
+            select(Membership.party_id).group_by(Membership.party_id).having(func.count(Membership.joined_on) > 1)
+        )
+    )
+    prepayments = {
+        party_id: (sum((credit.amount for credit in credits), ZERO), max(credit.payment_amount for credit in credits))
+        for party_id, credits in load_credits(session).items()
+    }
+    criteria = {}
+    for id_, kind, founded_on, joined_on in members:
+        credit, advance = prepayments.get(id_, (ZERO, ZERO))
+        criteria[id_] = ReductionCriteria(
+            founded_on=founded_on,
+            is_organisation=kind is PartyKind.ORGANISATION,
+            group_rank=ranks[id_],
+            first_joined_on=None if id_ in rejoined_ids else joined_on,
+            credit=credit,
+            advance=advance,
+        )
+    return criteria

@@ -1,0 +1,117 @@
+"""Compute the price of enrolments: rate plus activities, then the better reduction, then late joining."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.money import Currency, round_half_up
+from secretariat.features.dues.rules import Prorata
+from secretariat.features.dues.rules.reductions import apply_discount
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.rules.discounts import Discount
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Enrollee:
+    """Hold a member with her rate, activities and discount for one season; ``activities`` gives prices by id."""
+
+    party_id: int
+    membership_id: int
+    category_id: int
+    number: str = ""
+    name: str = ""
+    household_id: int | None = None
+    is_minor: bool = False
+    has_left: bool = False
+    joined_on: date | None = None
+    headcount: int | None = None
+    activities: Mapping[int, Decimal] = field(default_factory=dict)
+    discount: Discount | None = None
+    surcharge: Decimal = ZERO
+
+
+@dataclass(frozen=True, slots=True)
+class LateJoining:
+    """Hold the rule for those who join during a season.
+
+    ``percent`` and ``first_on`` serve ``Prorata.FROM_DATE``. Only the day and the month of ``first_on`` count.
+    """
+
+    prorata: Prorata = Prorata.NONE
+    percent: int | None = None
+    first_on: date | None = None
+
+    def compute_share(self, joined_on: date | None, starts_on: date, ends_on: date) -> Fraction:
+        """Return the part of a season's price that a member pays, given its first and last days.
+
+        Months and quarters are counted from the start of the season, not of the calendar year.
+        """
+        if self.prorata is Prorata.NONE or joined_on is None or joined_on <= starts_on:
+            return Fraction(1)
+        if joined_on > ends_on:
+            return Fraction(0)
+        months_elapsed = (joined_on.year - starts_on.year) * 12 + joined_on.month - starts_on.month
+        if self.prorata is Prorata.MONTH:
+            return Fraction(12 - months_elapsed, 12)
+        if self.prorata is Prorata.QUARTER:
+            return Fraction(4 - months_elapsed // 3, 4)
+        if self.prorata is Prorata.DAY:
+            return Fraction((ends_on - joined_on).days + 1, (ends_on - starts_on).days + 1)
+        first_on = self.find_first_date(starts_on)
+        if first_on is None or joined_on < first_on:
+            return Fraction(1)
+        return Fraction(100 - (self.percent or 0), 100)
+
+    def find_first_date(self, starts_on: date) -> date | None:
+        """Return the anniversary of ``first_on`` in the season that starts on a date, or None without one."""
+        if self.first_on is None:
+            return None
+        years = starts_on.year - self.first_on.year
+        if (self.first_on.month, self.first_on.day) < (starts_on.month, starts_on.day):
+            years += 1
+        return add_months(self.first_on, 12 * years)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PriceFormula:
+    """Hold what a price depends on besides the members: the period paid for, its rule and the currency."""
+
+    late_joining: LateJoining
+    starts_on: date
+    ends_on: date
+    currency: Currency
+
+    def compute(self, rate: Decimal, enrollees: Sequence[Enrollee], reduction_percent: int | None = None) -> Decimal:
+        """Return the amount of one due, rounded once, half up, to the cent or franc.
+
+        The first enrollee holds the due, so her discount applies to the rate. ``reduction_percent`` is the scale's.
+        """
+        shares = [
+            self.late_joining.compute_share(member.joined_on, self.starts_on, self.ends_on) for member in enrollees
+        ]
+        total = ZERO
+        for member, share in zip(enrollees, shares, strict=True):
+            own_rate = rate if member is enrollees[0] else ZERO
+            activities = sum(member.activities.values(), ZERO)
+            full = own_rate + activities
+            reduced = apply_discount(full, reduction_percent)
+            if member.discount is not None:
+                reduced = min(reduced, member.discount.deduct_from(full))
+            if share != 1 and full:
+                # A household owes its rate from the day on which its first member joined.
+                part = (Fraction(own_rate) * max(shares) + Fraction(activities) * share) / Fraction(full)
+                reduced = reduced * part.numerator / part.denominator
+            total += reduced + member.surcharge
+        return round_half_up(total, self.currency)
+
+
+def put_holder_first(enrollees: Iterable[Enrollee], holder_id: int | None = None) -> tuple[Enrollee, ...]:
+    """Sort those who share a due. Its holder is a current adult member if possible, preferably ``holder_id``."""
+
+    def rank(member: Enrollee) -> tuple[bool, bool, bool, int]:
+        return member.has_left, member.is_minor, member.party_id != holder_id, member.membership_id
+
+    return tuple(sorted(enrollees, key=rank))

@@ -1,0 +1,98 @@
+"""Save the activities of a season with their prices, within a unit of work."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from decimal import Decimal
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.money import check_amount
+from secretariat.core.text_normalization import normalize
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_currency
+from secretariat.features.dues.models import ActivityPrice, Enrolment, EnrolmentActivity
+from secretariat.features.dues.queries.rates import load_activity_prices
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.members.models import Activity, MemberActivity
+from secretariat.features.members.queries.dues_options import load_activity_names
+
+
+def write_activities(unit: WriteUnit, activities: Sequence[PricedActivity], year: int) -> None:
+    """Make ``activities`` the whole list of the season that starts in ``year``; earlier seasons keep their prices.
+
+    One without ``activity_id`` takes the activity of its name, or a new one. Raises ``ValidationError`` with keys such
+    as ``activities.2`` (third activity), or ``UserError`` if members are enrolled for one that is left out.
+    """
+    session = unit.session
+    names = load_activity_names(session)
+    ids_by_name = {normalize(name): activity_id for activity_id, name in names.items()}
+    activities = [replace(activity, name=" ".join(activity.name.split())) for activity in activities]
+    _check_activities(session, activities, ids_by_name)
+    former_prices = load_activity_prices(session, year)
+    position = session.scalar(select(func.max(Activity.position))) or 0
+    listed_ids = {activity.activity_id for activity in activities}
+    for activity in activities:
+        activity_id = activity.activity_id
+        if activity_id is not None:
+            unit.get(Activity, activity_id).name = activity.name
+        else:
+            activity_id = ids_by_name.get(normalize(activity.name))
+        if activity_id is None:
+            position += 1
+            activity_id = unit.add(Activity(name=activity.name, position=position)).id
+        listed_ids.add(activity_id)
+        _set_price(unit, activity_id, year, activity.amount)
+    for activity_id in sorted(former_prices.keys() - listed_ids):
+        _end_activity(unit, unit.get(Activity, activity_id), year)
+
+
+def _check_activities(session: Session, activities: Sequence[PricedActivity], ids_by_name: Mapping[str, int]) -> None:
+    currency = load_currency(session)
+    listed_ids = {activity.activity_id for activity in activities}
+    seen = set()
+    errors = {}
+    for index, activity in enumerate(activities):
+        key = normalize(activity.name)
+        namesake_id = ids_by_name.get(key, activity.activity_id)
+        is_taken = namesake_id != activity.activity_id and (activity.activity_id or namesake_id in listed_ids)
+        try:
+            if not activity.name:
+                raise UserError(N_("Give this activity a name."))
+            if key in seen or is_taken:
+                raise UserError(N_("The activity “{name}” already exists. Choose another name."), name=activity.name)
+            if check_amount(activity.amount, currency) < 0:
+                raise UserError(N_("A price cannot be negative. Enter 0 if the activity is free."))
+        except UserError as error:
+            errors[f"activities.{index}"] = error
+        seen.add(key)
+    if errors:
+        raise ValidationError(errors)
+
+
+def _set_price(unit: WriteUnit, activity_id: int, year: int, amount: Decimal | None) -> None:
+    price = unit.session.scalar(select(ActivityPrice).filter_by(activity_id=activity_id, year=year))
+    price = price or ActivityPrice(activity_id=activity_id, year=year)
+    price.amount = amount
+    unit.add(price)
+
+
+def _end_activity(unit: WriteUnit, activity: Activity, year: int) -> None:
+    """Stop offering an activity from a season on, and delete it if no earlier season offered it."""
+    session = unit.session
+    taken = select(EnrolmentActivity.id).join(Enrolment).where(EnrolmentActivity.activity_id == activity.id)
+    if session.scalar(taken.where(Enrolment.year >= year).limit(1)):
+        raise UserError(N_("Some members take “{name}”. Remove it from their enrolments first."), name=activity.name)
+    prices = load_records_by(session, ActivityPrice.activity_id, activity.id)
+    for price in prices:
+        if price.year >= year:
+            unit.delete(price)
+    if any(price.year < year for price in prices):
+        _set_price(unit, activity.id, year, None)
+        return
+    for link in load_records_by(session, MemberActivity.activity_id, activity.id):
+        unit.delete(link)
+    unit.delete(activity)

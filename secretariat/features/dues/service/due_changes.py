@@ -1,0 +1,209 @@
+"""Create, reprice and withdraw the dues of enrolments, within a unit of work."""
+
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date
+from decimal import Decimal
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
+from secretariat.core.money import Currency
+from secretariat.core.progress import Progress
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import load_currency, load_first_unlocked_date, load_today
+from secretariat.features.dues.models import Campaign, Due, Enrolment, EnrolmentActivity, Instalment
+from secretariat.features.dues.queries.enrolments import DueState
+from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonTerms
+from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rules.headcount_corrections import compute_tax_change
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.service.allocations import apply_credit
+from secretariat.features.finance.invoicing import credit_active_invoice
+from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.finance.mutations import reallocate, reassign_to_party
+from secretariat.features.finance.queries.accounts import load_category_id
+from secretariat.features.finance.queries.allocations import load_allocations, load_credits, load_held_amounts
+from secretariat.features.finance.queries.receivable_balances import load_amount_and_paid
+from secretariat.features.finance.rules import ZERO, AdjustmentKind, CategoryKey, ReceivableKind
+
+_CHUNK_SIZE = 5_000
+
+
+def lock_due_creation(unit: WriteUnit) -> None:
+    """Make another workstation wait until this action commits, so that no due is created twice."""
+    unit.session.execute(select(Association.id).with_for_update())
+
+
+def insert_dues(
+    unit: WriteUnit, terms: SeasonTerms, dues: Sequence[PlannedDue], progress: Progress | None = None
+) -> list[int]:
+    """Insert planned dues with new references, and return their ids."""
+    if not dues:
+        return []
+    # The date of a call is typed by the user, who is told if it is locked.
+    open_on = date.min if terms.origin is DuesOrigin.CALL else load_first_unlocked_date(unit.session)
+    common = {
+        "kind": ReceivableKind.DUE,
+        "finance_category_id": load_category_id(unit.session, CategoryKey.DUES),
+        "campaign_id": _open_campaign(unit, terms, open_on).id,
+        "origin": terms.origin,
+    }
+    series = f"COT-{terms.year}"
+    first = unit.take_number(series)
+    unit.reserve_numbers(series, first + len(dues) - 1)
+
+    def get_called_on(due: PlannedDue) -> date:
+        return max(due.due_on if terms.origin is DuesOrigin.AUTOMATIC else terms.called_on, open_on)
+
+    def build_row(due: PlannedDue, number: int) -> dict[str, object]:
+        return {
+            **Due.column_values(due),
+            **common,
+            "membership_id": due.holder.membership_id,
+            "category_id": due.holder.category_id,
+            "called_on": get_called_on(due),
+            "due_on": max(due.due_on, open_on),
+            "reference": f"{series}-{number:04d}",
+        }
+
+    ids: list[int] = []
+    for start in range(0, len(dues), _CHUNK_SIZE):
+        if progress is not None:
+            progress.update(start, len(dues))
+        block = enumerate(dues[start : start + _CHUNK_SIZE], start=first + start)
+        ids += unit.insert_rows(Due, [build_row(due, number) for number, due in block])
+    reductions = [
+        {
+            "receivable_id": due_id,
+            "kind": AdjustmentKind.REDUCTION,
+            "amount": -due.taken_off,
+            "reason": due.reduction,
+            "noted_on": min(get_called_on(due), terms.today),
+            "is_automatic": True,
+        }
+        for due, due_id in zip(dues, ids, strict=True)
+        if due.taken_off
+    ]
+    unit.insert_rows(ReceivableAdjustment, reductions)
+    if progress is not None:
+        progress.update(len(ids), len(ids))
+    return ids
+
+
+def _open_campaign(unit: WriteUnit, terms: SeasonTerms, open_on: date) -> Campaign:
+    campaign = unit.session.scalar(select(Campaign).where(Campaign.year == terms.year))
+    if campaign is None:
+        campaign = Campaign(**Campaign.column_values(terms))
+        if terms.origin is DuesOrigin.AUTOMATIC:
+            campaign.called_on = campaign.due_on = terms.starts_on
+        campaign.called_on = max(campaign.called_on, open_on)
+    elif campaign.origin is DuesOrigin.UNCALLED and terms.origin is DuesOrigin.AUTOMATIC:
+        campaign.origin = DuesOrigin.AUTOMATIC
+    return unit.add(campaign)
+
+
+def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]], on: date) -> None:
+    """Pay dues from the credit of their members, and tell the user how much was used."""
+    credits = load_credits(unit.session) if party_ids_by_due else {}
+    used = ZERO
+    for due_id, party_ids in party_ids_by_due.items():
+        if available := [credit for party_id in party_ids for credit in credits.get(party_id, ())]:
+            amount, paid = load_amount_and_paid(unit, unit.get(Due, due_id))
+            held = load_held_amounts(unit.session, Split.receivable_id == due_id).get(due_id, ZERO)
+            part = min(max(amount - paid - held, ZERO), sum((credit.amount for credit in available), ZERO))
+            apply_credit(unit, available, due_id, part, max(on, load_first_unlocked_date(unit.session)))
+            used += part
+    if used:
+        amount_text = format_money(used, load_currency(unit.session))
+        unit.notices.append(_("{amount} paid in advance went to these dues.", amount=amount_text))
+
+
+def compute_new_total(state: DueState, change: Decimal, currency: Currency) -> Decimal:
+    """Return a due's total, tax included, once its price has changed by an amount. It is never below zero."""
+    net = state.total - state.tax
+    change = max(change, -net)
+    return state.total + change + compute_tax_change(net, state.tax, change, currency)
+
+
+def change_price(unit: WriteUnit, state: DueState, change: Decimal) -> None:
+    """Raise or lower a due: in place if nothing has happened to it, else by a dated line (decision 035).
+
+    Its invoice gets a credit note, and what was paid beyond the new amount becomes credit.
+    """
+    due = state.due
+    change = max(change, state.tax - state.total)
+    if not change:
+        return
+    if not (state.is_protected or state.lines) and due.called_on >= load_first_unlocked_date(unit.session):
+        due.amount += change
+        return
+    today = load_today(unit)
+    reason = _("Enrolment changed")
+    credit_active_invoice(unit, due, reason, today)
+    total = compute_new_total(state, change, load_currency(unit.session))
+    kind = AdjustmentKind.COMPLEMENT if change > 0 else AdjustmentKind.REDUCTION
+    for line_kind, amount in ((kind, change), (AdjustmentKind.VAT, total - state.total - change)):
+        if amount:
+            line = ReceivableAdjustment(
+                receivable_id=due.id, kind=line_kind, amount=amount, reason=reason, noted_on=today, is_automatic=True
+            )
+            state.lines.append(unit.add(line))
+    unit.touch(due)
+    _release_excess(unit, due, total, today)
+
+
+def set_holder(unit: WriteUnit, due: Due, holder: Enrollee) -> None:
+    """Make one of a due's enrollees the person who is asked to pay it."""
+    if due.party_id != holder.party_id:
+        reassign_to_party(unit, due, holder.party_id, load_first_unlocked_date(unit.session))
+        due.membership_id = holder.membership_id
+
+
+def delete_enrolment(unit: WriteUnit, enrolment: Enrolment) -> None:
+    """Delete an enrolment with its activities, and leave its due as it is."""
+    for link in load_records_by(unit.session, EnrolmentActivity.enrolment_id, enrolment.id):
+        unit.delete(link)
+    unit.delete(enrolment)
+
+
+def withdraw_due(unit: WriteUnit, due: Due, reason: str) -> None:
+    """Remove a due that is not owed after all, with the enrolments that still have it.
+
+    It is cancelled instead of deleted if it left a trace. What was paid becomes credit.
+    """
+    for enrolment in load_records_by(unit.session, Enrolment.due_id, due.id):
+        delete_enrolment(unit, enrolment)
+    if can_delete_due(unit.session, due):
+        for key in (ReceivableAdjustment.receivable_id, Instalment.due_id):
+            for row in load_records_by(unit.session, key, due.id):
+                unit.delete(row)
+        unit.delete(due)
+        return
+    today = load_today(unit)
+    credit_active_invoice(unit, due, reason, today)
+    _release_excess(unit, due, ZERO, today)
+    due.cancelled_on = today
+    due.reason = reason
+    due.is_withdrawn = True
+    unit.session.flush()
+
+
+def can_delete_due(session: Session, due: Due) -> bool:
+    """Return whether a due left no trace: it was never called, paid or invoiced, and its date is not locked."""
+    if due.origin is DuesOrigin.CALL or due.called_on < load_first_unlocked_date(session):
+        return False
+    traces = (select(kind.id).where(kind.receivable_id == due.id) for kind in (Split, Invoice))
+    return not any(session.scalar(query.limit(1)) for query in traces)
+
+
+def _release_excess(unit: WriteUnit, due: Due, amount: Decimal, on: date) -> None:
+    """Turn into credit what was received or is held for a due beyond an amount, held cheques first."""
+    allocations = load_allocations(unit.session, Split.receivable_id == due.id)
+    for allocation in sorted(allocations, key=lambda allocation: allocation.is_held):
+        if (part := min(allocation.amount, amount)) < allocation.amount:
+            reallocate(unit, allocation, {due.id: part}, on)
+        amount -= part

@@ -1,0 +1,126 @@
+"""Enrol members for a season. Calls, renewals, payments, imports and new records all come here (decision 067)."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, plan_enrolments
+from secretariat.features.dues.queries.enrolments import load_due_states
+from secretariat.features.dues.queries.rates import load_period
+from secretariat.features.dues.queries.season_prices import SeasonTerms, load_season_terms
+from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.service.due_changes import (
+    change_price,
+    delete_enrolment,
+    insert_dues,
+    lock_due_creation,
+    set_holder,
+    use_credits,
+)
+from secretariat.features.members.rules.discounts import Discount
+
+
+def enrol(
+    unit: WriteUnit,
+    terms: SeasonTerms,
+    party_ids: Collection[int] | None = None,
+    *,
+    with_household: bool = True,
+    with_cancelled: bool = False,
+    is_from_payment: bool = False,
+    is_announced: bool = True,
+    paid_amounts: Mapping[int, Decimal] | None = None,
+    progress: Progress | None = None,
+) -> EnrolmentPlan:
+    """Enrol members from their records, pay their dues from their credit, and return what was done.
+
+    Those who are enrolled already, or are not active members, are skipped. A member whose rate has no price is left
+    out, except in a club, where her due comes with the price. The first options are those of ``plan_enrolments``.
+
+    Args:
+        is_from_payment: End the enrolment if its payment is later cancelled as a mistake.
+        is_announced: Whether the user knows the amounts. If not, those who join their household's due leave it as it
+            is and come without their activities, for the caller to add with a ``Repricing``.
+        paid_amounts: By party id, an amount that tells the bracket of a member whose headcount is not known.
+    """
+    lock_due_creation(unit)
+    plan = plan_enrolments(unit.session, terms, party_ids, with_household=with_household, with_cancelled=with_cancelled)
+    inferred = [plan.by_price[key] for key in (paid_amounts or {}).items() if key in plan.by_price]
+    plan = replace(plan, dues=(*plan.dues, *inferred))
+    new_dues = [due for due in plan.dues if due.due_id is None]
+    by_id = dict(zip(insert_dues(unit, terms, new_dues, progress), new_dues, strict=True))
+    for due in plan.dues:
+        if due.due_id is None:
+            continue
+        state = load_due_states(unit.session, terms.today, Due.id == due.due_id)[due.due_id]
+        unit.touch(state.due)
+        if is_announced:
+            set_holder(unit, state.due, due.holder)
+            change_price(unit, state, due.owed)
+            by_id[due.due_id] = due
+        else:
+            enrollees = tuple(replace(member, activities={}) for member in due.enrollees)
+            by_id[due.due_id] = replace(due, enrollees=enrollees)
+    members = [member for due in (*by_id.values(), *plan.free) for member in due.enrollees]
+    if terms.origin is DuesOrigin.AUTOMATIC:
+        members += plan.unpriced
+    if with_cancelled:
+        _delete_cancelled_enrolments(unit, terms.year, {member.party_id for member in members})
+    due_ids = {party_id: due_id for due_id, due in by_id.items() for party_id in due.party_ids}
+    common = {"year": terms.year, "is_from_payment": is_from_payment}
+    rows = [build_enrolment_values(member, due_ids.get(member.party_id)) | common for member in members]
+    activities = [
+        {"enrolment_id": enrolment_id, "activity_id": activity_id, "amount": amount}
+        for enrolment_id, member in zip(unit.insert_rows(Enrolment, rows), members, strict=True)
+        for activity_id, amount in member.activities.items()
+    ]
+    unit.insert_rows(EnrolmentActivity, activities)
+    use_credits(unit, {due_id: due.party_ids for due_id, due in by_id.items()}, min(terms.called_on, terms.today))
+    return plan
+
+
+def enrol_payers(unit: WriteUnit, party_ids: Collection[int], paid_on: date, year: int | None = None) -> EnrolmentPlan:
+    """Enrol members, and those who share their household rate, because they pay a season (default: the running one)."""
+    terms = load_season_terms(unit.session, load_today(unit), year, paid_on)
+    return enrol(unit, terms, party_ids, is_from_payment=True)
+
+
+def build_enrolment_values(member: Enrollee, due_id: int | None) -> dict[str, Any]:
+    """Build the column values of an enrolment, apart from its season."""
+    discount = member.discount or Discount()
+    return {
+        "party_id": member.party_id,
+        "category_id": member.category_id,
+        "due_id": due_id,
+        "discount_percent": discount.percent,
+        "discount_amount": discount.amount,
+        "discount_reason": discount.reason,
+        "surcharge": member.surcharge,
+    }
+
+
+def check_can_enrol(session: Session, terms: SeasonTerms) -> None:
+    """Raise ``UserError`` if a season that the user named is closed, or comes after the next one."""
+    if terms.is_closed:
+        raise UserError(N_("The year {year} is closed. Its dues can no longer be requested."), year=terms.label)
+    if terms.year > load_period(session, terms.today).year + 1:
+        raise UserError(N_("The {year} season is too far ahead. Choose this season or the next."), year=terms.label)
+
+
+def _delete_cancelled_enrolments(unit: WriteUnit, year: int, party_ids: Collection[int]) -> None:
+    cancelled = select(Enrolment).join(Due).where(Enrolment.year == year, Due.cancelled_on.is_not(None))
+    for enrolment in unit.session.scalars(cancelled).all():
+        if enrolment.party_id in party_ids:
+            delete_enrolment(unit, enrolment)

@@ -1,0 +1,97 @@
+"""Keep one enrolment per member and season when payments are cancelled and records are deleted or merged."""
+
+from collections.abc import Collection
+from datetime import date
+
+from sqlalchemy import exists, select
+
+from secretariat.core.i18n import _
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.dues.models import Campaign, Due, Enrolment
+from secretariat.features.dues.queries.enrolments import select_received
+from secretariat.features.dues.rules.pricing import put_holder_first
+from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.dues.service.due_changes import can_delete_due, delete_enrolment, set_holder, withdraw_due
+from secretariat.features.dues.service.repricing import Repricing, keep_protected
+from secretariat.features.finance.models import Invoice, ReceivableAdjustment, Split
+from secretariat.features.members.models import Category
+
+
+def end_unpaid_enrolments(unit: WriteUnit) -> None:
+    """End the enrolments that existed only through a payment that has been cancelled or moved."""
+    is_paid = select_received(Split.receivable_id).where(Split.receivable_id == Due.id).exists()
+    is_changed = exists().where(ReceivableAdjustment.receivable_id == Due.id, ~ReceivableAdjustment.is_automatic)
+    is_invoiced = exists().where(Invoice.receivable_id == Due.id)
+    from_payment = select(Enrolment.due_id).where(Enrolment.is_from_payment)
+    is_wanted = exists().where(Enrolment.due_id == Due.id, ~Enrolment.is_from_payment)
+    was_paid = exists().where(Split.receivable_id == Due.id) | (Due.amount > 0)
+    query = select(Due).where(Due.id.in_(from_payment), Due.cancelled_on.is_(None), was_paid)
+    for due in unit.session.scalars(query.where(~is_wanted, ~is_paid, ~is_changed, ~is_invoiced)).all():
+        withdraw_due(unit, due, _("Payment cancelled"))
+
+
+def release_enrolments(unit: WriteUnit, party_ids: Collection[int]) -> None:
+    """Let parties be deleted: end their enrolments, and hand their dues to the household or delete the unused ones."""
+    session = unit.session
+    of_parties = select(Enrolment).where(Enrolment.party_id.in_(party_ids))
+    for year in sorted({enrolment.year for enrolment in session.scalars(of_parties)}):
+        repricing = Repricing(unit, year, party_ids)
+        for party_id in repricing.members.keys() & party_ids:
+            state = repricing.find_state(party_id)
+            if state is None or not state.is_protected:
+                repricing.remove(party_id)
+            elif heirs := [member for member in state.enrollees if member.party_id not in party_ids]:
+                set_holder(unit, state.due, put_holder_first(heirs, state.due.party_id)[0])
+        repricing.apply(keep_protected, is_quiet=True)
+    for enrolment in session.scalars(of_parties).all():
+        delete_enrolment(unit, enrolment)
+    for due in session.scalars(select(Due).where(Due.party_id.in_(party_ids))).all():
+        if can_delete_due(session, due):
+            withdraw_due(unit, due, "")
+
+
+def merge_enrolments(unit: WriteUnit, kept_id: int, absorbed_id: int, on: date) -> None:
+    """Give the kept record one enrolment for each season of either record. Call it before their dues are moved."""
+    session = unit.session
+    kept_by_year = {row.year: row for row in load_records_by(session, Enrolment.party_id, kept_id)}
+
+    def rank(enrolment: Enrolment) -> tuple[bool, bool]:
+        due = session.get(Due, enrolment.due_id or 0)
+        if due is None or due.cancelled_on is not None:
+            return False, False
+        return True, due.party_id not in (kept_id, absorbed_id)
+
+    for absorbed in load_records_by(session, Enrolment.party_id, absorbed_id):
+        staying = absorbed
+        if absorbed.year in kept_by_year:
+            staying, dropped = sorted((kept_by_year[absorbed.year], absorbed), key=rank, reverse=True)
+            due = session.get(Due, dropped.due_id or 0)
+            delete_enrolment(unit, dropped)
+            is_own = due is not None and due.party_id in (kept_id, absorbed_id)
+            if due is not None and is_own and staying.due_id is not None and staying.due_id != due.id:
+                if due.cancelled_on is None:
+                    merge_dues(unit, unit.get(Due, staying.due_id), due, on)
+                for sharer in load_records_by(session, Enrolment.due_id, due.id):
+                    sharer.due_id = staying.due_id
+        staying.party_id = kept_id
+        session.flush()
+
+
+def repair_enrolments(unit: WriteUnit) -> None:
+    """Match enrolments with dues after records were separated, which restores only what is unchanged since."""
+    session = unit.session
+    for enrolment in session.scalars(select(Enrolment).join(Due).where(Due.is_withdrawn)).all():
+        delete_enrolment(unit, enrolment)
+    has_holder = exists().where(Enrolment.due_id == Due.id, Enrolment.party_id == Due.party_id)
+    orphans = select(Due, Campaign.year).join(Campaign).where(Due.cancelled_on.is_(None), ~has_holder)
+    for due, year in session.execute(orphans).all():
+        # A merge made before enrolments existed leaves the enrolment with the kept record.
+        if not unit.get(Category, due.category_id).is_per_household:
+            for other in load_records_by(session, Enrolment.due_id, due.id):
+                delete_enrolment(unit, other)
+        own = session.scalar(select(Enrolment).filter_by(party_id=due.party_id, year=year))
+        own = own or Enrolment(party_id=due.party_id, year=year)
+        own.category_id = due.category_id
+        own.due_id = due.id
+        unit.add(own)

@@ -1,0 +1,137 @@
+"""Renew members, change one season's enrolment, and price activities."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from functools import partial
+
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.features.association.base_service import BaseService
+from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.dues.commands import ChangeEnrolment
+from secretariat.features.dues.models import Enrolment
+from secretariat.features.dues.queries.enrolment_plan import EnrolmentPlan, load_renewals, plan_enrolments
+from secretariat.features.dues.queries.enrolments import load_enrollees
+from secretariat.features.dues.queries.rates import find_open_next_season, load_activities, load_period
+from secretariat.features.dues.queries.season_prices import SeasonTerms, load_season_terms
+from secretariat.features.dues.rules.pricing import Enrollee
+from secretariat.features.dues.rules.rates import PricedActivity
+from secretariat.features.dues.service.activities import write_activities
+from secretariat.features.dues.service.enrolling import check_can_enrol, enrol
+from secretariat.features.dues.service.price_following import following_prices
+from secretariat.features.dues.service.rates import load_season_to_price
+from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
+from secretariat.features.members.models import Category
+from secretariat.features.members.mutations.dues_options import check_discount
+
+
+class NobodyToEnrolError(UserError):
+    """Raised when the chosen members are all enrolled already, or cannot be."""
+
+
+class EnrolmentActions(BaseService):
+    """Enrol members for a season, given by its starting ``year``; None means the running one."""
+
+    def next_season(self) -> MembershipPeriod | None:
+        """Load the next season if the user has opened it, else None."""
+        with self._store.read() as unit:
+            return find_open_next_season(unit.session, self._today(unit))
+
+    def preview_enrolment(
+        self, party_ids: Collection[int] | None = None, year: int | None = None, *, with_household: bool = True
+    ) -> EnrolmentPlan:
+        """Compute what :meth:`enrol` would do, without saving."""
+        with self._store.read() as unit:
+            terms = load_season_terms(unit.session, self._today(unit), year)
+            chosen_ids = _choose_members(unit.session, terms, party_ids)
+            return plan_enrolments(
+                unit.session, terms, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None
+            )
+
+    def enrol(
+        self, party_ids: Collection[int] | None = None, year: int | None = None, *, with_household: bool = True
+    ) -> EnrolmentPlan:
+        """Enrol members, by default all who are to renew, and return what was done.
+
+        The cancelled due of a member who is named is asked again. ``with_household`` adds those who share a household
+        rate with them. Raises ``NobodyToEnrolError``, or ``UserError`` for a season that is closed or too far ahead.
+        """
+        with self._store.write("") as unit:
+            terms = load_season_terms(unit.session, self._today(unit), year)
+            check_can_enrol(unit.session, terms)
+            chosen_ids = _choose_members(unit.session, terms, party_ids)
+            plan = enrol(unit, terms, chosen_ids, with_household=with_household, with_cancelled=party_ids is not None)
+            names = [member.name for due in (*plan.dues, *plan.free) for member in due.enrollees]
+            if not names and plan.left_out:
+                raise plan.left_out[0].problem
+            if not names:
+                message = N_("There is nobody to enrol for {year}. Choose active members who are not enrolled yet.")
+                raise NobodyToEnrolError(message, year=terms.label)
+            if len(names) == 1:
+                unit.label(N_("Enrolment of {name} for {year} recorded"), name=names[0], year=terms.label)
+            else:
+                unit.label(N_("{count} members enrolled for {year}"), count=len(names), year=terms.label)
+            return plan
+
+    def enrolment(self, party_id: int, year: int) -> Enrollee | None:
+        """Load a member's rate, activities and discount for a season, or None if she is not enrolled."""
+        with self._store.read() as unit:
+            conditions = (Enrolment.party_id == party_id, Enrolment.year == year)
+            return next(iter(load_enrollees(unit.session, self._today(unit), *conditions).values()), None)
+
+    def change_enrolment(self, command: ChangeEnrolment) -> None:
+        """Correct one season's enrolment and leave the member's record as it is.
+
+        The user is asked before a protected due changes. Raises ``ValidationError`` for a wrong discount, or
+        ``UserError`` if the member is not enrolled, the rate has no price or the user keeps the amount.
+        """
+        with self._store.write("") as unit:
+            repricing = Repricing(unit, command.year, [command.party_id])
+            check_can_enrol(unit.session, repricing.terms)
+            season = repricing.terms.label
+            member = repricing.members.get(command.party_id)
+            if member is None:
+                raise NotFoundError(N_("This member is not enrolled for {year}."), year=season)
+            if command.discount is not None:
+                check_discount(unit.session, command.discount)
+            unit.label(N_("Enrolment of {name} for {year} changed"), name=member.name, year=season)
+            unit.get(Category, command.category_id)
+            kept = {id_: price for id_, price in member.activities.items() if id_ in command.activity_ids}
+            activities = repricing.prices.price_activities(command.activity_ids) | kept
+            changed = replace(member, category_id=command.category_id, activities=activities, discount=command.discount)
+            if changed.category_id != member.category_id:
+                repricing.prices.plan_due([changed])  # raises if the rate has no price
+            repricing.edit(changed)
+            if repricing.apply(partial(_confirm_change, season)):
+                raise UserError(N_("The {season} due is unchanged."), season=season)
+
+    def activities(self, year: int | None = None) -> tuple[PricedActivity, ...]:
+        """Load the activities offered in a season, with their prices."""
+        with self._store.read() as unit:
+            return load_activities(unit.session, year or load_period(unit.session, self._today(unit)).year)
+
+    def save_activities(self, activities: Sequence[PricedActivity], year: int | None = None) -> None:
+        """Replace the activities of a season; dues follow. Raises like :func:`write_activities`."""
+        with self._store.write("") as unit, following_prices(unit):
+            season = load_season_to_price(unit, year)
+            unit.label(N_("Activities of {year} saved"), year=season.label)
+            write_activities(unit, activities, season.year)
+
+
+def _choose_members(session: Session, terms: SeasonTerms, party_ids: Collection[int] | None) -> Collection[int]:
+    if party_ids is not None:
+        return party_ids
+    return [party_id for party_id, due in load_renewals(session, terms).items() if due.year == terms.year]
+
+
+def _confirm_change(season: str, changes: Sequence[DuesChange]) -> bool:
+    question = ActionQuestion(
+        title=_("Change the amount?"),
+        text=format_changes(changes, season),
+        proposed=_("Keep the amount"),
+        alternative=_("Change the amount"),
+    )
+    return chooses_alternative(question)

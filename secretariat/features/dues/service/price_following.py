@@ -1,0 +1,74 @@
+"""Let the dues of seasons that are not over follow a change of prices."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from decimal import Decimal
+from functools import partial
+
+from sqlalchemy import select
+
+from secretariat.core.i18n import _
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import load_today
+from secretariat.features.dues.models import Campaign
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.service.record_following import list_open_years
+from secretariat.features.dues.service.repricing import DuesChange, Repricing, format_changes
+
+
+@contextmanager
+def following_prices(unit: WriteUnit) -> Iterator[None]:
+    """Reprice the dues whose prices the block changes. The user is asked about those that are protected."""
+    session = unit.session
+    today = load_today(unit)
+    before = [
+        SeasonPrices(session, load_season_terms(session, today, year)) for year in list_open_years(session, today)
+    ]
+    yield
+    session.flush()
+    for former in before:
+        _follow_season(unit, former)
+
+
+def _follow_season(unit: WriteUnit, former: SeasonPrices) -> None:
+    terms = load_season_terms(unit.session, former.terms.today, former.terms.year)
+    prices = SeasonPrices(unit.session, terms)
+    campaign = unit.session.scalar(select(Campaign).where(Campaign.year == terms.year))
+    if campaign is not None and terms.scale_id is not None:
+        campaign.scale_id = terms.scale_id
+        campaign.prorata = terms.prorata
+    repriced_ids = {id_ for id_ in prices.lines if _list_amounts(prices, id_) != _list_amounts(former, id_)}
+    activities = dict(prices.activities.items() - former.activities.items())
+    has_new_rules = (prices.late_joining, prices.reductions) != (former.late_joining, former.reductions)
+    regrouped_ids = prices.household_rate_ids ^ former.household_rate_ids
+    if not (repriced_ids or activities or has_new_rules or regrouped_ids):
+        return
+    repricing = Repricing(unit, terms.year)
+    for party_id, member in list(repricing.members.items()):
+        if member.has_left:
+            continue
+        state = repricing.find_state(party_id)
+        follows_rules = has_new_rules and state is not None and not state.is_protected
+        if member.category_id in repriced_ids or follows_rules:
+            repricing.recompute(party_id, with_new_rate=True)
+        if member.category_id in regrouped_ids:
+            repricing.regroup(party_id)
+        charged = {id_: activities.get(id_, price) for id_, price in member.activities.items()}
+        repricing.edit(replace(member, activities=charged))
+    repricing.apply(partial(_ask_about_prices, terms.label))
+
+
+def _list_amounts(prices: SeasonPrices, category_id: int) -> list[tuple[str, Decimal]]:
+    return [(line.bracket, line.amount) for line in prices.lines.get(category_id, ())]
+
+
+def _ask_about_prices(season: str, changes: Sequence[DuesChange]) -> bool:
+    question = ActionQuestion(
+        title=_("Apply the new prices to these dues too?"),
+        text=format_changes(changes, season),
+        proposed=_("Keep their amounts"),
+        alternative=_("Apply the new prices"),
+    )
+    return chooses_alternative(question)

@@ -1,0 +1,284 @@
+"""Enrol new members, and let the enrolments of seasons that are not over follow changes to the members' records."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+from functools import partial
+
+from sqlalchemy import exists, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date
+from secretariat.core.questions import ActionQuestion, chooses_alternative
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.models import Association
+from secretariat.features.association.queries import has_automatic_dues, load_first_unlocked_date, load_today
+from secretariat.features.association.rules.quorum_and_statutory_dates import MembershipPeriod
+from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
+from secretariat.features.dues.models import ActivityPrice, Campaign, Enrolment
+from secretariat.features.dues.queries.enrolments import CURRENT_STATES, DueState, load_members
+from secretariat.features.dues.queries.rates import find_open_next_season, load_period, load_season
+from secretariat.features.dues.queries.record_changes import RecordChanges, load_record_changes
+from secretariat.features.dues.queries.season_prices import SeasonPrices, load_season_terms
+from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
+from secretariat.features.dues.service.due_changes import set_holder
+from secretariat.features.dues.service.enrolling import enrol
+from secretariat.features.dues.service.repricing import (
+    ChangeApproval,
+    DuesChange,
+    Repricing,
+    format_changes,
+    keep_protected,
+)
+from secretariat.features.members.models import Membership, Party
+from secretariat.features.members.mutations.dues_options import set_discount
+from secretariat.features.members.queries import select_current_memberships
+from secretariat.features.members.queries.dues_options import load_discounts, load_member_activity_ids
+from secretariat.features.members.rules.discounts import Discount
+
+_FOLLOWED_COUNT = "dues.followed_changes"
+
+
+def follow_record_changes(
+    unit: WriteUnit, *, year: int | None = None, approve: ChangeApproval | None = None
+) -> list[DuesChange]:
+    """Apply to enrolments what the action has done to records so far, and return the changes that were refused.
+
+    It runs before every commit that needs it. Call it sooner to use the dues or to name the season; no change is
+    handled twice.
+
+    Args:
+        year: The season that the action is for. New members join that one, and earlier ones are left alone.
+        approve: Decides about protected dues. By default the user is asked.
+    """
+    session = unit.session
+    session.flush()
+    changes = load_record_changes(session, unit.row_changes[session.info.get(_FOLLOWED_COUNT, 0) :])
+    today = load_today(unit)
+    refused = []
+    if changes.departure_ids or changes.edited_ids:
+        for open_year in list_open_years(session, today):
+            if changes.departure_ids:
+                _follow_membership_dates(unit, open_year, changes)
+            if changes.edited_ids and open_year >= (year or 0):
+                refused += _follow_edits(unit, open_year, changes, approve)
+    new_ids = changes.new_ids
+    if year is None:
+        new_ids |= _find_moved_joiners(session, changes, today)
+    if new_ids:
+        for new_year, party_ids in _choose_seasons(unit, new_ids, year).items():
+            refused += _enrol_new_members(unit, new_year, party_ids, approve)
+    session.flush()
+    session.info[_FOLLOWED_COUNT] = len(unit.row_changes)
+    return refused
+
+
+def list_open_years(session: Session, today: date) -> list[int]:
+    """List the starting years of the seasons that have enrolments and are neither over nor closed, in order."""
+    closed = select(Campaign.year).where(Campaign.closed_on.is_not(None))
+    is_open = (Enrolment.year >= load_period(session, today).year, Enrolment.year.not_in(closed))
+    return list(session.scalars(select(Enrolment.year).where(*is_open).distinct().order_by(Enrolment.year)))
+
+
+def ask_about_season(unit: WriteUnit, year: int, changes: Sequence[DuesChange]) -> bool:
+    """Ask whether changes to protected dues count for their season; the proposed answer is to wait for the next."""
+    season = load_season(unit.session, year).label
+    question = ActionQuestion(
+        title=_("This season or from the next?"),
+        text=format_changes(changes, season),
+        proposed=_("From {season} on", season=load_season(unit.session, year + 1).label),
+        alternative=_("This season ({season})", season=season),
+    )
+    return chooses_alternative(question)
+
+
+def _follow_edits(
+    unit: WriteUnit, year: int, changes: RecordChanges, approve: ChangeApproval | None
+) -> list[DuesChange]:
+    """Copy to a season's enrolments only what changed, since the rest of a record may be meant for a later season."""
+    session = unit.session
+    repricing = Repricing(unit, year, changes.edited_ids)
+    activity_ids = load_member_activity_ids(session) if changes.activities else {}
+    discounts = load_discounts(session) if changes.discounts else {}
+    for party_id in changes.edited_ids & repricing.members.keys():
+        member = repricing.members[party_id]
+        if member.has_left:
+            continue
+        if party_id in changes.rate_ids:
+            member = replace(member, category_id=unit.get(Membership, member.membership_id).category_id)
+        if changed_ids := changes.activities.get(party_id):
+            taken_ids = activity_ids.get(party_id, set())
+            kept = {id_: price for id_, price in member.activities.items() if id_ not in changed_ids - taken_ids}
+            member = replace(member, activities=repricing.prices.price_activities(changed_ids & taken_ids) | kept)
+        if party_id in changes.discounts:
+            member = _follow_discount(member, year, discounts.get(party_id), changes.discounts[party_id])
+        repricing.edit(member)
+        if party_id in changes.household_ids and not _shares_with_leaver_only(repricing, party_id):
+            repricing.regroup(party_id)
+    refused = repricing.apply(approve or partial(ask_about_season, unit, year))
+    if approve is None:
+        # "From the next season" would mean nothing for a discount that ends with this one.
+        for party_id in {party_id for change in refused for party_id in change.party_ids} & changes.discounts.keys():
+            if party_id in discounts and discounts[party_id].year == year:
+                set_discount(unit, party_id, replace(discounts[party_id], year=year + 1))
+    return refused
+
+
+def _shares_with_leaver_only(repricing: Repricing, party_id: int) -> bool:
+    """Return whether all who share a member's due have left, so that losing them does not make her owe it again."""
+    state = repricing.find_state(party_id)
+    others = [member for member in state.enrollees if member.party_id != party_id] if state else []
+    return bool(others) and all(member.has_left for member in others)
+
+
+def _follow_discount(member: Enrollee, year: int, discount: Discount | None, former_year: int | None) -> Enrollee:
+    if discount is not None and discount.applies_to(year):
+        return replace(member, discount=discount)
+    is_for_later = discount is not None and (discount.year or 0) > year
+    if is_for_later or former_year not in (None, year):
+        return member
+    return replace(member, discount=None)
+
+
+def _follow_membership_dates(unit: WriteUnit, year: int, changes: RecordChanges) -> None:
+    """End the unpaid enrolments of those who turn out not to take part, and follow a corrected joining date."""
+    repricing = Repricing(unit, year, changes.departure_ids)
+    terms = repricing.terms
+    for party_id in sorted(changes.departure_ids & repricing.members.keys()):
+        membership = unit.get(Membership, repricing.members[party_id].membership_id)
+        state = repricing.find_state(party_id)
+        leaves_before = (membership.left_on or date.max) <= terms.starts_on
+        joins_after = (membership.joined_on or date.min) > terms.ends_on
+        # Where dues are called, leaving during the year cancels no debt.
+        drops_out = membership.state not in CURRENT_STATES and terms.origin is DuesOrigin.AUTOMATIC
+        if state is not None and (state.payer_ids or state.is_invoiced or state.due.origin is DuesOrigin.CALL):
+            if not state.is_invoiced:
+                set_holder(unit, state.due, put_holder_first(state.enrollees, state.due.party_id)[0])
+        elif leaves_before or joins_after or drops_out:
+            repricing.remove(party_id)
+        elif party_id in changes.former_joining_dates and state is not None and not state.is_protected:
+            repricing.recompute(party_id)
+            _move_due_dates(unit, repricing.prices, state)
+    repricing.apply(lambda _changes: True)
+
+
+def _move_due_dates(unit: WriteUnit, prices: SeasonPrices, state: DueState) -> None:
+    due = state.due
+    open_on = load_first_unlocked_date(unit.session)
+    if due.origin is DuesOrigin.AUTOMATIC and due.called_on >= open_on:
+        planned = prices.plan_due(state.enrollees, charged=due)
+        due.starts_on = planned.starts_on
+        due.ends_on = planned.ends_on
+        due.called_on = due.due_on = max(planned.due_on, open_on)
+
+
+def _find_moved_joiners(session: Session, changes: RecordChanges, today: date) -> set[int]:
+    """Return the members whose joining date moved from the running season to a later one, or back."""
+    if not changes.former_joining_dates:
+        return set()
+    ends_on = load_period(session, today).ends_on
+    later = select_current_memberships(Membership.party_id).where(Membership.joined_on > ends_on)
+    later_ids = set(session.scalars(later))
+    return {
+        party_id
+        for party_id, former in changes.former_joining_dates.items()
+        if ((former or date.min) > ends_on) != (party_id in later_ids)
+    }
+
+
+def _choose_seasons(unit: WriteUnit, party_ids: set[int], year: int | None) -> dict[int, set[int]]:
+    """Return by season the new members to enrol: where dues are called, in each called season; else in their first."""
+    session = unit.session
+    today = load_today(unit)
+    if not has_automatic_dues(session):
+        is_called = (Campaign.origin != DuesOrigin.UNCALLED, Campaign.ends_on >= today, Campaign.year >= (year or 0))
+        return dict.fromkeys(
+            session.scalars(select(Campaign.year).where(*is_called).order_by(Campaign.year)), party_ids
+        )
+    season = load_period(session, today) if year is None else load_season(session, year)
+    candidates = load_members(session, today, Party.id.between(min(party_ids), max(party_ids)))
+    members = [member for member in candidates if member.party_id in party_ids and not member.has_left]
+    by_year: dict[int, set[int]] = {}
+    for member in members:
+        if member.joined_on is not None and member.joined_on > season.ends_on:
+            first_year = load_period(session, member.joined_on).year
+        elif year is None and len(members) == 1:
+            first_year = _ask_first_season(unit, member, season)
+        else:
+            first_year = season.year
+        by_year.setdefault(first_year, set()).add(member.party_id)
+    return by_year
+
+
+def _ask_first_season(unit: WriteUnit, member: Enrollee, running: MembershipPeriod) -> int:
+    """Ask which season a new member joins if the next one is open, and return its starting year."""
+    following = find_open_next_season(unit.session, running.starts_on)
+    if following is None or unit.session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING:
+        return running.year
+    question = ActionQuestion(
+        title=_("For which season?"),
+        text=_(
+            "If {name} joins for {season}, the membership starts on {date}.",
+            name=member.name,
+            season=following.label,
+            date=format_date(following.starts_on),
+        ),
+        proposed=_("This season ({season})", season=running.label),
+        alternative=_("Next season ({season})", season=following.label),
+    )
+    if not chooses_alternative(question):
+        return running.year
+    unit.get(Membership, member.membership_id).joined_on = following.starts_on
+    return following.year
+
+
+def _enrol_new_members(
+    unit: WriteUnit, year: int, party_ids: set[int], approve: ChangeApproval | None
+) -> list[DuesChange]:
+    # In a club, a new member owes from her joining date, even if her record is typed later.
+    on = date.min if has_automatic_dues(unit.session) else None
+    terms = load_season_terms(unit.session, load_today(unit), year, on)
+    plan = enrol(unit, terms, party_ids, with_household=False, with_cancelled=True, is_announced=False)
+    joiners = [member for due in plan.dues if due.due_id is not None for member in due.enrollees]
+    if not joiners:
+        return []
+    repricing = Repricing(unit, year, [member.party_id for member in joiners])
+    for member in joiners:
+        repricing.edit(member)
+        state = repricing.find_state(member.party_id)
+        if state is not None and not state.is_protected:
+            repricing.recompute(member.party_id)
+    return repricing.apply(approve or partial(ask_about_season, unit, year))
+
+
+def follow_season_dates(unit: WriteUnit) -> None:
+    """Move a club's running season, with its enrolments, after the month in which seasons start was changed."""
+    session = unit.session
+    today = load_today(unit)
+    season = load_period(session, today)
+    open_on = load_first_unlocked_date(session)
+    is_running = (Campaign.origin == DuesOrigin.AUTOMATIC, Campaign.starts_on <= today, Campaign.ends_on >= today)
+    campaign = session.scalar(select(Campaign).where(*is_running).order_by(Campaign.year.desc()))
+    if campaign is None or campaign.called_on < open_on:
+        return
+    if campaign.year != season.year:
+        is_taken = exists().where(Campaign.year == season.year) | exists().where(Enrolment.year == season.year)
+        if session.scalar(select(is_taken)):
+            return
+        for enrolment in load_records_by(session, Enrolment.year, campaign.year):
+            enrolment.year = season.year
+        if not load_records_by(session, ActivityPrice.year, season.year):
+            for price in load_records_by(session, ActivityPrice.year, campaign.year):
+                price.year = season.year
+    for name, value in Campaign.column_values(season).items():
+        setattr(campaign, name, value)
+    campaign.called_on = campaign.due_on = max(season.starts_on, open_on)
+    repricing = Repricing(unit, season.year)
+    for party_id in repricing.members:
+        if state := repricing.find_state(party_id):
+            _move_due_dates(unit, repricing.prices, state)
+            repricing.recompute(party_id)
+    repricing.apply(keep_protected)

@@ -1,0 +1,384 @@
+"""Change a season's enrolments and bring their dues in line, without altering a protected due unannounced."""
+
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+from functools import partial
+
+from sqlalchemy import select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list, format_money
+from secretariat.db.statement_cache import load_records_by
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.features.association.queries import has_automatic_dues, load_today
+from secretariat.features.dues.models import Due, Enrolment, EnrolmentActivity
+from secretariat.features.dues.queries.enrolments import MAX_FILTERED_PARTIES, DueState, load_due_states, load_enrollees
+from secretariat.features.dues.queries.season_prices import PlannedDue, SeasonPrices, load_season_terms
+from secretariat.features.dues.rules import DuesOrigin
+from secretariat.features.dues.rules.pricing import Enrollee, put_holder_first
+from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.dues.service.due_changes import (
+    change_price,
+    compute_new_total,
+    delete_enrolment,
+    insert_dues,
+    lock_due_creation,
+    set_holder,
+    use_credits,
+    withdraw_due,
+)
+from secretariat.features.dues.service.enrolling import build_enrolment_values
+from secretariat.features.finance.rules import ZERO
+from secretariat.features.members.models import HouseholdMember
+
+_MAX_LISTED_CHANGES = 8
+
+
+@dataclass(slots=True)
+class _Group:
+    """Hold the members who will owe one due, with the existing due that they keep and its new price."""
+
+    members: list[Enrollee] = field(default_factory=list)
+    kept: DueState | None = None
+    price: PlannedDue | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DuesChange:
+    """Hold how the total asked of some members changes. They share dues, so it applies to all of them or to none."""
+
+    party_ids: frozenset[int]
+    names: str
+    before: Decimal
+    after: Decimal
+    currency: str
+    needs_approval: bool  # it alters a protected due, or charges somebody for whom one counts
+    is_invoiced: bool
+
+    def format(self) -> str:
+        """Format the change, such as « Adam Chevalier : 101,00 € au lieu de 94,00 € »."""
+        return _(
+            "{name}: {after} instead of {before}",
+            name=self.names,
+            after=format_money(self.after, self.currency),
+            before=format_money(self.before, self.currency),
+        )
+
+
+ChangeApproval = Callable[[Sequence[DuesChange]], bool]
+"""Return whether changes to protected dues are to be made."""
+
+
+def keep_protected(_changes: Sequence[DuesChange]) -> bool:
+    """Refuse all changes to protected dues, without asking."""
+    return False
+
+
+def format_changes(changes: Sequence[DuesChange], season: str) -> str:
+    """Format, for a question, the amounts that protected dues would take in the season with this label."""
+    heading = ngettext(
+        "This {season} due was already requested or paid. It would change:",
+        "These {season} dues were already requested or paid. They would change:",
+        len(changes),
+        season=season,
+    )
+    lines = [heading, *(change.format() for change in changes[:_MAX_LISTED_CHANGES])]
+    if len(changes) > _MAX_LISTED_CHANGES:
+        lines += ["…", _sum_changes(changes).format()]
+    if any(change.is_invoiced for change in changes):
+        lines.append(_("Changing an invoiced due cancels its invoice by a credit note."))
+    return "\n".join(lines)
+
+
+def _sum_changes(changes: Sequence[DuesChange]) -> DuesChange:
+    if len(changes) == 1:
+        return changes[0]
+    count = sum(len(change.party_ids) for change in changes)
+    return replace(
+        changes[0],
+        names=ngettext("{count} member", "{count} members", count),
+        before=sum((change.before for change in changes), ZERO),
+        after=sum((change.after for change in changes), ZERO),
+    )
+
+
+class Repricing:
+    """Collect changes to the enrolments of one season; :meth:`apply` then saves them with their dues.
+
+    ``members`` holds the enrollees by party id, as edited so far. Enrolments with a cancelled due are left out.
+    """
+
+    def __init__(self, unit: WriteUnit, year: int, party_ids: Collection[int] | None = None) -> None:
+        """Load the enrolments of all members, or at least of the given ones and of those who may share their dues."""
+        lock_due_creation(unit)
+        session = unit.session
+        today = load_today(unit)
+        self._unit = unit
+        # A due that follows a change is owed from the start of the season, like the one that it replaces.
+        self.terms = load_season_terms(session, today, year, date.min if has_automatic_dues(session) else None)
+        self.prices = SeasonPrices(session, self.terms)
+        conditions = [Enrolment.year == year]
+        if party_ids is not None and len(party_ids) <= MAX_FILTERED_PARTIES:
+            related_ids = _add_related_parties(session, year, party_ids)
+            conditions.append(Enrolment.party_id.in_(related_ids))
+        due_ids = select(Enrolment.due_id).where(*conditions).correlate(None)
+        self._states = load_due_states(session, today, Due.id.in_(due_ids))
+        self._enrolments: dict[int, Enrolment] = {}
+        self._original: dict[int, Enrollee] = {}
+        for enrolment, member in load_enrollees(session, today, *conditions).items():
+            if enrolment.due_id is None or enrolment.due_id in self._states:
+                self._enrolments[member.party_id] = enrolment
+                self._original[member.party_id] = member
+        self.members = dict(self._original)
+        self._edited_ids: set[int] = set()
+        self._regrouped_ids: set[int] = set()
+        self._new_rate_ids: set[int] = set()
+
+    def find_state(self, party_id: int) -> DueState | None:
+        """Return the due of an enrollee, or None if she has none."""
+        return self._states.get(self._enrolments[party_id].due_id or 0)
+
+    def edit(self, member: Enrollee) -> None:
+        """Replace an enrollee's rate, activities, discount or surcharge."""
+        if member.discount is not None:
+            member = replace(member, discount=replace(member.discount, year=None))
+        before = self.members[member.party_id]
+        self.members[member.party_id] = member
+        if member != before:
+            self.recompute(member.party_id)
+        if member.category_id != before.category_id:
+            self.regroup(member.party_id)
+
+    def recompute(self, party_id: int, *, with_new_rate: bool = False) -> None:
+        """Price an enrollee's due again; ``with_new_rate`` takes the rate's price from the scale, not from the due."""
+        self._edited_ids.add(party_id)
+        if with_new_rate:
+            self._new_rate_ids.add(party_id)
+
+    def regroup(self, party_id: int) -> None:
+        """Decide again, from her present household, with whom an enrollee shares a due."""
+        self._regrouped_ids.add(party_id)
+
+    def remove(self, party_id: int) -> None:
+        """End an enrolment."""
+        del self.members[party_id]
+        self._edited_ids.add(party_id)
+
+    def apply(self, approve: ChangeApproval, *, is_quiet: bool = False) -> list[DuesChange]:
+        """Save the changes, and return those that were not made because they alter protected dues.
+
+        ``approve`` is called once, with all such changes. Unless ``is_quiet``, the action's notices give the amounts.
+        """
+        planned = []
+        for party_ids, groups in self._list_affected():
+            try:
+                self._price(groups)
+            except UserError as problem:
+                self._unit.notices.append(_("The {season} due is unchanged.", season=self.terms.label) + f" {problem}")
+            else:
+                planned.append((self._describe(party_ids, groups), groups))
+        refused = [change for change, _groups in planned if change.needs_approval]
+        if refused and approve(refused):
+            refused = []
+        accepted = [(change, groups) for change, groups in planned if not (refused and change.needs_approval)]
+        for change, groups in accepted:
+            self._save(change, groups)
+        self._unit.session.flush()
+        if not is_quiet:
+            self._announce([change for change, _groups in accepted if change.before != change.after], refused)
+        return refused
+
+    def _build_groups(self) -> list[_Group]:
+        """Group the members by future due. Those whose rate and household did not change stay together."""
+        by_due: dict[int, _Group] = {}
+        by_key: dict[Hashable, _Group] = {}
+        moving = []
+        for party_id, member in self.members.items():
+            state = self.find_state(party_id)
+            if state is None or party_id in self._regrouped_ids:
+                moving.append(member)
+            else:
+                group = by_due.setdefault(state.due.id, _Group())
+                group.members.append(member)
+                by_key.setdefault(self.prices.get_sharing_key(member), group)
+        groups = list(by_due.values())
+        for member in moving:
+            key = self.prices.get_sharing_key(member)
+            if key not in by_key:
+                by_key[key] = _Group()
+                groups.append(by_key[key])
+            by_key[key].members.append(member)
+        return groups
+
+    def _list_affected(self) -> Iterator[tuple[set[int], list[_Group]]]:
+        """Yield each set of members who shared a due or will share one, with their groups, if anything changed."""
+        group_of = {member.party_id: group for group in self._build_groups() for member in group.members}
+        seen: set[int] = set()
+        for first_id in sorted(self._edited_ids | self._regrouped_ids):
+            if first_id in seen:
+                continue
+            party_ids: set[int] = set()
+            groups: list[_Group] = []
+            pending = {first_id}
+            while pending:
+                party_id = min(pending)
+                party_ids.add(party_id)
+                if state := self.find_state(party_id):
+                    pending.update(member.party_id for member in state.enrollees)
+                if (group := group_of.get(party_id)) and group not in groups:
+                    groups.append(group)
+                    pending.update(member.party_id for member in group.members)
+                pending -= party_ids
+            seen |= party_ids
+            due_ids = {self._enrolments[party_id].due_id for party_id in party_ids}
+            if party_ids & self._edited_ids or len(groups) > 1 or len(due_ids) > 1:
+                yield party_ids, groups
+
+    def _list_states(self, party_ids: Iterable[int]) -> list[DueState]:
+        due_ids = {self._enrolments[party_id].due_id for party_id in party_ids}
+        return [self._states[due_id] for due_id in sorted(filter(None, due_ids))]
+
+    def _price(self, groups: Sequence[_Group]) -> None:
+        """Hand the existing dues to the groups and price them. Raises ``UserError`` if a due would lose its price."""
+        states = self._list_states(member.party_id for group in groups for member in group.members)
+        for state in sorted(states, key=lambda state: (state.is_protected, len(state.enrollees)), reverse=True):
+            heirs = [group for group in groups if group.kept is None and _list_common_ids(state, group)]
+            if heirs:
+                max(heirs, key=partial(_rank_heir, state)).kept = state
+        for group in groups:
+            charged = group.kept.due if group.kept else None
+            members = put_holder_first(group.members, charged.party_id if charged else None)
+            if group.kept and group.kept.is_protected:
+                # Another holder would bring another discount, and an invoice names its debtor.
+                holder_id = group.kept.due.party_id
+                members = tuple(sorted(members, key=lambda member: member.party_id != holder_id))
+            party_ids = [member.party_id for member in members]
+            if charged and (charged.category_id != members[0].category_id or self._new_rate_ids & set(party_ids)):
+                charged = None
+            try:
+                group.price = self.prices.plan_due(members, charged=charged)
+            except UserError:
+                if self._list_states(party_ids):
+                    raise
+
+    def _compute_total(self, group: _Group) -> Decimal:
+        if group.price is None:
+            return ZERO
+        if group.kept is None:
+            return group.price.owed
+        return compute_new_total(group.kept, group.price.owed - group.kept.price, self.prices.currency)
+
+    def _describe(self, party_ids: set[int], groups: Sequence[_Group]) -> DuesChange:
+        states = self._list_states(party_ids)
+        totals = {group.kept.due.id: self._compute_total(group) for group in groups if group.kept}
+        altered = [state for state in states if state.is_protected and totals.get(state.due.id) != state.total]
+        rising = [group for group in groups if self._compute_total(group) > (group.kept.total if group.kept else 0)]
+        covering = self._list_states(member.party_id for group in rising for member in group.members)
+        return DuesChange(
+            party_ids=frozenset(party_ids),
+            names=format_list([self._original[party_id].name for party_id in sorted(party_ids)]),
+            before=sum((state.total for state in states), ZERO),
+            after=sum(map(self._compute_total, groups), ZERO),
+            currency=self.prices.currency.code,
+            needs_approval=bool(altered) or any(state.is_protected for state in covering),
+            is_invoiced=any(state.is_invoiced for state in altered),
+        )
+
+    def _save(self, change: DuesChange, groups: Sequence[_Group]) -> None:
+        unit = self._unit
+        states = self._list_states(change.party_ids)
+        for party_id in sorted(change.party_ids - self.members.keys()):
+            delete_enrolment(unit, self._enrolments[party_id])
+        party_ids_by_due: dict[int, list[int]] = {}
+        for group in groups:
+            due_id = self._save_due(group)
+            for member in group.members:
+                if group.price is None and self.terms.origin is not DuesOrigin.AUTOMATIC:
+                    delete_enrolment(unit, self._enrolments[member.party_id])  # the next call says what is missing
+                else:
+                    self._save_enrolment(member, due_id)
+            if due_id is not None:
+                party_ids_by_due[due_id] = [member.party_id for member in group.members]
+        for state in states:
+            if state.due.id in party_ids_by_due:
+                continue
+            heir_id = self._enrolments[state.enrollees[0].party_id].due_id
+            if state.payer_ids and heir_id is not None and heir_id in party_ids_by_due:
+                merge_dues(unit, unit.get(Due, heir_id), state.due, self.terms.today)
+            else:
+                withdraw_due(unit, state.due, _("Enrolment changed") if groups else _("No longer a member"))
+        if change.after > change.before or len(groups) > 1:
+            use_credits(unit, party_ids_by_due, self.terms.today)
+
+    def _save_due(self, group: _Group) -> int | None:
+        """Create or correct a group's due and return its id; None if it needs none."""
+        price = group.price
+        if price is None or (price.is_free and not self._compute_total(group)):
+            return None
+        if group.kept is None:
+            return insert_dues(self._unit, self.terms, [price])[0]
+        due = group.kept.due
+        set_holder(self._unit, due, price.holder)
+        change_price(self._unit, group.kept, price.owed - group.kept.price)
+        due.category_id = price.holder.category_id
+        due.full_amount = price.full_amount
+        due.bracket = price.bracket
+        due.headcount = price.headcount
+        due.reduction_percent = price.reduction_percent
+        self._unit.touch(due)
+        return due.id
+
+    def _save_enrolment(self, member: Enrollee, due_id: int | None) -> None:
+        enrolment = self._enrolments[member.party_id]
+        for name, value in build_enrolment_values(member, due_id).items():
+            setattr(enrolment, name, value)
+        # The user has confirmed it by changing it, and a lower price may turn its whole payment into credit.
+        enrolment.is_from_payment = False
+        if member.activities != self._original[member.party_id].activities:
+            for link in load_records_by(self._unit.session, EnrolmentActivity.enrolment_id, enrolment.id):
+                self._unit.delete(link)
+            for activity_id, amount in member.activities.items():
+                self._unit.add(EnrolmentActivity(enrolment_id=enrolment.id, activity_id=activity_id, amount=amount))
+
+    def _announce(self, made: Sequence[DuesChange], refused: Sequence[DuesChange]) -> None:
+        season = self.terms.label
+        if made:
+            self._unit.notices.append(_("{season} dues, {change}.", season=season, change=_sum_changes(made).format()))
+        if refused:
+            kept = _sum_changes(refused)
+            amount = format_money(kept.before, kept.currency)
+            self._unit.notices.append(
+                _("{season} dues, {name}: the amount stays {amount}.", season=season, name=kept.names, amount=amount)
+            )
+
+
+def _list_common_ids(state: DueState, group: _Group) -> set[int]:
+    return {member.party_id for member in state.enrollees} & {member.party_id for member in group.members}
+
+
+def _rank_heir(state: DueState, group: _Group) -> tuple[int, ...]:
+    """Rank who keeps a due when its household splits: who is invoiced, most of those with its rate, then who paid."""
+    common_ids = _list_common_ids(state, group)
+    has_holder = state.due.party_id in common_ids
+    same_rate_count = len(common_ids) if group.members[0].category_id == state.due.category_id else 0
+    return state.is_invoiced and has_holder, same_rate_count, bool(state.payer_ids & common_ids), has_holder
+
+
+def _add_related_parties(session: Session, year: int, party_ids: Collection[int]) -> set[int]:
+    """Return the parties with all who are linked to them by a household or by a due of the season."""
+    related_ids = set(party_ids)
+    while True:
+        households = select(HouseholdMember.household_id).where(HouseholdMember.party_id.in_(related_ids))
+        dues = select(Enrolment.due_id).where(Enrolment.year == year, Enrolment.party_id.in_(related_ids))
+        housemates = select(HouseholdMember.party_id).where(
+            HouseholdMember.household_id.in_(households.correlate(None))
+        )
+        sharers = select(Enrolment.party_id).where(Enrolment.due_id.in_(dues.correlate(None)))
+        found = set(session.scalars(housemates.union(sharers)))
+        if found <= related_ids:
+            return related_ids
+        related_ids |= found
