@@ -13,6 +13,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.features.association.base_service import BaseService, query_method
 from secretariat.features.dues.models import Due
 from secretariat.features.dues.service.due_adjustment_and_collection import merge_dues
+from secretariat.features.dues.service.record_following import follow_merge
 from secretariat.features.finance.models import Invoice
 from secretariat.features.members import queries as members
 from secretariat.features.members.models import NonDuplicatePair, Party, PartyMerge
@@ -98,6 +99,7 @@ class MergeService(BaseService):
                 apply_merge(unit, unit.add(contact_merge), [field.key for field in differences if not field.kept.text])
             sources = {field.key: command.sources.get(field.key, field.source) for field in differing}
             apply_merge(unit, merge, [key for key, source in sources.items() if source == absorbed.id])
+            follow_merge(unit, kept.id)
             unit.label(N_("Two records of {name} merged"), name=unit.get(Party, kept.id).name)
             if any(
                 change.table == Invoice.__tablename__ and change.operation == "insert" for change in unit.row_changes

@@ -52,9 +52,11 @@ def test_next_season_with_new_rates_leavers_a_new_family_and_a_new_adult(app: Ap
     app.members.change_state(ChangeState(party_id=paul, state=State.RESIGNED, since=date(2027, 8, 31)))
     assert (draft.period.label, app.dues.debts()) == ("2027-2028", ())
 
-    # In September: everybody else owes the new rate, and the child's reminder goes to her mother.
+    # In September: everybody else is renewed at the new rate, and the child's reminder goes to her mother.
     clock.instant = datetime(2027, 9, 2, 10, tzinfo=UTC)
     app.members.apply_scheduled_states()
+    assert app.dues.unrenewed_ids() == {anne, marc, michel, annie, lea}
+    app.dues.enrol()
     assert {due.party_ids: due.balance for due in app.dues.debts()} == {
         (anne,): 45,
         (marc,): 45,
@@ -68,7 +70,7 @@ def test_next_season_with_new_rates_leavers_a_new_family_and_a_new_adult(app: Ap
     app.members.group_into_household([tom, eva, luc])
     assert [(due.party_id, due.balance) for due in app.dues.member_dues(tom)] == [(eva, 90)]
     assert app.dues.mark_paid([anne, annie, luc], PaymentMethod.CASH, app.today) == 3
-    assert app.dues.unrenewed_ids() == {marc, lea}
+    assert {due.party_id for due in app.dues.debts()} == {marc, lea}
 
     # In October: Marc does not come back, and Léa turns 18.
     clock.instant = datetime(2027, 10, 10, 10, tzinfo=UTC)

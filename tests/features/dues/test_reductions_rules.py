@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from typing import Any
 
 import pytest
 from hypothesis import given
@@ -18,6 +19,7 @@ from secretariat.features.dues.rules.income_forecast import (
     Tariff,
     compute_forecast,
 )
+from secretariat.features.dues.rules.pricing import Enrollee
 from secretariat.features.dues.rules.reductions import (
     Reduction,
     ReductionCriteria,
@@ -136,10 +138,10 @@ def test_the_total_is_that_of_the_lines_less_the_reductions(people, amounts, per
     assert result.total.amount == round(result.total.amount, unit.decimals)
 
 
-def basis(**others: object) -> DueBasis:
-    return DueBasis(
-        **{"full_amount": Decimal(250), "called": Decimal(250), "starts_on": START, "ends_on": END} | others
-    )  # type: ignore[arg-type]
+def basis(joined_on: date | None = None, **others: Any) -> DueBasis:
+    member = Enrollee(party_id=1, membership_id=1, category_id=1, joined_on=joined_on)
+    amounts = {"full_amount": Decimal(250), "called": Decimal(250)}
+    return DueBasis(starts_on=START, ends_on=END, enrollees=(member,), **amounts | others)
 
 
 def test_the_prorata_and_the_reduction_of_the_call_hold_for_the_new_bracket() -> None:

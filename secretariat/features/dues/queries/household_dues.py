@@ -21,7 +21,7 @@ def is_due_of(party_ids: Collection[int | None]) -> ColumnElement[bool]:
     return Due.party_id.in_(party_ids) | Due.id.in_(covering)
 
 
-def select_covered() -> Select[Any]:
+def select_covered() -> Select[Any, int]:
     """Select the (due id, party id) of each enrolment whose due another member of the household holds."""
     due = alias(Due, "shared")
     query = select(Enrolment.due_id, Enrolment.party_id).join(due, due.id == Enrolment.due_id)

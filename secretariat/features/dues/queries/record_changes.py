@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.db.change_journal import RowChange, from_journal_value
+from secretariat.db.change_journal import RowChange
 from secretariat.db.model_base import Record
 from secretariat.features.members.models import HouseholdMember, MemberActivity, MemberDiscount, Membership
 from secretariat.features.members.rules import State
@@ -44,9 +44,8 @@ def load_record_changes(session: Session, row_changes: Sequence[RowChange]) -> R
         if before.keys() & {"state", "left_on", "joined_on"}:
             changes.departure_ids.add(party_id)
         if "joined_on" in before:
-            changes.former_joining_dates[party_id] = from_journal_value(
-                Membership.__table__.c.joined_on, before["joined_on"]
-            )
+            former = before["joined_on"]
+            changes.former_joining_dates[party_id] = date.fromisoformat(former) if former else None
     for _before, row in _iter_rows(session, row_changes, HouseholdMember):
         changes.household_ids.add(row["party_id"])
     for _before, row in _iter_rows(session, row_changes, MemberActivity):

@@ -112,7 +112,7 @@ def use_credits(unit: WriteUnit, party_ids_by_due: Mapping[int, Collection[int]]
     used = ZERO
     for due_id, party_ids in party_ids_by_due.items():
         if available := [credit for party_id in party_ids for credit in credits.get(party_id, ())]:
-            amount, paid = load_amount_and_paid(unit, unit.get(Due, due_id))
+            amount, paid = load_amount_and_paid(unit.session, due_id)
             held = load_held_amounts(unit.session, Split.receivable_id == due_id).get(due_id, ZERO)
             part = min(max(amount - paid - held, ZERO), sum((credit.amount for credit in available), ZERO))
             apply_credit(unit, available, due_id, part, max(on, load_first_unlocked_date(unit.session)))

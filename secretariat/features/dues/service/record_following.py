@@ -76,6 +76,18 @@ def follow_record_changes(
     return refused
 
 
+def follow_merge(unit: WriteUnit, kept_id: int) -> None:
+    """Let the unprotected dues of a merged record follow the rate, activities, discount and household that it took."""
+    changes = load_record_changes(unit.session, unit.row_changes)
+    for year in list_open_years(unit.session, load_today(unit)):
+        _follow_edits(unit, year, changes, keep_protected)
+        # Its household's due may have counted the activities of both records.
+        repricing = Repricing(unit, year, [kept_id])
+        if kept_id in repricing.members:
+            repricing.recompute(kept_id)
+            repricing.apply(keep_protected, is_quiet=True)
+
+
 def list_open_years(session: Session, today: date) -> list[int]:
     """List the starting years of the seasons that have enrolments and are neither over nor closed, in order."""
     closed = select(Campaign.year).where(Campaign.closed_on.is_not(None))
@@ -116,7 +128,7 @@ def _follow_edits(
         if party_id in changes.discounts:
             member = _follow_discount(member, year, discounts.get(party_id), changes.discounts[party_id])
         repricing.edit(member)
-        if party_id in changes.household_ids and not _shares_with_leaver_only(repricing, party_id):
+        if party_id in changes.household_ids:
             repricing.regroup(party_id)
     refused = repricing.apply(approve or partial(ask_about_season, unit, year))
     if approve is None:
@@ -125,13 +137,6 @@ def _follow_edits(
             if party_id in discounts and discounts[party_id].year == year:
                 set_discount(unit, party_id, replace(discounts[party_id], year=year + 1))
     return refused
-
-
-def _shares_with_leaver_only(repricing: Repricing, party_id: int) -> bool:
-    """Return whether all who share a member's due have left, so that losing them does not make her owe it again."""
-    state = repricing.find_state(party_id)
-    others = [member for member in state.enrollees if member.party_id != party_id] if state else []
-    return bool(others) and all(member.has_left for member in others)
 
 
 def _follow_discount(member: Enrollee, year: int, discount: Discount | None, former_year: int | None) -> Enrollee:

@@ -199,7 +199,7 @@ class Repricing:
         moving = []
         for party_id, member in self.members.items():
             state = self.find_state(party_id)
-            if state is None or party_id in self._regrouped_ids:
+            if state is None or (party_id in self._regrouped_ids and not member.has_left):
                 moving.append(member)
             else:
                 group = by_due.setdefault(state.due.id, _Group())
@@ -212,6 +212,13 @@ class Repricing:
                 by_key[key] = _Group()
                 groups.append(by_key[key])
             by_key[key].members.append(member)
+        # Those who have left are on a due only because it was paid. They must not keep it from those who stay.
+        for member in moving:
+            former = by_due.get(self._enrolments[member.party_id].due_id or 0)
+            if former is not None and former in groups and all(other.has_left for other in former.members):
+                groups.remove(former)
+                leavers = [replace(other, category_id=member.category_id) for other in former.members]
+                by_key[self.prices.get_sharing_key(member)].members += leavers
         return groups
 
     def _list_affected(self) -> Iterator[tuple[set[int], list[_Group]]]:

@@ -1,5 +1,6 @@
-"""Test dues owed without a call, dues shared by a household, paying before a call, and rates."""
+"""Test enrolments: who gets one, what it costs, when it follows a change, and households."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime
 from decimal import Decimal
@@ -12,14 +13,28 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.member_kind import MemberKind
-from secretariat.features.association.commands import CreateAssociation
-from secretariat.features.dues.commands import AdjustDue, CallDues, CancelDue, RecordPayment, SimulateScale, StartSeason
-from secretariat.features.dues.rules import DuesStatus
-from secretariat.features.dues.rules.rates import Rate
+from secretariat.core.questions import ActionQuestion, answering
+from secretariat.features.association.commands import CreateAssociation, UpdateAssociation
+from secretariat.features.association.rules.settings_and_statute_enums import MembershipYearKind
+from secretariat.features.dues.commands import (
+    AdjustDue,
+    CallDues,
+    CancelDue,
+    RecordPayment,
+    SaveScale,
+    SimulateScale,
+    StartSeason,
+)
+from secretariat.features.dues.rules import DuesStatus, Prorata
+from secretariat.features.dues.rules.pricing import LateJoining
+from secretariat.features.dues.rules.rates import PricedActivity, Rate
+from secretariat.features.dues.rules.reductions import Reduction, ReductionKind
+from secretariat.features.dues.service.enrolments import NobodyToEnrolError
 from secretariat.features.dues.service.payments import NothingOwedError
 from secretariat.features.finance.rules import PaymentMethod
 from secretariat.features.members.commands import BulkChange, ChangeState
 from secretariat.features.members.rules import State
+from secretariat.features.members.rules.discounts import Discount
 from secretariat.features.merge.commands import MergeRecords
 from tests.helpers.club import CHOIR_RATES, create_club
 from tests.helpers.families import add_person
@@ -39,6 +54,35 @@ def mixed_rates(app: Application) -> dict[str, int]:
     association = CreateAssociation(name="Amicale", member_kind=MemberKind.BOTH)
     InitialSetup(association=association, rates=CHOIR_RATES).perform(app)
     return {category.name: category.id for category in app.members.categories()}
+
+
+@pytest.fixture
+def _changes_accepted() -> Iterator[None]:
+    with answering(lambda _question: True):
+        yield
+
+
+@pytest.fixture
+def questions() -> Iterator[list[ActionQuestion]]:
+    """Collect the questions asked, which all get their proposed answer."""
+    asked: list[ActionQuestion] = []
+
+    def respond(question: ActionQuestion) -> bool:
+        asked.append(question)
+        return False
+
+    with answering(respond):
+        yield asked
+
+
+@pytest.fixture
+def piano(app: Application, rates: dict[str, int]) -> int:
+    app.dues.save_activities([PricedActivity(name="Piano", amount=Decimal(150))])
+    return app.dues.activities()[0].activity_id
+
+
+def amounts(app: Application, party_id: int) -> dict[int, Decimal]:
+    return {due.year: due.called for due in app.dues.member_dues(party_id) if not due.is_cancelled}
 
 
 def add_couple(app: Application, rates: dict[str, int]) -> tuple[int, int]:
@@ -85,17 +129,7 @@ def test_a_member_is_late_from_joining_and_a_free_rate_owes_nothing(app: Applica
     assert app.dues.debts(date(2027, 5, 31)) == ()
 
 
-def test_a_second_sync_changes_nothing(app: Application, rates: dict[str, int]) -> None:
-    michel, _annie = add_couple(app, rates)
-    add_person(app, "Anne Roy", joined_on=date(2015, 1, 1))
-    mark_paid(app, michel)
-    leave(app, michel)
-    with app.store.write("") as unit:
-        sync_automatic_dues(unit)
-        assert unit.row_changes == []
-    assert [due.called_on for due in app.dues.debts()] == [date(2026, 9, 1)]
-
-
+@pytest.mark.usefixtures("_changes_accepted")
 def test_a_lower_rate_turns_the_excess_into_credit_and_a_higher_one_uses_it(
     app: Application, rates: dict[str, int]
 ) -> None:
@@ -144,6 +178,7 @@ def test_who_leaves_without_paying_owes_nothing_but_who_paid_a_part_owes_the_res
     assert debts(app) == {"Anne Roy": 40, "Paul Fabre": 10}
 
 
+@pytest.mark.usefixtures("_changes_accepted")
 def test_a_household_owes_its_rate_once_and_either_spouse_settles_it(app: Application, rates: dict[str, int]) -> None:
     michel, annie = add_couple(app, rates)
     son = add_person(app, "Luc Duval", category_id=rates["Étudiant"])
@@ -168,6 +203,7 @@ def test_marking_a_selection_paid_counts_a_household_once_and_is_one_undo_step(
     assert sum(debts(app).values()) == 105
 
 
+@pytest.mark.usefixtures("_changes_accepted")
 def test_two_who_paid_alone_get_credit_when_they_share_a_rate(app: Application, rates: dict[str, int]) -> None:
     michel, annie = add_person(app, "Michel Duval"), add_person(app, "Annie Duval")
     mark_paid(app, michel, annie)
@@ -214,16 +250,15 @@ def test_a_new_year_carries_the_rates_over_and_leaves_undo_and_the_past_alone(
     mark_paid(app, annie)
     add_person(app, "Anne Roy")
     turn_year(app, clock)
-    assert [due.label for due in app.dues.debts()] == ["2026-2027", "2027-2028", "2027-2028"]
+    assert [due.label for due in app.dues.debts()] == ["2026-2027"]
+    assert app.dues.dues_status(michel).renewal == 65
     app.undo()
-    assert debts(app) == {"Michel Duval et Annie Duval": 65}
-    app.redo()
-    assert len(app.dues.debts()) == 3
+    assert debts(app) == {}
     app.members.remove_from_household(annie)
     change_amount(app, "Couple", 70)
     assert statuses(app, michel, annie, on=date(2027, 8, 31)) == [PAID, PAID]
     assert [rate.amount for rate in app.dues.rates(date(2027, 8, 31)) if rate.name == "Couple"] == [65]
-    assert (debts(app)["Michel Duval"], app.dues.unrenewed_ids()) == (70, {michel, annie})
+    assert (app.dues.dues_status(michel).renewal, app.dues.unrenewed_ids()) == (70, {michel, annie})
 
 
 def test_a_locked_period_is_corrected_from_today_on(app: Application, rates: dict[str, int]) -> None:
@@ -243,7 +278,7 @@ def test_paying_before_the_call_settles_one_member_and_the_call_takes_the_others
     anne, paul = add_person(app, "Anne Roy"), add_person(app, "Paul Fabre")
     michel, annie = add_couple(app, mixed_rates)
     app.dues.record_payment(RecordPayment(party_id=anne, paid_on=app.today, amount=Decimal(40)))
-    assert (statuses(app, anne, paul), debts(app)) == ([PAID, DuesStatus.NOT_CALLED], {})
+    assert (statuses(app, anne, paul), debts(app)) == ([PAID, DuesStatus.TO_RENEW], {})
     assert app.dues.campaign_detail().campaign is None
     call = copy_fields(CallDues, app.dues.campaign_draft())
     assert app.dues.preview_campaign(call).total == 105
@@ -253,7 +288,7 @@ def test_paying_before_the_call_settles_one_member_and_the_call_takes_the_others
     mark_paid(app, annie)
     assert statuses(app, michel, annie) == [PAID, PAID]
     app.members.remove_from_household(michel)
-    assert statuses(app, michel, annie) == [DuesStatus.NOT_CALLED, PAID]
+    assert statuses(app, michel, annie) == [PAID, PAID]
 
 
 def test_undoing_a_payment_made_before_the_call_leaves_no_debt(app: Application, mixed_rates: dict[str, int]) -> None:
@@ -265,7 +300,7 @@ def test_undoing_a_payment_made_before_the_call_leaves_no_debt(app: Application,
     )
     assert statuses(app, michel, annie) == [PAID, PAID]
     app.undo()
-    assert (statuses(app, annie), debts(app)) == ([DuesStatus.NOT_CALLED], {})
+    assert (statuses(app, annie), debts(app)) == ([DuesStatus.TO_RENEW], {})
     app.redo()
     assert statuses(app, michel, annie) == [PAID, PAID]
 
@@ -290,6 +325,7 @@ def test_a_season_that_began_with_the_former_rates_can_still_be_changed(
 ) -> None:
     mark_paid(app, add_person(app, "Anne Roy"))
     turn_year(app, clock)
+    app.dues.enrol()
     draft = app.dues.season_draft()
     assert (draft.period.label, draft.has_begun) == ("2027-2028", True)
     app.dues.start_season(StartSeason(year=2027, rates=tuple(replace(r, amount=r.amount + 2) for r in draft.rates)))
@@ -305,39 +341,199 @@ def test_the_forecast_counts_a_household_rate_once(app: Application, rates: dict
     assert detail.total.amount == 105
 
 
-def test_clock_set_right_again_takes_back_next_years_dues(
+def test_credit_waits_for_the_enrolment_whatever_the_clock_said(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
-    """REL-10"""
     anne = add_person(app, "Anne Roy", joined_on=date(2015, 1, 1))
-    app.dues.record_payment(
-        RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, method=PaymentMethod.CASH, keep_credit=True)
-    )
-    now = clock.instant
+    app.dues.record_payment(RecordPayment(party_id=anne, amount=Decimal(50), paid_on=app.today, keep_credit=True))
     turn_year(app, clock)
-    assert debts(app) == {"Anne Roy": 30}
-    clock.instant = now
-    app.members.apply_scheduled_states()
-    assert app.dues.debts(date(2028, 1, 1)) == ()
-    add_person(app, "Paul Fabre", joined_on=app.today)
-    turn_year(app, clock)
-    assert sorted((due.names, due.balance) for due in app.dues.debts()) == [
-        ("Anne Roy", 30),
-        ("Paul Fabre", 40),
-        ("Paul Fabre", 40),
-    ]
+    assert (debts(app), app.dues.payments()[0].credit) == ({}, 10)
+    app.dues.enrol([anne])
+    assert (debts(app), app.dues.payments()[0].credit) == ({"Anne Roy": 30}, 0)
 
 
-def test_year_opened_under_a_wrong_clock_keeps_only_its_paid_dues_until_it_starts(
+def test_a_new_rate_after_paying_is_asked_with_its_amount_and_waits_for_the_next_season(
+    app: Application, rates: dict[str, int], piano: int, questions: list[ActionQuestion]
+) -> None:
+    anne = add_person(app, "Anne Roy", category_id=rates["Réduit"])
+    mark_paid(app, anne)
+    change_rate(app, anne, rates["Normal"])
+    (question,) = questions
+    assert "40,00" in question.text
+    assert "2027-2028" in question.proposed
+    app.dues.enrol([anne], 2027)
+    assert (amounts(app, anne), debts(app)) == ({2026: 25, 2027: 40}, {})
+    with answering(lambda _question: True):
+        app.members.bulk_change(BulkChange(party_ids=(anne,), add_activity_ids=(piano,)))
+    assert amounts(app, anne) == {2026: 175, 2027: 190}
+
+
+def test_leaving_a_paid_household_costs_nothing_until_the_next_season(
+    app: Application, rates: dict[str, int], questions: list[ActionQuestion]
+) -> None:
+    michel, annie = add_couple(app, rates)
+    mark_paid(app, annie)
+    app.members.remove_from_household(michel)
+    assert (len(questions), statuses(app, michel, annie)) == (1, [PAID, PAID])
+    assert [due.owed for due in app.dues.enrol(year=2027).dues] == [65, 65]
+
+
+def test_joining_a_paid_household_asks_only_if_it_costs_more(
+    app: Application, rates: dict[str, int], piano: int, questions: list[ActionQuestion]
+) -> None:
+    michel, _annie = add_couple(app, rates)
+    mark_paid(app, michel)
+    luc = add_person(app, "Luc Duval", category_id=rates["Couple"], housemate_id=michel)
+    assert (questions, statuses(app, luc)) == ([], [PAID])
+    add_person(app, "Léa Duval", category_id=rates["Couple"], housemate_id=michel, activity_ids=(piano,))
+    assert (len(questions), amounts(app, michel)) == (1, {2026: 65})
+
+
+@pytest.mark.usefixtures("_changes_accepted")
+def test_a_widow_who_takes_a_personal_rate_keeps_what_the_couple_paid(app: Application, rates: dict[str, int]) -> None:
+    michel, annie = add_couple(app, rates)
+    mark_paid(app, michel)
+    leave(app, michel, State.DECEASED)
+    change_rate(app, annie, rates["Normal"])
+    assert (amounts(app, annie), debts(app), app.dues.payments()[0].credit) == ({2026: 40}, {}, 25)
+
+
+def test_the_holders_discount_takes_the_rate_and_each_discount_its_own_activities(
+    app: Application, rates: dict[str, int], piano: int
+) -> None:
+    michel, annie = add_couple(app, rates)
+    app.members.bulk_change(BulkChange(party_ids=(michel,), discount=Discount(percent=20)))
+    app.members.bulk_change(BulkChange(party_ids=(annie,), discount=Discount(amount=Decimal(30), year=2026)))
+    assert amounts(app, annie) == {2026: 52}
+    app.members.bulk_change(BulkChange(party_ids=(annie,), add_activity_ids=(piano,)))
+    app.dues.enrol([michel], 2027, with_household=False)
+    assert amounts(app, michel) == {2026: 172, 2027: 52}
+    app.dues.enrol([annie], 2027)
+    assert amounts(app, annie) == {2026: 172, 2027: 202}
+
+
+def test_a_one_season_discount_put_off_goes_to_the_next_season(app: Application, rates: dict[str, int]) -> None:
+    anne = add_person(app, "Anne Roy")
+    mark_paid(app, anne)
+    app.members.bulk_change(BulkChange(party_ids=(anne,), discount=Discount(percent=50, year=2026)))
+    app.dues.enrol([anne], 2027)
+    assert amounts(app, anne) == {2026: 40, 2027: 20}
+
+
+@pytest.mark.parametrize(("percent", "expected"), [(10, "76.00"), (33, "63.65")])
+def test_the_better_reduction_applies_before_late_joining(
+    app: Application, piano: int, percent: int, expected: str
+) -> None:
+    first_year = Reduction(kind=ReductionKind.FIRST_YEAR, percent=20)
+    app.dues.save_scale(copy_fields(SaveScale, app.dues.scale_detail().scales[0], reductions=(first_year,)))
+    half = LateJoining(Prorata.FROM_DATE, 50, date(2027, 3, 1))
+    app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), late_joining=half))
+    add_person(app, "Anne Roy", joined_on=date(2027, 3, 1), activity_ids=(piano,), discount=Discount(percent=percent))
+    assert debts(app) == {"Anne Roy": Decimal(expected)}
+
+
+def test_late_joining_reaches_unpaid_newcomers_only_and_comes_back_each_season(
     app: Application, rates: dict[str, int], clock: FixedClock
 ) -> None:
-    anne, now = add_person(app, "Anne Roy", joined_on=date(2015, 1, 1)), clock.instant
-    mark_paid(app, anne, add_person(app, "Luc Morel", joined_on=date(2015, 1, 1)))
-    turn_year(app, clock)
+    add_person(app, "Anne Roy", joined_on=date(2027, 3, 1))
+    add_person(app, "Luc Morel", joined_on=date(2027, 2, 28))
+    paul = add_person(app, "Paul Fabre", joined_on=date(2027, 4, 1))
+    mark_paid(app, paul)
+    half = LateJoining(Prorata.FROM_DATE, 50, date(2027, 3, 1))
+    app.dues.start_season(StartSeason(year=2026, rates=app.dues.rates(), late_joining=half))
+    assert debts(app) == {"Anne Roy": 20, "Luc Morel": 40}
+    clock.instant = datetime(2028, 3, 5, 10, tzinfo=UTC)
+    app.dues.enrol([paul])
+    assert amounts(app, paul) == {2026: 40, 2027: 40}
+    assert amounts(app, add_person(app, "Léa Petit", joined_on=app.today)) == {2027: 20}
+
+
+def test_a_member_to_renew_is_up_to_date_until_the_first_day_is_over_or_if_she_pays_nothing(
+    app: Application, rates: dict[str, int], clock: FixedClock
+) -> None:
+    anne = add_person(app, "Anne Roy")
+    paul = add_person(app, "Paul Fabre", discount=Discount(percent=100))
     mark_paid(app, anne)
-    clock.instant = now
-    app.members.apply_scheduled_states()
-    assert app.dues.debts(date(2028, 1, 1)) == ()
-    mark_paid(app, add_person(app, "Paul Fabre", joined_on=app.today))
-    turn_year(app, clock)
-    assert debts(app) == {"Luc Morel": 40, "Paul Fabre": 40}
+    clock.instant = datetime(2027, 9, 25, 10, tzinfo=UTC)
+    assert statuses(app, anne, paul) == [DuesStatus.TO_RENEW] * 2
+    assert app.dues.dues_status(paul).is_up_to_date
+    mark_paid(app, anne)
+    assert [app.dues.dues_status(anne, date(2027, 9, day)).is_up_to_date for day in (1, 2, 25)] == [True, False, True]
+
+
+@pytest.mark.usefixtures("_changes_accepted")
+def test_a_newcomer_for_the_open_next_season_has_nothing_to_do_with_this_one(
+    app: Application, rates: dict[str, int]
+) -> None:
+    app.dues.start_season(StartSeason(year=2027, rates=app.dues.rates()))
+    anne = add_person(app, "Anne Roy", joined_on=app.today)
+    assert (amounts(app, anne), debts(app), statuses(app, anne)) == ({2027: 40}, {}, [DuesStatus.NEXT_SEASON])
+    with pytest.raises(NobodyToEnrolError):
+        app.dues.enrol()
+    with pytest.raises(UserError, match="2028-2029"):
+        app.dues.enrol([anne], 2028)
+
+
+def test_a_candidate_is_enrolled_only_once_admitted(app: Application, rates: dict[str, int]) -> None:
+    anne = add_person(app, "Anne Roy", state=State.CANDIDATE)
+    with pytest.raises(NobodyToEnrolError):
+        app.dues.enrol([anne])
+    app.members.change_state(ChangeState(party_id=anne, state=State.ACTIVE, since=app.today))
+    assert debts(app) == {"Anne Roy": 40}
+
+
+def test_a_cancelled_due_refuses_a_complement_and_is_asked_again_by_name_only(
+    app: Application, rates: dict[str, int]
+) -> None:
+    anne = add_person(app, "Anne Roy")
+    app.dues.cancel_due(copy_fields(CancelDue, app.dues.member_dues(anne)[0], reason="Malade"))
+    with pytest.raises(UserError, match="annulée"):
+        app.dues.adjust_due(copy_fields(AdjustDue, app.dues.member_dues(anne)[0], amount=Decimal(50)))
+    with pytest.raises(NobodyToEnrolError):
+        app.dues.enrol()
+    app.dues.enrol([anne])
+    assert debts(app) == {"Anne Roy": 40}
+
+
+def test_a_called_due_is_protected_and_a_later_member_is_enrolled_at_once(
+    app: Application, mixed_rates: dict[str, int], questions: list[ActionQuestion]
+) -> None:
+    anne = add_person(app, "Anne Roy")
+    app.dues.call_dues(copy_fields(CallDues, app.dues.campaign_draft()))
+    paul = add_person(app, "Paul Fabre")
+    app.members.bulk_change(BulkChange(party_ids=(anne, paul), category_id=mixed_rates["Réduit"]))
+    assert (len(questions), debts(app)) == (1, {"Anne Roy": 40, "Paul Fabre": 25})
+
+
+def test_a_rolling_year_is_to_renew_from_its_anniversary(app: Application, clock: FixedClock) -> None:
+    association = CreateAssociation(
+        name="Amicale", member_kind=MemberKind.PERSONS, year_kind=MembershipYearKind.ROLLING
+    )
+    InitialSetup(association=association, rates=CHOIR_RATES).perform(app)
+    anne = add_person(app, "Anne Roy", joined_on=date(2027, 5, 10))
+    mark_paid(app, anne)
+    days = (date(2028, 5, 9), date(2028, 5, 10), date(2029, 2, 1))
+    assert [app.dues.dues_status(anne, day).renewal for day in days] == [None, 40, 40]
+    clock.instant = datetime(2029, 2, 1, 10, tzinfo=UTC)
+    app.dues.enrol([anne])
+    assert [(due.starts_on, due.ends_on) for due in app.dues.debts()] == [(date(2028, 5, 10), date(2029, 5, 9))]
+
+
+def test_correcting_the_first_month_moves_the_season_with_its_enrolments(app: Application, piano: int) -> None:
+    anne = add_person(app, "Anne Roy", activity_ids=(piano,))
+    app.association.update_association(UpdateAssociation(version=app.association.detail().version, year_start_month=2))
+    assert (amounts(app, anne), app.dues.unrenewed_ids()) == ({2027: 190}, set())
+
+
+def test_an_activity_ends_with_a_season_unless_somebody_is_enrolled_for_it(app: Application, piano: int) -> None:
+    anne = add_person(app, "Anne Roy", activity_ids=(piano,))
+    with pytest.raises(UserError, match="Piano"):
+        app.dues.save_activities([])
+    app.dues.save_activities([PricedActivity(name="piano", amount=Decimal(160))])
+    app.dues.save_activities([], 2027)
+    app.dues.enrol(year=2027)
+    assert amounts(app, anne) == {2026: 200, 2027: 40}
+    wrong = [PricedActivity(name=name, amount=Decimal(price)) for name, price in (("A", -1), ("a", 1), (" ", 1))]
+    with pytest.raises(ValidationError) as error:
+        app.dues.save_activities(wrong)
+    assert set(error.value.errors) == {"activities.0", "activities.1", "activities.2"}
